@@ -25,14 +25,15 @@ import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.parse.StatementKinds;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
+import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Checks entity mappings, and records the writes of derived repository methods. */
@@ -43,8 +44,6 @@ public final class EntityCheck {
 
     public static final String REMOVE_CASCADE =
             "Remove the cascade and orphanRemoval, and write the child rows explicitly.";
-
-    private static final Pattern UPDATE = Pattern.compile("(?i)\\s*update\\s+(\\w+)");
 
     private final ProgramIndex module;
     private final Declarations declarations;
@@ -134,13 +133,11 @@ public final class EntityCheck {
     void updates(MethodState body) {
         for (SqlUse use : body.uses()) {
             if (use.language() == Operation.Language.ENTITIES) {
-                Expansion.of(use.text()).stream()
-                        .map(each -> UPDATE.matcher(each.atUse().text()))
-                        .filter(Matcher::lookingAt)
-                        .flatMap(update -> new FencedEntities(module, declarations)
+                updatedEntities(use)
+                        .flatMap(name -> new FencedEntities(module, declarations)
                                 .all().stream()
                                         .filter(entity -> !entity.tracked()
-                                                && entity.name().equals(update.group(1))))
+                                                && entity.name().equals(name)))
                         .flatMap(entity -> entity.rows().stream())
                         .flatMap(table -> declarations.fenced(table).stream())
                         .filter(table ->
@@ -154,6 +151,14 @@ public final class EntityCheck {
                                         Optional.of(OrmMessages.MUTABLE))));
             }
         }
+    }
+
+    /** Returns the entity names, as written, that a JPQL or HQL string updates. */
+    private Stream<String> updatedEntities(SqlUse use) {
+        return Expansion.of(use.text()).stream()
+                .map(Alternative::atUse)
+                .filter(text -> text.text().toLowerCase(Locale.ROOT).contains("update"))
+                .flatMap(text -> StatementKinds.updatedNames(module.sql().parse(text)).stream());
     }
 
     /** Records the write of a repository method whose statement is derived from its name or annotation. */

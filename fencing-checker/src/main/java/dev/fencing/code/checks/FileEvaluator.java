@@ -6,7 +6,7 @@ import dev.fencing.code.dataflow.FieldValues;
 import dev.fencing.code.dataflow.Invocation;
 import dev.fencing.code.dataflow.StringTemplates;
 import dev.fencing.code.heuristics.MessageLists;
-import dev.fencing.code.heuristics.SqlShapes;
+import dev.fencing.code.heuristics.SqlValues;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.models.mapping.SqlProviders;
 import dev.fencing.code.resolve.Member;
@@ -179,7 +179,7 @@ public final class FileEvaluator {
         MethodState general = evaluate(place, Optional.empty(), code);
         boolean perSubclass = general.receiver().isNeeded()
                 && general.uses().stream()
-                        .anyMatch(use -> use.isRun() || SqlShapes.isWrite(new Value.Text(use.text())));
+                        .anyMatch(use -> use.isRun() || SqlValues.isWrite(new Value.Text(use.text())));
         List<Known> receivers = perSubclass
                 ? Stream.concat(Stream.of(place.in()), module.implementations().subclasses(place.className()).stream())
                         .filter(FileEvaluator::isConcrete)

@@ -2,7 +2,6 @@ package dev.fencing.code.checks;
 
 import dev.fencing.code.dataflow.Invocations;
 import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.heuristics.SqlShapes;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.models.mybatis.MapperScripts;
 import dev.fencing.code.models.orm.EntityNames;
@@ -32,6 +31,7 @@ import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.classify.Sentences;
+import dev.fencing.rule.classify.SqlShapes;
 import dev.fencing.rule.result.UnprovedWrites;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
@@ -242,7 +242,7 @@ public final class MemberChecker {
                 }
                 continue;
             }
-            boolean isProse = isMessage && !SqlShapes.hasClause(each);
+            boolean isProse = isMessage && !SqlShapes.hasClause(each.atUse().text());
             if (isProse || (leftToCallers && !each.parameters().isEmpty())) {
                 continue;
             }
@@ -262,7 +262,9 @@ public final class MemberChecker {
                 && use.isRun()
                 && use.is(SqlUse.Trait.INCOMPLETE)
                 && !use.is(SqlUse.Trait.CHECKED_ELSEWHERE)
-                && texts.stream().noneMatch(each -> each.atUse().hasHoles() || SqlShapes.hasTarget(each))) {
+                && texts.stream()
+                        .noneMatch(each -> each.atUse().hasHoles()
+                                || SqlShapes.hasTarget(each.atUse().text()))) {
             unknown(
                     body,
                     use,

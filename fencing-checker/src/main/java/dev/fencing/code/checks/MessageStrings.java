@@ -4,13 +4,13 @@ import dev.fencing.code.dataflow.ExpressionEvaluator;
 import dev.fencing.code.dataflow.FieldValues;
 import dev.fencing.code.heuristics.MessageLists;
 import dev.fencing.code.heuristics.MessageNames;
-import dev.fencing.code.heuristics.SqlShapes;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.classify.SqlShapes;
 import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
 import java.util.Collection;
@@ -32,7 +32,7 @@ final class MessageStrings {
 
     /** Whether a string that is declared elsewhere was classified as a message. */
     boolean has(Alternative text, MethodState body) {
-        if (SqlShapes.hasClause(text)) {
+        if (SqlShapes.hasClause(text.atUse().text())) {
             return false;
         }
         String words = text.atUse().text();

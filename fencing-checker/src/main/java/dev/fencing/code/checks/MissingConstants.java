@@ -1,6 +1,6 @@
 package dev.fencing.code.checks;
 
-import dev.fencing.code.heuristics.SqlShapes;
+import dev.fencing.code.heuristics.SqlValues;
 import dev.fencing.code.library.Operation.Language;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.value.SqlUse;
@@ -39,7 +39,7 @@ final class MissingConstants {
         Matcher name = CONSTANT.matcher(file.written(use.at()));
         if (sql.text().indexOf(SqlText.HOLE) != 0
                 || !name.lookingAt()
-                || !SqlShapes.isWhole(new Value.Text(new TextExpression.Literal(sql.slice(1, sql.length()))))) {
+                || !SqlValues.isWhole(new Value.Text(new TextExpression.Literal(sql.slice(1, sql.length()))))) {
             return Optional.of(finding);
         }
         int first = firstUses.computeIfAbsent(name.group(1), key -> finding.start());

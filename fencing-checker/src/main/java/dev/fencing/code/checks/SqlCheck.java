@@ -30,7 +30,10 @@ import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -74,12 +77,23 @@ record SqlCheck(
             return bound.map(SqlUse.Bound::source).orElse(new Bindings.Source.Unknown());
         };
         CheckResult found = check(body, use, text.atUse(), notation, bindings);
-        CheckResult home = text.constants().isEmpty() || found.findings().isEmpty()
-                ? found
-                : check(body, use, text.atHome(), notation, bindings);
+        Map<Rule, Deque<Finding>> atDeclarations = new EnumMap<>(Rule.class);
+        if (!text.constants().isEmpty()
+                && found.findings().stream().map(Finding::rule).anyMatch(STATEMENT_RULES::contains)) {
+            // All characters of a constant are mapped to the one position at which it is used. To find positions and
+            // edits inside its declaration, check the string again with its characters mapped to the declaration.
+            check(body, use, text.atHome(), notation, bindings)
+                    .findings()
+                    .forEach(each -> atDeclarations
+                            .computeIfAbsent(each.rule(), rule -> new ArrayDeque<>())
+                            .add(each));
+        }
         List<Finding> all = new ArrayList<>();
-        for (int i = 0; i < found.findings().size(); i++) {
-            Finding finding = found.findings().get(i);
+        for (Finding finding : found.findings()) {
+            // Findings are sorted by position, so the two checks may list them in different orders. Pair them by rule.
+            Finding atDeclaration = Optional.ofNullable(atDeclarations.get(finding.rule()))
+                    .map(Deque::poll)
+                    .orElse(finding);
             if (knownTableOnly
                     && (finding.rule() == Rule.UnverifiableWrite || finding.rule() == Rule.UnverifiableSql)) {
                 continue;
@@ -89,10 +103,7 @@ record SqlCheck(
             if (elsewhere || isUnrelated(use, finding)) {
                 continue;
             }
-            Finding placed = STATEMENT_RULES.contains(finding.rule())
-                            && i < home.findings().size()
-                    ? home.findings().get(i)
-                    : finding;
+            Finding placed = STATEMENT_RULES.contains(finding.rule()) ? atDeclaration : finding;
             if (ofBinding) {
                 placed = finding.at(
                         others.get(0).at().start(), others.get(0).at().end());

@@ -20,7 +20,6 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Rule;
 import dev.fencing.table.Declarations;
-import dev.fencing.text.Expansion;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -41,8 +40,6 @@ final class StaleInputCheck {
 
     /** A call with stale arguments at these positions. {@code leased} is whether the callee runs under the lease. */
     private record StaleCall(Callee callee, List<Integer> arguments, boolean leased) {}
-
-    private static final Pattern INSERT = Pattern.compile("(?i)\\s*+(INSERT|MERGE|REPLACE|UPSERT)\\b");
 
     private final ProgramIndex module;
     private final Declarations declarations;
@@ -175,9 +172,7 @@ final class StaleInputCheck {
     private boolean stores(SqlUse use, Predicate<Span> stale) {
         return RowAccess.of(use, module.sql(), declarations).stream()
                         .anyMatch(access -> access.overwrites(access.table(), stale))
-                || (summaries.sql().areFenced(use)
-                        && Expansion.strings(use.text())
-                                .anyMatch(sql -> INSERT.matcher(sql).lookingAt())
+                || (summaries.sql().insertsFenced(use)
                         && use.allBound(module.sql()).map(SqlUse.Bound::at).anyMatch(stale));
     }
 

@@ -1,7 +1,7 @@
 package dev.fencing.code.dataflow;
 
 import dev.fencing.code.heuristics.MessageNames;
-import dev.fencing.code.heuristics.SqlShapes;
+import dev.fencing.code.heuristics.SqlValues;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.state.MethodState;
@@ -59,7 +59,7 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
                 || value instanceof Value.Wrapped
                 || value instanceof Value.StringList
                 || value instanceof Value.Clauses) {
-            boolean run = taking.run() || (taking.named() && SqlShapes.isVerb(value));
+            boolean run = taking.run() || (taking.named() && SqlValues.isVerb(value));
             int before = body.uses().size();
             evaluator.consume(value, argument.span(), run);
             if (!run && taking.message()) {
@@ -81,7 +81,7 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
                         .flatMap(body.callees()::of)
                         .filter(helper -> Names.isTextType(helper.result()))
                         .isPresent()
-                && SqlShapes.isWhole(result);
+                && SqlValues.isWhole(result);
         return Value.DeclaredText.textOf(result)
                 .filter(any -> followed)
                 .<Value>map(text -> new Value.Row(List.of(new Value.DeclaredText(text))))

@@ -1,7 +1,7 @@
 package dev.fencing.code.dataflow;
 
 import dev.fencing.code.heuristics.MessageNames;
-import dev.fencing.code.heuristics.SqlShapes;
+import dev.fencing.code.heuristics.SqlValues;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.Operation;
@@ -65,7 +65,7 @@ final class CallArguments {
     /** Records the call with its {@code result}, and leaves to the callee what is checked there. */
     void finish(Optional<Value> result) {
         boolean followed = isFollowed(result)
-                && (result.filter(SqlShapes::isWrite).isPresent()
+                && (result.filter(SqlValues::isWrite).isPresent()
                         || texts.stream()
                                 .allMatch(use -> call.arguments().stream()
                                         .anyMatch(each -> each.span().equals(use.at()) && isUsedAgain(each))));
@@ -84,10 +84,10 @@ final class CallArguments {
             Optional.ofNullable(body.inlined().get(call))
                     .ifPresent(wrapper -> wrapper.uses().forEach(SqlUse.Trait.BOUND_ELSEWHERE::mark));
         }
-        result.filter(value -> !SqlShapes.isUnknown(value))
+        result.filter(value -> !SqlValues.isUnknown(value))
                 .flatMap(Value.DeclaredText::textOf)
                 .ifPresent(whole -> parts.stream()
-                        .filter(use -> SqlShapes.isPart(use.text(), whole))
+                        .filter(use -> SqlValues.isPart(use.text(), whole))
                         .forEach(SqlUse.Trait.CHECKED_ELSEWHERE::mark));
     }
 
@@ -123,7 +123,7 @@ final class CallArguments {
         boolean binds = values.stream().anyMatch(Sequences::isRow)
                 && (callee.filter(Callee::isFencedWrite).isPresent()
                         || texts.stream()
-                                .anyMatch(use -> use.isRun() || SqlShapes.isWhole(new Value.Text(use.text()))));
+                                .anyMatch(use -> use.isRun() || SqlValues.isWhole(new Value.Text(use.text()))));
         Escapes escapes = new Escapes(body);
         for (int i = 0; i < values.size(); i++) {
             if (!escapes.isClosure(call.arguments().get(i)) && !(binds && Sequences.isRow(values.get(i)))) {
@@ -175,7 +175,7 @@ final class CallArguments {
         Optional<Parameter> parameter = callee.flatMap(known -> body.module().parameter(known, index));
         return new Arguments.ParameterUse(
                 callee.filter(known -> runs(known, index)).isPresent(),
-                parameter.map(Parameter::name).filter(SqlShapes::isSqlName).isPresent(),
+                parameter.map(Parameter::name).filter(SqlValues::isSqlName).isPresent(),
                 (isMessage(call) || (index == 1 && isKeyed(call)) || Arguments.isMessage(parameter))
                         && callee.filter(known -> StringTemplates.of(body.module(), known)
                                         .executed()
@@ -206,7 +206,7 @@ final class CallArguments {
         return evaluated != null
                 && !texts.isEmpty()
                 && (body.place().permission() instanceof Permission.FencedWrite || fillsPlaceholders(result))
-                && texts.stream().allMatch(use -> !use.isRun() && SqlShapes.isWrite(new Value.Text(use.text())))
+                && texts.stream().allMatch(use -> !use.isRun() && SqlValues.isWrite(new Value.Text(use.text())))
                 && evaluated.uses().stream().allMatch(sql -> sql.is(SqlUse.Trait.RETURNED));
     }
 
@@ -247,7 +247,7 @@ final class CallArguments {
     private boolean fillsPlaceholders(Optional<Value> result) {
         return result.orElse(null) instanceof Value.Text filled
                 && texts.stream().allMatch(use -> hasPlaceholder(use.text()))
-                && SqlShapes.isWrite(filled)
+                && SqlValues.isWrite(filled)
                 && !hasPlaceholder(filled.text());
     }
 

@@ -1,6 +1,6 @@
 package dev.fencing.code.dataflow;
 
-import dev.fencing.code.heuristics.SqlShapes;
+import dev.fencing.code.heuristics.SqlValues;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.models.jdk.ValueListModel;
 import dev.fencing.code.resolve.Member;
@@ -169,7 +169,7 @@ final class CallInliner {
         }
         if (result instanceof Value.Text) {
             // SQL that depends on the arguments cannot have been checked in the callee's file.
-            boolean passedThrough = !result.cells().isEmpty() || values.stream().anyMatch(SqlShapes::isWrite);
+            boolean passedThrough = !result.cells().isEmpty() || values.stream().anyMatch(SqlValues::isWrite);
             return here || passedThrough ? Optional.of(result) : kept(callee, result, call.span());
         }
         if (!(result instanceof Value.Row) && values.stream().anyMatch(each -> Mutable.overlap(each, result))) {

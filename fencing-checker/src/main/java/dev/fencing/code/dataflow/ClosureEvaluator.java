@@ -1,7 +1,7 @@
 package dev.fencing.code.dataflow;
 
 import dev.fencing.code.cfg.ControlFlowGraph;
-import dev.fencing.code.heuristics.SqlShapes;
+import dev.fencing.code.heuristics.SqlValues;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.resolve.Methods;
@@ -237,7 +237,7 @@ final class ClosureEvaluator implements Closures {
                         .map(each -> each instanceof Value.Text && each.cells().isEmpty() ? Value.unknown() : each)
                         .toList());
         // SQL that passes through the lambda is not followed, so the call must count as unknown code.
-        if (arguments.stream().anyMatch(each -> each.cells().isEmpty() && SqlShapes.isWhole(each))
+        if (arguments.stream().anyMatch(each -> each.cells().isEmpty() && SqlValues.isWhole(each))
                 || (result instanceof Value.Text sql
                         && Expansion.only(sql.text()).isEmpty())) {
             return Optional.empty();

@@ -1,7 +1,7 @@
 package dev.fencing.code.dataflow;
 
 import dev.fencing.budget.Budget;
-import dev.fencing.code.heuristics.SqlShapes;
+import dev.fencing.code.heuristics.SqlValues;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.Names;
@@ -152,7 +152,7 @@ public final class FieldValues {
     private static Optional<Value> atUse(Value value, String name, int use) {
         return text(value)
                 .map(text -> new Value.Text(new Constant(name, use, text, false)))
-                .map(text -> SqlShapes.isWrite(text) ? new Value.DeclaredText(text.text()) : text);
+                .map(text -> SqlValues.isWrite(text) ? new Value.DeclaredText(text.text()) : text);
     }
 
     private static Stream<Method> constructors(Known type) {

@@ -1,6 +1,6 @@
 package dev.fencing.code.dataflow;
 
-import dev.fencing.code.heuristics.SqlShapes;
+import dev.fencing.code.heuristics.SqlValues;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
@@ -117,7 +117,7 @@ public record Invocations(MethodState caller, ExpressionEvaluator evaluator, Rec
             }
             List<Value> parts = arguments.stream()
                     .filter(each -> Value.DeclaredText.textOf(each)
-                            .filter(text -> SqlShapes.isPart(text, use.text()))
+                            .filter(text -> SqlValues.isPart(text, use.text()))
                             .isPresent())
                     .toList();
             if (isPrivate || !parts.isEmpty()) {

@@ -1,7 +1,7 @@
 package dev.fencing.code.dataflow;
 
 import dev.fencing.code.heuristics.DecoratedTables;
-import dev.fencing.code.heuristics.SqlShapes;
+import dev.fencing.code.heuristics.SqlValues;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.LibraryTypes;
@@ -84,7 +84,7 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
         if (table.isPresent()) {
             return table.get();
         }
-        if (inside.filter(value -> !SqlShapes.isUnknown(value)).isPresent()) {
+        if (inside.filter(value -> !SqlValues.isUnknown(value)).isPresent()) {
             return inside.get();
         }
         if (inside.isEmpty()
@@ -157,11 +157,11 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
      * which proves nothing. A query could be turned into a write, so it requires source code that adds nothing.
      */
     private Optional<Value> onlyStatement(Optional<Callee> callee, List<Value> values) {
-        List<Value> statements = values.stream().filter(SqlShapes::isWhole).toList();
+        List<Value> statements = values.stream().filter(SqlValues::isWhole).toList();
         if (statements.size() != 1) {
             return Optional.empty();
         }
-        boolean kept = SqlShapes.isWrite(statements.get(0))
+        boolean kept = SqlValues.isWrite(statements.get(0))
                 || callee.filter(known -> body.module()
                                         .methods()
                                         .declaration(known)

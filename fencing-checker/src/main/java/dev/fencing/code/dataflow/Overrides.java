@@ -1,6 +1,6 @@
 package dev.fencing.code.dataflow;
 
-import dev.fencing.code.heuristics.SqlShapes;
+import dev.fencing.code.heuristics.SqlValues;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.MethodState;
@@ -117,7 +117,7 @@ record Overrides(MethodState body, ExpressionEvaluator evaluator) {
                         .findFirst())
                 .map(each -> evaluate(each, call, body.receiver(), arguments))
                 // A whole statement is checked in the method that returns it.
-                .filter(value -> !SqlShapes.isWhole(value));
+                .filter(value -> !SqlValues.isWhole(value));
     }
 
     private Value evaluate(Member target, Expression.Call call, Receiver receiver, List<Value> arguments) {

@@ -1,7 +1,7 @@
 package dev.fencing.code.dataflow;
 
 import dev.fencing.budget.Budget;
-import dev.fencing.code.heuristics.SqlShapes;
+import dev.fencing.code.heuristics.SqlValues;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
@@ -50,7 +50,7 @@ record StatementHolders(MethodState body, ExpressionEvaluator evaluator) {
                 .of(new Mention(body.types().member(), object), known.in())
                 .flatMap(created -> Value.DeclaredText.anyOf(
                         created.stream().map(each -> stored(each, known)).toList()))
-                .filter(SqlShapes::isWhole)
+                .filter(SqlValues::isWhole)
                 .flatMap(Value.DeclaredText::textOf)
                 .map(text -> new Value.DeclaredText(new TextExpression.Constant(
                         known.qualifiedName(), body.seen(call.span()).start(), text, false))));

@@ -33,7 +33,7 @@ public final class MessageNames {
     }
 
     public static boolean isOne(String name) {
-        if (SqlShapes.isSqlName(name)) {
+        if (SqlValues.isSqlName(name)) {
             return false;
         }
         // The last word decides: attributeQuery is a query.
@@ -48,7 +48,7 @@ public final class MessageNames {
 
     /** Whether any part of a key suggests a message: {@code menu.stock.clear}, {@code clear_label}. */
     public static boolean isKey(String key) {
-        return !SqlShapes.isSqlName(key) && Stream.of(key.split("[^\\p{L}]")).anyMatch(MessageNames::isOne);
+        return !SqlValues.isSqlName(key) && Stream.of(key.split("[^\\p{L}]")).anyMatch(MessageNames::isOne);
     }
 
     /** Whether a variable, a field or a call's receiver is named so. */

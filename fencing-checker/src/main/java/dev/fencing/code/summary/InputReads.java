@@ -12,14 +12,13 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.code.value.Callee;
+import dev.fencing.rule.parse.StatementKinds;
 import dev.fencing.text.Expansion;
+import dev.fencing.text.TextExpression;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** Finds the calls that return data from a database or from another service. */
 public final class InputReads {
-
-    private static final Pattern QUERY = Pattern.compile("(?is)\\s*+(?:(?:SELECT|WITH)\\b.*\\b)?FROM\\b");
 
     private final ProgramIndex module;
     private final MethodSummaries summaries;
@@ -38,13 +37,19 @@ public final class InputReads {
         }
         return site.is(Operation.Fetches.class)
                 || body.executedBy(call).stream()
-                        .flatMap(each -> Expansion.strings(each.use().text()))
-                        .anyMatch(sql -> QUERY.matcher(sql).lookingAt())
+                        .anyMatch(each -> isQuery(each.use().text()))
                 || (QueryResults.isQuery(Trees.methodOf(call)) && isRepository(site.owner()))
                 || site.callee()
                         .filter(callee -> !callee.isVoid() && !callee.claims() && !summaries.isJob(callee))
                         .filter(callee -> readers.get(callee).contains(true))
                         .isPresent();
+    }
+
+    private boolean isQuery(TextExpression sql) {
+        return Expansion.strings(sql).anyMatch(StatementKinds::mayBeQuery)
+                && Expansion.of(sql).stream()
+                        .anyMatch(
+                                each -> StatementKinds.isTableQuery(module.sql().parse(each.atUse())));
     }
 
     private boolean isRepository(String type) {

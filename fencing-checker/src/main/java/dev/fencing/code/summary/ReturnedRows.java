@@ -8,23 +8,21 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.parse.StatementKinds;
 import dev.fencing.text.Expansion;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** What a statement that returns rows gives its caller when its write is rejected. */
 final class ReturnedRows {
-
-    /** A query around a write may return a row regardless, such as a count. */
-    private static final Pattern WRITE = Pattern.compile("(?i)\\s*+(UPDATE|DELETE|INSERT|MERGE)\\b");
 
     private ReturnedRows() {}
 
     static RejectionSummary of(MethodState body, Expression call, SqlUse use) {
         String method = Trees.methodOf(call);
         if (use.library().filter(QueryResults::isReactive).isPresent()
-                || !Expansion.strings(use.text())
-                        .allMatch(sql -> WRITE.matcher(sql).lookingAt())) {
+                || !Expansion.of(use.text()).stream()
+                        .map(each -> body.module().sql().parse(each.atUse()))
+                        .allMatch(StatementKinds::returnsOnlyWrittenRows)) {
             return RejectionSummary.returning(Fact.OPAQUE);
         }
         if (QueryResults.executesForOneRow(method)) {

@@ -29,11 +29,11 @@ public record RowAccess(TableName table, boolean locks, List<Span> stored, List<
         List<RowAccess> accesses = new ArrayList<>();
         for (Alternative text : Expansion.of(use.text())) {
             ParsedSql sql = parser.parse(text.atUse());
-            UpdateParameters.of(sql)
-                    .flatMap(update -> declarations
-                            .fenced(update.table())
-                            .map(table -> update(table.name(), update, use, Placeholders.in(sql))))
-                    .ifPresent(accesses::add);
+            for (UpdateParameters update : UpdateParameters.of(sql)) {
+                declarations
+                        .fenced(update.table())
+                        .ifPresent(table -> accesses.add(update(table.name(), update, use, Placeholders.in(sql))));
+            }
             for (TableName read : TableReads.in(sql)) {
                 declarations
                         .fenced(read)

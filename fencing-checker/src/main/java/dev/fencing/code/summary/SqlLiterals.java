@@ -1,22 +1,14 @@
 package dev.fencing.code.summary;
 
 import dev.fencing.code.tree.Expression;
+import dev.fencing.rule.classify.SqlShapes;
 import dev.fencing.table.Declarations;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** Recognises the string literals that may be part of a write: those with a write verb or a declared table. */
 public final class SqlLiterals {
-    private static final List<String> VERBS =
-            List.of("update", "delete", "insert", "merge", "replace", "truncate", "upsert", "copy", "load");
-
-    /** The start of a write, or a verb to which the table may be appended. */
-    private static final Pattern WRITE = Pattern.compile("(?:^|[;()>/\\n])\\s{0,200}+(?:" + String.join("|", VERBS)
-            + ")\\s|\\b(?:delete\\s+from|insert\\s+into|merge\\s+into|truncate|update\\s+\\S+\\s+set)\\b");
-
     private final Set<String> tables = new HashSet<>();
 
     public SqlLiterals(Declarations declared) {
@@ -37,17 +29,12 @@ public final class SqlLiterals {
                 return true;
             }
         }
-        for (String verb : VERBS) {
-            if (lower.contains(verb)) {
-                return WRITE.matcher(lower).find();
-            }
-        }
-        return false;
+        return SqlShapes.mayContainWrite(lower);
     }
 
     /**
-     * Searches the source text after each quote, up to the next quote or line end, which is cheaper than walking the
-     * tree.
+     * Whether Java source text contains a string literal that looks like SQL. It searches the text after each quote, up
+     * to the next quote or line end, which is cheaper than walking the syntax tree.
      */
     boolean occurIn(String source) {
         for (int quote = source.indexOf('"'); quote >= 0; ) {

@@ -39,6 +39,13 @@ public final class WriteClassifier {
                 && Expansion.of(use.text()).stream().anyMatch(each -> isAny(use, each, UpdateCountRules::areFenced));
     }
 
+    /** Whether executed SQL may insert rows into a fenced table. */
+    public boolean insertsFenced(SqlUse use) {
+        return use.isRun()
+                && Expansion.of(use.text()).stream()
+                        .anyMatch(each -> isAny(use, each, UpdateCountRules::insertsFenced));
+    }
+
     private boolean isAny(SqlUse use, Alternative text, BiPredicate<UpdateCountRules, ParsedSql> wanted) {
         Budget.spend(10L * text.atUse().length());
         return MapperScripts.of(text, use.language()).orElse(List.of()).stream()

@@ -15,6 +15,7 @@ import dev.fencing.write.Target;
 import dev.fencing.write.Write;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a statement's update count can show that the worker was fenced out. The count of a plain INSERT
@@ -39,6 +40,15 @@ public final class UpdateCountRules {
     /** Whether any statement writes a fenced table, including by a plain insert. */
     public boolean areFenced(ParsedSql sql) {
         return anyWrite(sql, (write, table) -> declarations.fenced(table).isPresent());
+    }
+
+    /** Whether any statement may insert rows into a fenced table. */
+    public boolean insertsFenced(ParsedSql sql) {
+        return anyWrite(
+                sql,
+                (write, table) -> declarations.fenced(table).isPresent()
+                        && Stream.of("INSERT", "MERGE", "REPLACE", "UPSERT")
+                                .anyMatch(verb -> write.at().is(0, verb)));
     }
 
     private static boolean anyWrite(ParsedSql sql, BiPredicate<Write.ToTable, TableName> test) {

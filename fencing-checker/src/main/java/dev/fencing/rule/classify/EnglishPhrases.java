@@ -3,8 +3,8 @@ package dev.fencing.rule.classify;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.TokenCursor;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -51,34 +51,34 @@ final class EnglishPhrases {
         return occurIn(expression, true);
     }
 
-    private static boolean occurIn(Tokens clauses, boolean expression) {
-        int depth = 0;
-        boolean inExpression = expression;
-        Optional<Token> before = Optional.empty();
-        for (Token token : clauses.list()) {
-            if (token.is("(")) {
-                depth++;
-            } else if (token.is(")")) {
-                depth--;
-            } else if (depth == 0) {
-                boolean startsExpression = token.is("SET") || token.is("WHERE") || token.is("VALUES");
-                if (isPunctuationColon(clauses, token)
-                        || (inExpression && !startsExpression && isMisplacedWord(before, token))) {
-                    return true;
-                }
-                inExpression = startsExpression || (inExpression && !isOneOf(CLAUSE_KEYWORDS, token));
+    /** Searches the tokens outside parentheses. The search ends at a parenthesis that has no partner. */
+    private static boolean occurIn(Tokens clauses, boolean startsInExpression) {
+        TokenCursor code = TokenCursor.of(clauses);
+        boolean inExpression = startsInExpression;
+        int i = 0;
+        while (i < code.size()) {
+            if (code.isAny(i, "(", ")")) {
+                i = code.closing(i) < 0 ? code.size() : code.next(i);
+                continue;
             }
-            before = Optional.of(token);
+            Token token = code.get(i);
+            boolean startsExpression = code.isAny(i, "SET", "WHERE", "VALUES");
+            if (isPunctuationColon(clauses, token)
+                    || (inExpression && !startsExpression && i > 0 && isMisplacedWord(code.get(i - 1), token))) {
+                return true;
+            }
+            inExpression = startsExpression || (inExpression && !isOneOf(CLAUSE_KEYWORDS, token));
+            i++;
         }
         return false;
     }
 
     /** Whether a word appears where SQL needs an operator, a comma or the next clause. */
-    private static boolean isMisplacedWord(Optional<Token> before, Token word) {
-        if (before.filter(is -> is.is("IS")).isPresent()) {
+    private static boolean isMisplacedWord(Token before, Token word) {
+        if (before.is("IS")) {
             return mayBeEnglish(word) && !isOneOf(AFTER_IS, word);
         }
-        return isNonKeyword(word) && before.filter(EnglishPhrases::endsValue).isPresent();
+        return isNonKeyword(word) && endsValue(before);
     }
 
     private static boolean endsValue(Token token) {

@@ -3,6 +3,7 @@ package dev.fencing.rule.classify;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.write.Write;
 
 /** Decides whether the text after a verb and a table name continues like SQL or like English. */
@@ -201,12 +202,10 @@ final class StatementForms {
                 || has(rest, "DEFAULT");
     }
 
+    /** Returns the tokens inside the leading parenthesis, or all that follow it if it is never closed. */
     private static Tokens inParentheses(Tokens list) {
-        int end = 1;
-        while (end < list.size() && !list.is(end, ")")) {
-            end++;
-        }
-        return list.part(1, end);
+        int close = TokenCursor.of(list).closing(0);
+        return list.part(1, close < 0 ? list.size() : close);
     }
 
     private static boolean has(Tokens tokens, String keyword) {

@@ -3,9 +3,11 @@ package dev.fencing.rule.context;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.Dialect;
-import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sql.Tokens;
 import dev.fencing.sql.lex.Lexer;
+import dev.fencing.sql.syntax.ObjectName;
+import dev.fencing.sql.syntax.Select;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
 import dev.fencing.write.Target;
@@ -22,8 +24,6 @@ import java.util.stream.Collectors;
  */
 public final class ConfiguredTables {
 
-    private static final Pattern SOURCE = Pattern.compile("(?i)\\b(?:FROM|JOIN)\\s+([^\\s,();]+)");
-
     private ConfiguredTables() {}
 
     /**
@@ -34,7 +34,15 @@ public final class ConfiguredTables {
         if (configured.isEmpty()) {
             return sql;
         }
-        return sql.rewrittenAs(substitute(sql.text(), sql.writes(), configured, new DeclaredTables(declarations)));
+        DeclaredTables tables = new DeclaredTables(declarations);
+        SqlText resolved = sql.text();
+        for (Write write : sql.writes()) {
+            if (write instanceof Write.ToTable toTable
+                    && toTable.target().name() instanceof Target.Name.Partial partial) {
+                resolved = substitute(resolved, toTable.target().written(), partial, configured, tables);
+            }
+        }
+        return sql.rewrittenAs(resolved);
     }
 
     /**
@@ -47,49 +55,44 @@ public final class ConfiguredTables {
             return value;
         }
         BoundValue.Selected selected = value.selected().get();
-        SqlText query = selected.query().text();
-        List<String> unknown = SOURCE.matcher(query.text())
-                .results()
-                .map(match -> match.group(1))
-                .filter(name -> name.indexOf(SqlText.HOLE) >= 0)
+        List<ObjectName> computed = Select.allIn(selected.query()).stream()
+                .flatMap(select -> select.from().sources().stream())
+                .flatMap(source -> source.name().stream())
+                .filter(name -> name.tokens().asWritten().indexOf(SqlText.HOLE) >= 0)
                 .toList();
-        if (unknown.size() != 1) {
+        if (computed.size() != 1 || computed.get(0).pattern().isEmpty()) {
             return value;
         }
-        // Put the name in a dummy DELETE, so that it is resolved by the same code as the target of a write.
-        SqlText write = SqlText.builder()
-                .appendWithHoles("DELETE FROM " + unknown.get(0), 0)
-                .build();
-        SqlText resolved = substitute(
-                query, ParsedSql.ofString(new SqlSource("", write, dialect)).writes(), configured, tables);
+        ObjectName.Pattern known = computed.get(0).pattern().orElseThrow();
+        Target.Name.Partial partial = new Target.Name.Partial(known.prefix(), known.middle(), known.suffix());
+        SqlText resolved = substitute(selected.query().text(), computed.get(0).tokens(), partial, configured, tables);
         return value.with(
                 new BoundValue.Selected(Lexer.tokens(resolved, dialect), selected.column(), token -> Optional.empty()));
     }
 
     /**
-     * Takes the computed table names that {@code writes} target, and replaces them in {@code text} with configured
-     * tables.
+     * Replaces the computed table name {@code written} throughout {@code text}, if exactly one configured table fits
+     * its known parts. Otherwise returns {@code text}.
      */
     private static SqlText substitute(
-            SqlText text, List<Write> writes, List<TableName> configured, DeclaredTables tables) {
-        SqlText resolved = text;
-        for (Write write : writes) {
-            if (write instanceof Write.ToTable toTable
-                    && toTable.target().name() instanceof Target.Name.Partial partial) {
-                List<TableName> candidates = tables.possible(partial).stream()
-                        .map(DeclaredTable::name)
-                        .filter(name -> configured.stream().anyMatch(name::matches))
-                        .distinct()
-                        .toList();
-                if (candidates.size() == 1) {
-                    resolved = replace(resolved, toTable.target().written().asWritten(), candidates.get(0));
-                }
-            }
-        }
-        return resolved;
+            SqlText text,
+            Tokens written,
+            Target.Name.Partial partial,
+            List<TableName> configured,
+            DeclaredTables tables) {
+        List<TableName> candidates = tables.possible(partial).stream()
+                .map(DeclaredTable::name)
+                .filter(name -> configured.stream().anyMatch(name::matches))
+                .distinct()
+                .toList();
+        return candidates.size() == 1 ? replace(text, written.asWritten(), candidates.get(0)) : text;
     }
 
-    /** Replaces the name where it is a table or qualifies a column, but not where it is a schema or a value. */
+    /**
+     * Replaces a computed name where it is a table ({@code FROM name}) or qualifies a column ({@code name.sku}), but
+     * not where it is a schema ({@code FROM name.jobs}) or a value. It searches the text, because the parser leaves
+     * column references inside expressions unparsed.
+     */
     private static SqlText replace(SqlText text, String written, TableName table) {
         String part = "[\\w" + SqlText.HOLE + "]";
         Pattern name = Pattern.compile("(?i)(\\b(?:UPDATE|INTO|FROM|JOIN|MERGE|ONLY|TABLE|TRUNCATE)\\s+)?(?<!" + part

@@ -12,8 +12,6 @@ import java.util.Optional;
 /** Finds the tables that a query reads. */
 public final class TableReads {
 
-    private static final List<String> LOCKING = List.of("UPDATE", "SHARE", "UPDLOCK", "XLOCK", "HOLDLOCK");
-
     private TableReads() {}
 
     /** Returns the tables of a query, including those in joins, subqueries and WITH; none if it is not a query. */
@@ -30,12 +28,26 @@ public final class TableReads {
                 .toList();
     }
 
-    /** Whether any part of a query locks rows. */
+    /** Whether any part of a query locks rows: by a locking clause, by a table hint, or by an UPDATE inside WITH. */
     public static boolean locksRows(ParsedSql sql) {
-        return sql.tokens().list().stream().anyMatch(token -> LOCKING.stream().anyMatch(token::is));
+        return Select.allIn(sql.tokens()).stream().anyMatch(TableReads::locksRows)
+                || Query.of(sql.tokens()).with().stream()
+                        .anyMatch(table -> table.query().is(0, "UPDATE"));
     }
 
-    /** Returns the table name as written, if the text is one SELECT of one table. The name may contain holes. */
+    private static boolean locksRows(Select select) {
+        // Db2 locks with a final clause such as WITH RS USE AND KEEP UPDATE LOCKS.
+        return !select.locks().isEmpty()
+                || select.clause("WITH")
+                        .filter(clause -> clause.is(clause.size() - 1, "LOCKS"))
+                        .isPresent()
+                || select.from().sources().stream().anyMatch(source -> source.hasHint("UPDLOCK", "XLOCK", "HOLDLOCK"));
+    }
+
+    /**
+     * If the text is a single SELECT from a single table, returns that table's name as written. A part of the name that
+     * is computed at run time appears as {@link dev.fencing.sql.SqlText#HOLE}.
+     */
     public static Optional<String> onlyTable(ParsedSql sql) {
         if (sql.statements().size() != 1) {
             return Optional.empty();

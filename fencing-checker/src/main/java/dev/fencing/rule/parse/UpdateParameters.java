@@ -1,29 +1,37 @@
 package dev.fencing.rule.parse;
 
+import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.ObjectName;
+import dev.fencing.sql.syntax.Select;
 import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.TableName;
+import dev.fencing.write.Assignment;
+import dev.fencing.write.Target;
+import dev.fencing.write.Write;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.BitSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
-/** The target of an UPDATE statement, and the role of each of its bind parameters in order. */
+/**
+ * A table that an UPDATE writes, and what the UPDATE does with each bind parameter.
+ *
+ * @param parameters all parameters of the SQL string, in order
+ */
 public record UpdateParameters(TableName table, List<Parameter> parameters) {
 
     /** What an UPDATE does with a parameter. */
     public enum Role {
-        /** It is part of a new value. */
+        /** The parameter is part of a column's new value, as in {@code SET quantity = ?}. */
         STORED,
-
-        /** It is the expected old value of an assigned column, as in a compare-and-set. */
+        /**
+         * The parameter is the expected old value of an assigned column, as in the compare-and-set {@code SET quantity
+         * = 5 WHERE quantity = ?}.
+         */
         COMPARED,
-
-        /** It selects the rows. */
+        /** Any other parameter. It usually selects rows, as in {@code WHERE sku = ?}. */
         KEY
     }
 
@@ -34,31 +42,53 @@ public record UpdateParameters(TableName table, List<Parameter> parameters) {
         parameters = List.copyOf(parameters);
     }
 
-    /** Returns nothing unless the text starts with UPDATE and a table name. */
-    public static Optional<UpdateParameters> of(ParsedSql sql) {
-        Tokens tokens = sql.tokens();
-        return tokens.is(0, "UPDATE") && tokens.size() > 1
-                ? ObjectName.at(TokenCursor.of(tokens), 1)
-                        .flatMap(name -> TableName.parse(name.tokens().asWritten()))
-                        .map(table -> new UpdateParameters(table, parameters(tokens)))
-                : Optional.empty();
+    /** Returns one entry for each known table that the statement updates; none if it is not an UPDATE. */
+    public static List<UpdateParameters> of(ParsedSql sql) {
+        List<UpdateParameters> updates = new ArrayList<>();
+        for (Write.ToTable write : StatementKinds.mainUpdates(sql)) {
+            if (write.target().name() instanceof Target.Name.Known known) {
+                updates.add(new UpdateParameters(known.table(), parameters(TokenCursor.of(sql.tokens()), write)));
+            }
+        }
+        return updates;
     }
 
-    private static List<Parameter> parameters(Tokens tokens) {
+    private static List<Parameter> parameters(TokenCursor code, Write.ToTable write) {
+        BitSet stored = newValueOffsets(write);
+        Set<String> assigned = write instanceof Write.Update update
+                ? update.assignments().stream().map(Assignment::column).collect(Collectors.toSet())
+                : Set.of();
         List<Parameter> parameters = new ArrayList<>();
-        Set<String> assigned = new HashSet<>();
-        boolean inCondition = false;
-        for (int i = 2; i < tokens.size(); i++) {
-            inCondition |= tokens.is(i, "WHERE");
-            String column = tokens.is(i - 1, "=") ? tokens.get(i - 2).value().toLowerCase(Locale.ROOT) : "";
-            if (!inCondition && !column.isEmpty()) {
-                assigned.add(column);
-            }
-            if (tokens.get(i).kind() == TokenKind.PARAMETER) {
-                Role inWhere = assigned.contains(column) ? Role.COMPARED : Role.KEY;
-                parameters.add(new Parameter(tokens.get(i).value(), inCondition ? inWhere : Role.STORED));
+        for (int i = 0; i < code.size(); i++) {
+            Token token = code.get(i);
+            if (token.kind() == TokenKind.PARAMETER) {
+                // Match "column = ?" directly. BooleanExpression would not find it inside CASE or a subquery, or next
+                // to text that is computed at run time.
+                boolean compared =
+                        code.is(i - 1, "=") && code.isName(i - 2) && assigned.contains(code.lowerCase(i - 2));
+                Role role = stored.get(token.start()) ? Role.STORED : compared ? Role.COMPARED : Role.KEY;
+                parameters.add(new Parameter(token.value(), role));
             }
         }
         return parameters;
+    }
+
+    /**
+     * Returns the character offsets at which a parameter may supply a new value. These are all offsets between UPDATE
+     * and its WHERE, which includes {@code FROM (VALUES (?, ?)) v}, except for join conditions and the WHERE clauses of
+     * subqueries.
+     */
+    private static BitSet newValueOffsets(Write.ToTable write) {
+        TokenCursor statement = TokenCursor.of(write.at());
+        Tokens beforeWhere = statement.part(0, statement.find(0, statement.size(), "WHERE"));
+        BitSet offsets = new BitSet();
+        offsets.set(beforeWhere.start(), beforeWhere.end());
+        Select.allIn(beforeWhere)
+                .forEach(select ->
+                        offsets.clear(select.where().start(), select.where().end()));
+        if (write instanceof Write.Update update) {
+            update.condition().parts().forEach(part -> offsets.clear(part.start(), part.end()));
+        }
+        return offsets;
     }
 }

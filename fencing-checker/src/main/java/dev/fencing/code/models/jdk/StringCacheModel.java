@@ -1,6 +1,6 @@
 package dev.fencing.code.models.jdk;
 
-import dev.fencing.code.heuristics.SqlShapes;
+import dev.fencing.code.heuristics.SqlValues;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
@@ -36,7 +36,7 @@ public record StringCacheModel(MethodState body, Evaluator evaluator) implements
         Value key = evaluator.read(call.arguments().get(0));
         evaluator.consume(key, call.arguments().get(0).span(), false);
         return Optional.of(Optional.of(evaluator.closures().lambda(compute, Optional.of(key)))
-                .filter(SqlShapes::isWhole)
+                .filter(SqlValues::isWhole)
                 .flatMap(Value.DeclaredText::textOf)
                 .map(text -> StringModel.approximate(new Value.DeclaredText(text)))
                 .orElseGet(() -> evaluator.opaque(call)));

@@ -1,0 +1,64 @@
+package dev.fencing.code.heuristics;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.code.value.Value;
+import dev.fencing.rule.classify.SqlShapes;
+import dev.fencing.text.Alternative;
+import dev.fencing.text.Expansion;
+import dev.fencing.text.TextExpression;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** Applies the tests of {@link SqlShapes} to the abstract values of the Java analysis. */
+public final class SqlValues {
+
+    private static final Pattern STATEMENT = Pattern.compile("(?i).*sql.*|statement|stmt");
+
+    private SqlValues() {}
+
+    /** Whether every possible string is a whole statement, such as {@code "SELECT sku FROM stock"}. */
+    public static boolean isWhole(Value value) {
+        return allStringsMatch(value, SqlShapes::isWholeStatement);
+    }
+
+    /** Whether every possible string starts with a write verb such as UPDATE. */
+    public static boolean isWrite(Value value) {
+        return allStringsMatch(value, SqlShapes::isWrite);
+    }
+
+    /** Whether every possible string is a write verb followed by unknown text, as in {@code "update " + rest}. */
+    public static boolean isVerb(Value value) {
+        return allStringsMatch(value, SqlShapes::isBareVerb);
+    }
+
+    /** Whether the value is a string of which no word is known. */
+    public static boolean isUnknown(Value value) {
+        return value instanceof Value.Text text
+                && Expansion.strings(text.text()).allMatch(Alternative::isUnknown);
+    }
+
+    /** Whether one string is contained in another. */
+    public static boolean isPart(TextExpression part, TextExpression whole) {
+        if (TextExpression.growth(part, whole).isPresent()) {
+            return true;
+        }
+        List<String> all = Expansion.strings(whole).toList();
+        return Expansion.strings(part)
+                .allMatch(text -> all.stream().anyMatch(each -> {
+                    Budget.spend(1 + each.length() / 64);
+                    return each.contains(text);
+                }));
+    }
+
+    /** Whether the name of a Java parameter, such as {@code sql} or {@code stmt}, suggests that it takes SQL. */
+    public static boolean isSqlName(String parameter) {
+        return STATEMENT.matcher(parameter).matches();
+    }
+
+    private static boolean allStringsMatch(Value value, Predicate<String> test) {
+        return Value.DeclaredText.textOf(value)
+                .filter(text -> Expansion.strings(text).allMatch(test))
+                .isPresent();
+    }
+}

@@ -1,0 +1,89 @@
+package dev.fencing.rule.parse;
+
+import dev.fencing.sql.syntax.Select;
+import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.syntax.WithClause;
+import dev.fencing.write.Write;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Tells the Java analysis what kind of statement a SQL string starts with. Leading comments are skipped. The <em>main
+ * verb</em> is the first keyword, or the keyword after a WITH clause, such as UPDATE in {@code WITH s AS (SELECT …)
+ * UPDATE …}.
+ */
+public final class StatementKinds {
+
+    /** Matches the first keyword of a query, or the first characters of a comment that may precede it. */
+    private static final Pattern QUERY_START = Pattern.compile("(?i)\\s*+(?:SELECT|WITH|FROM|/\\*|--|#)");
+
+    private StatementKinds() {}
+
+    /** A quick test that needs no parsing. If it is false, {@link #isTableQuery} is false too. */
+    public static boolean mayBeQuery(String text) {
+        return QUERY_START.matcher(text).lookingAt();
+    }
+
+    /**
+     * Whether the statement starts with SELECT or WITH, selects from a table and returns rows. That excludes
+     * {@code SELECT now()}, and {@code WITH … INSERT} without RETURNING. An HQL query may also start with FROM.
+     */
+    public static boolean isTableQuery(ParsedSql sql) {
+        TokenCursor code = TokenCursor.of(sql.tokens());
+        int verb = mainVerb(code);
+        if (isWriteVerb(code, verb) && code.find(verb, code.size(), "RETURNING", "OUTPUT") == code.size()) {
+            return false;
+        }
+        return code.is(0, "FROM")
+                || (code.isAny(0, "SELECT", "WITH")
+                        && Select.allIn(code.tokens()).stream()
+                                .anyMatch(select -> !select.from().isEmpty()));
+    }
+
+    /**
+     * Whether the statement returns no row if its write changes none, as {@code UPDATE … RETURNING sku} does. This is
+     * not known for a write inside WITH: {@code WITH u AS (UPDATE …) SELECT count(*) FROM u} always returns a row.
+     */
+    public static boolean returnsOnlyWrittenRows(ParsedSql sql) {
+        TokenCursor code = TokenCursor.of(sql.tokens());
+        int verb = mainVerb(code);
+        return isWriteVerb(code, verb)
+                && (verb == 0 || sql.writes().stream().allMatch(write -> startsAt(write, code, verb)));
+    }
+
+    /** If the main verb is UPDATE, returns the names of the updated tables or entities, exactly as written. */
+    public static List<String> updatedNames(ParsedSql sql) {
+        return mainUpdates(sql).stream()
+                .map(write -> write.target().written().asWritten())
+                .toList();
+    }
+
+    /**
+     * If the main verb is UPDATE, returns its writes, one for each table that it updates. Otherwise returns an empty
+     * list without parsing the writes.
+     */
+    static List<Write.ToTable> mainUpdates(ParsedSql sql) {
+        TokenCursor code = TokenCursor.of(sql.tokens());
+        int verb = mainVerb(code);
+        if (!code.is(verb, "UPDATE")) {
+            return List.of();
+        }
+        return sql.writes().stream()
+                .filter(write -> write instanceof Write.ToTable && startsAt(write, code, verb))
+                .map(Write.ToTable.class::cast)
+                .toList();
+    }
+
+    private static boolean isWriteVerb(TokenCursor code, int i) {
+        return code.isAny(i, "UPDATE", "DELETE", "INSERT", "MERGE");
+    }
+
+    private static int mainVerb(TokenCursor code) {
+        return WithClause.at(code, 0, code.size()).map(WithClause::end).orElse(0);
+    }
+
+    private static boolean startsAt(Write write, TokenCursor code, int verb) {
+        return write.at().text().equals(code.tokens().text())
+                && write.at().start() == code.get(verb).start();
+    }
+}
