@@ -24,7 +24,7 @@ public sealed interface Acknowledgement {
     /** The job's row does not exist. */
     record MissingJob(FencingToken token) implements Acknowledgement {}
 
-    /** Returns the token that was presented. */
+    /** Returns the token of the claim that the operation was for. */
     FencingToken token();
 
     /** Returns whether the claim was current. */

@@ -24,13 +24,18 @@ record Acknowledger(DataSource dataSource, Dialect dialect, JobStatements statem
             if (!isSent.get() || !Failures.mayHaveTakenEffect(e)) {
                 throw e;
             }
-            return answered(repeat(statement, token, work, e), ClaimState.Step.ENDED);
+            return recordAnswer(repeat(statement, token, work, e), ClaimState.Step.ENDED);
         }
     }
 
-    /** The first answer was lost, so a refusal may be the effect of the first attempt. */
+    /**
+     * Sends an acknowledgement again after the connection broke during the first attempt. A refusal may now be the
+     * effect of that attempt, so a job that already has the intended status counts as accepted.
+     *
+     * @throws OutcomeUnknownException if the job's row does not show whether the first attempt took effect
+     */
     private Acknowledgement repeat(
-            String statement, FencingToken token, Jdbc.Work<Acknowledgement> work, SQLException lost)
+            String statement, FencingToken token, Jdbc.Work<Acknowledgement> work, SQLException firstFailure)
             throws SQLException {
         try {
             Acknowledgement answer = Jdbc.inOwnStatement(dataSource, work);
@@ -38,16 +43,16 @@ record Acknowledger(DataSource dataSource, Dialect dialect, JobStatements statem
                     && statements.setsStatus(statement, notHeld.status())) {
                 return new Acknowledgement.Accepted(token);
             }
-            boolean hidesEffect = answer instanceof Acknowledgement.MissingJob
+            boolean isAmbiguous = answer instanceof Acknowledgement.MissingJob
                     || !isFinal(statement)
                     || token.state().isNamedLease();
-            if (answer.isAccepted() || !hidesEffect) {
+            if (answer.isAccepted() || !isAmbiguous) {
                 return answer;
             }
         } catch (SQLException e) {
-            lost.addSuppressed(e);
+            firstFailure.addSuppressed(e);
         }
-        throw new OutcomeUnknownException(token, lost);
+        throw new OutcomeUnknownException(token, firstFailure);
     }
 
     private static boolean isFinal(String statement) {
@@ -63,13 +68,13 @@ record Acknowledger(DataSource dataSource, Dialect dialect, JobStatements statem
             if (!SERIALIZATION_FAILURE.equals(e.getSQLState())) {
                 throw e;
             }
-            // Above READ COMMITTED, the statement can collide with the claim's own renewal.
+            // Above READ COMMITTED, a concurrent renewal of this claim causes a serialization failure. Retry once.
             answer = Jdbc.inOwnStatement(dataSource, work);
         }
-        return answered(answer, ClaimState.Step.ENDED);
+        return recordAnswer(answer, ClaimState.Step.ENDED);
     }
 
-    /** Joins the caller's transaction. */
+    /** Sends an acknowledgement on the caller's connection, as part of its transaction if it has one. */
     Acknowledgement send(Connection connection, String statement, FencingToken token, Object... values)
             throws SQLException {
         ClaimState.Phase next = connection.getAutoCommit()
@@ -77,7 +82,7 @@ record Acknowledger(DataSource dataSource, Dialect dialect, JobStatements statem
                 : new ClaimState.Uncommitted(connection, isFinal(statement));
         token.state().sending(connection);
         try {
-            return answered(statements.acknowledge(connection, statement, token, values), next);
+            return recordAnswer(statements.acknowledge(connection, statement, token, values), next);
         } catch (SQLException e) {
             if (next instanceof ClaimState.Uncommitted) {
                 token.state().notEnded();
@@ -87,7 +92,7 @@ record Acknowledger(DataSource dataSource, Dialect dialect, JobStatements statem
     }
 
     List<Acknowledgement> completeAll(List<FencingToken> tokens) throws SQLException {
-        // All are checked first, so that a refused batch leaves no claim marked as ending.
+        // Check every token before marking any, so that an exception leaves no claim in the state ENDING.
         for (FencingToken token : tokens) {
             token.state().requireNoOtherTransaction(Optional.empty());
         }
@@ -100,7 +105,7 @@ record Acknowledger(DataSource dataSource, Dialect dialect, JobStatements statem
                 tokens.get(0).state().lease(),
                 connection -> statements.acknowledgeAll(connection, JobStatements.COMPLETE, tokens));
         return answers.stream()
-                .map(answer -> answered(answer, ClaimState.Step.ENDED))
+                .map(answer -> recordAnswer(answer, ClaimState.Step.ENDED))
                 .toList();
     }
 
@@ -111,8 +116,8 @@ record Acknowledger(DataSource dataSource, Dialect dialect, JobStatements statem
         return answer;
     }
 
-    private Acknowledgement answered(Acknowledgement answer, ClaimState.Phase ifAccepted) {
-        answer.token().state().answered(answer, ifAccepted);
+    private Acknowledgement recordAnswer(Acknowledgement answer, ClaimState.Phase ifAccepted) {
+        answer.token().state().recordAnswer(answer, ifAccepted);
         return report(answer);
     }
 }

@@ -112,7 +112,7 @@ public final class Arbiter {
     /**
      * Returns an arbiter whose {@link #claimDue} and {@link #completeAndClaimNext} take only jobs with one of these
      * values in a column, such as a queue or job type. Several filters must all match. Other methods are not affected,
-     * and one keeper can run the claims of all filters. Keep the result: it remembers its position in the queue.
+     * and one keeper can run the claims of all filters. Keep the result: it remembers where in the queue its next claim starts to look.
      *
      * @throws IllegalArgumentException if the column is not a plain identifier, or no value is given
      */
@@ -190,7 +190,7 @@ public final class Arbiter {
      * @throws IllegalStateException during a fenced transaction above READ COMMITTED that a renewal would fail
      */
     public Acknowledgement renew(FencingToken token, Duration lease) throws SQLException {
-        if (token.state().snapshots().get() > 0) {
+        if (token.state().snapshotTransactions().get() > 0) {
             throw new IllegalStateException("A renewal would fail the open fenced transaction, which runs above READ"
                     + " COMMITTED. Renew before the transaction, or run the job with a LeaseKeeper.");
         }
@@ -262,7 +262,7 @@ public final class Arbiter {
 
     /**
      * Sets every job with an expired lease back to pending. This is optional, since claims also take such jobs, but
-     * keeps the status column accurate for monitoring. Like a claim, it ends the sessions of paused holders.
+     * keeps the status column accurate for monitoring. Like a claim, it ends the database sessions of workers that are paused in a fenced transaction of such a job.
      *
      * @return the number of jobs changed
      */
@@ -272,7 +272,7 @@ public final class Arbiter {
 
     /**
      * Checks that the claim is current and locks it until the caller's transaction ends, which fences that
-     * transaction's inserts. Call it last in the transaction, because the lock delays renewals.
+     * transaction's inserts. Call it last in the transaction, because the lock on the job's row delays renewals.
      *
      * @throws IllegalStateException if the connection is in auto-commit mode
      */
@@ -288,7 +288,7 @@ public final class Arbiter {
     }
 
     /**
-     * As {@link Execution#inTransaction}, for a claim that no keeper runs.
+     * As {@link Execution#inTransaction}, for a claim that is not being run by a {@link LeaseKeeper}.
      *
      * @throws FencedOutException if the claim is not current; the transaction is rolled back
      * @throws OutcomeUnknownException if the answer to the commit was lost, and it may have taken effect
@@ -300,7 +300,10 @@ public final class Arbiter {
                 new TransactionFence(this, token, Optional.empty()), pool, OptionalInt.empty(), work);
     }
 
-    /** Renews in a transaction that has held up the keeper's renewals, so that it does not commit an expired lease. */
+    /**
+     * Renews the lease in the caller's transaction if the last background renewal found the job's row locked, as it is
+     * by this transaction. Otherwise the lease could already have expired when the commit frees the row.
+     */
     void renewIfBlocked(Connection connection, FencingToken token) throws SQLException {
         Optional<Duration> lease = token.state().blockedRenewal();
         if (lease.isPresent()) {
@@ -325,7 +328,7 @@ public final class Arbiter {
     /** Creates the job's row if necessary, and claims the job if it is free. */
     Optional<Claim> claimOrCreate(JobId job, String worker, Duration lease) throws SQLException {
         Jdbc.inOwnStatement(dataSource, connection -> {
-            // The insert would wait for a paused holder's lock.
+            // Read first: inserting an existing job would wait for a paused worker that has locked its row.
             if (statements.status(connection, job).isEmpty()) {
                 statements.enqueueIfAbsent(connection, job);
             }

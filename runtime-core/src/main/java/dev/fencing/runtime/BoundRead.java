@@ -36,7 +36,7 @@ public final class BoundRead {
     }
 
     /**
-     * Reads at most one row; see {@link #list(Connection, RowMapper)}. A missing row is not protected.
+     * Reads at most one row; see {@link #list(Connection, RowMapper)}. If no row matches, another worker can still insert one.
      *
      * @throws IllegalStateException if several rows match
      */
@@ -49,7 +49,7 @@ public final class BoundRead {
         return values.stream().findFirst();
     }
 
-    /** Runs a stamping read of at most one row in a transaction of its own. */
+    /** Reads at most one row in a transaction of its own. The read must be from {@link FencedRead#stamping}. */
     public <T> Optional<T> one(DataSource dataSource, RowMapper<T> mapper) throws SQLException {
         return inOwnTransaction(dataSource, connection -> one(connection, mapper));
     }
@@ -72,7 +72,7 @@ public final class BoundRead {
         }
     }
 
-    /** Runs a stamping read in a transaction of its own. */
+    /** Reads the rows in a transaction of its own. The read must be from {@link FencedRead#stamping}. */
     public <T> List<T> list(DataSource dataSource, RowMapper<T> mapper) throws SQLException {
         return inOwnTransaction(dataSource, connection -> list(connection, mapper));
     }

@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Cancels an execution: keeps the first reason, runs the cleanup callbacks once, and interrupts the handler.
  *
- * <p>The callbacks come first, because they abort calls that ignore interrupts. They may block on an unresponsive
+ * <p>The callbacks run before the interrupt, because they abort calls that ignore interrupts, such as a JDBC query. They may block on an unresponsive
  * database themselves, so they run on a separate thread and delay the interrupt by at most a second.
  */
 final class Cancellation {
 
     private static final Logger LOGGER = System.getLogger(Execution.class.getName());
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(1);
 
     private final FencingListener listener;
     private final Thread handler;
@@ -42,19 +42,19 @@ final class Cancellation {
         }
     }
 
-    void cancel(ExecutionCancelledException why) {
-        List<Runnable> todo;
+    void cancel(ExecutionCancelledException cause) {
+        List<Runnable> callbacks;
         synchronized (this) {
             if (reason != null || !isHandlerRunning) {
                 return;
             }
-            reason = why;
-            todo = List.copyOf(cleanups);
+            reason = cause;
+            callbacks = List.copyOf(cleanups);
         }
-        listener.cancelled(why);
-        cleanUp(todo);
+        listener.cancelled(cause);
+        cleanUp(callbacks);
         synchronized (this) {
-            if (isHandlerRunning && !isOwnVirtualThread()) {
+            if (isHandlerRunning && !isCalledByVirtualHandlerThread()) {
                 hasInterrupted = true;
                 handler.interrupt();
             }
@@ -72,8 +72,8 @@ final class Cancellation {
     }
 
     /**
-     * Prevents further interrupts and clears the one that cancellation has caused, so that it does not outlive the
-     * execution.
+     * Called when the handler has returned. Prevents further interrupts, and clears the thread's interrupt flag if the
+     * cancellation set it, so that the thread's next task is not interrupted.
      */
     void handlerReturned() {
         synchronized (this) {
@@ -85,10 +85,10 @@ final class Cancellation {
     }
 
     /**
-     * A handler that found the loss itself gets the exception anyway. On a virtual thread, an interrupt would also
-     * close the socket that its rollback needs.
+     * Whether the handler is cancelling its own execution, on a virtual thread. It is not interrupted then: it gets the
+     * cancellation as an exception anyway, and an interrupt would close the socket that its rollback needs.
      */
-    private boolean isOwnVirtualThread() {
+    private boolean isCalledByVirtualHandlerThread() {
         try {
             return Thread.currentThread() == handler
                     && (Boolean) Thread.class.getMethod("isVirtual").invoke(handler);
@@ -105,7 +105,7 @@ final class Cancellation {
         cleaner.setDaemon(true);
         cleaner.start();
         try {
-            cleaner.join(PATIENCE.toMillis());
+            cleaner.join(CLEANUP_TIMEOUT.toMillis());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * A worker's hold on a job: a fencing token and a lease.
  *
  * <p>The remaining lease is measured on the local monotonic clock from before the claim was sent, so it ends no later
- * than in the database. It is used only to stop early.
+ * than in the database. It only lets a worker stop early; fencing does not depend on it.
  */
 @CheckReturnValue
 public final class Claim {
@@ -55,12 +55,15 @@ public final class Claim {
         return deadline;
     }
 
-    /** The arbiter that made the claim, whose filter also applies to the claim that follows it. */
+    /** The arbiter that issued this claim. {@link Execution#completeAndClaimNext} uses its job filter. */
     Optional<Arbiter> source() {
         return source;
     }
 
-    /** A claim is executed once: a second execution would write with the epoch of the first. */
+    /**
+     * Records that the claim's execution starts. Throws the second time, because two executions with the same epoch
+     * could not fence each other out.
+     */
     void begin() {
         if (!begun.compareAndSet(false, true)) {
             throw new IllegalStateException(token + " has already been executed. A retry needs a new claim.");

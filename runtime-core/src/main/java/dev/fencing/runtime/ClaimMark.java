@@ -6,10 +6,11 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * Names a claim in the advisory locks by which other workers find its sessions. The dialect adds the identity of the
- * job table as the server resolves it, since two schemas can have a job with the same id and epoch.
+ * Identifies a claim in the advisory locks that its fenced transactions take. Other workers find the claim's database
+ * sessions by these locks. {@link Sessions} adds the job table's schema and name to each lock, since two schemas can
+ * have a job with the same id and epoch.
  *
- * <p>Workers of different releases must derive the same locks, so the digest must not change.
+ * <p>Workers of different releases must derive the same locks, so the hash in {@link #key} must not change.
  */
 record ClaimMark(JobTable jobs, JobId job, long epoch) {
 
@@ -17,7 +18,7 @@ record ClaimMark(JobTable jobs, JobId job, long epoch) {
         return new ClaimMark(jobs, token.jobId(), token.epoch());
     }
 
-    /** Returns 64 bits of a digest of the job's id, unrelated to those for another purpose. */
+    /** Hashes the job's id to a 64-bit lock key. Each purpose, such as "job" or "epoch", gives a different key. */
     long key(String purpose) {
         try {
             byte[] text = (purpose + ':' + job).getBytes(StandardCharsets.UTF_8);

@@ -9,9 +9,9 @@ import java.util.Optional;
  * @param job the job, or empty for the next ones that are due
  * @param limit the maximum number of jobs
  * @param leaseMicros the duration of the lease, in microseconds
- * @param scanStart if present, only pending jobs with this due time or a later one are scanned; see
+ * @param scanStart if present, the query looks only at pending jobs with this due time or a later one; see
  *     {@link ClaimScanCursor}
- * @param done if present, the claim whose job is completed first; if that is refused, nothing is claimed
+ * @param done if present, the token of a job to complete first; if the completion is refused, nothing is claimed
  * @param mayTakeOver if false, a dialect may ignore a job whose lease has expired, to save round trips
  */
 record ClaimRequest(

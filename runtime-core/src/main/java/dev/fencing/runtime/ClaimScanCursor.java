@@ -10,10 +10,9 @@ import java.util.concurrent.atomic.AtomicReference;
 /**
  * Remembers the due time at which this process's next claim starts to scan the queue.
  *
- * <p>The index begins with the dead entries of jobs that were claimed earlier. PostgreSQL removes them only when it
- * vacuums, and not while an older transaction is open, so each scan from the beginning would read them all. A claim
- * therefore starts where the last full batch started. The whole queue is scanned when a claim finds too few jobs, and
- * at least once a second, which bounds the wait of expired claims and of jobs that were inserted before the cursor.
+ * <p>The index of pending jobs begins with dead entries, left by jobs that were claimed earlier. PostgreSQL removes them only when it
+ * vacuums, and not while an older transaction is open, so each scan from the beginning would read them all. If a claim gets as many jobs as it asked for, the next one therefore starts at their earliest due time. The whole queue is scanned when a claim finds too few jobs, and
+ * at least once a second, so that expired jobs, and new jobs that are due before the cursor, do not wait for long.
  */
 final class ClaimScanCursor {
 
@@ -25,28 +24,31 @@ final class ClaimScanCursor {
     private volatile Position position = new Position(Optional.empty(), System.nanoTime());
 
     /** Returns the due time at which to start, or empty for a full scan. */
-    Optional<Instant> begin() {
-        Position seen = position;
-        return System.nanoTime() - seen.fullScanNanos < FULL_SCAN_NANOS ? seen.begin : Optional.empty();
+    Optional<Instant> scanStart() {
+        Position current = position;
+        return System.nanoTime() - current.fullScanNanos < FULL_SCAN_NANOS ? current.scanStart : Optional.empty();
     }
 
-    /** Whether it is time to look for expired jobs that claims skip. True for one caller per interval. */
+    /**
+     * Whether it is time for {@link Takeover#sweep}, which looks for expired jobs whose rows are locked. Returns true
+     * to one caller in each {@link #SWEEP_INTERVAL}.
+     */
     boolean isSweepDue() {
         Deadline next = Objects.requireNonNull(nextSweep.get());
         return next.hasPassed() && nextSweep.compareAndSet(next, Deadline.after(SWEEP_INTERVAL));
     }
 
-    /** Moves the cursor after a claim. */
-    void found(ClaimRequest request, List<ClaimedJob> claimed) {
+    /** Moves the cursor to the earliest due time of the claimed jobs, or resets it if there were too few. */
+    void advance(ClaimRequest request, List<ClaimedJob> claimed) {
         boolean isFullScan = request.scanStart().isEmpty();
-        Optional<Instant> begin = claimed.size() < request.limit()
+        Optional<Instant> scanStart = claimed.size() < request.limit()
                 ? Optional.empty()
                 : claimed.stream()
                         .map(ClaimedJob::dueSince)
                         .flatMap(Optional::stream)
                         .min(Instant::compareTo);
-        position = new Position(begin, isFullScan ? System.nanoTime() : position.fullScanNanos);
+        position = new Position(scanStart, isFullScan ? System.nanoTime() : position.fullScanNanos);
     }
 
-    private record Position(Optional<Instant> begin, long fullScanNanos) {}
+    private record Position(Optional<Instant> scanStart, long fullScanNanos) {}
 }

@@ -9,25 +9,29 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * What this process has done to end a claim. It travels with the token, so an execution also learns of an
- * acknowledgement that its handler made through an {@link Arbiter}. The fence never depends on it.
+ * What this process knows about a claim: its lease, its open fenced transactions, and whether it has been completed,
+ * failed or released. The token holds this object, so an execution also sees an acknowledgement that its handler sent
+ * directly through an {@link Arbiter}. Fencing never depends on this state; the database decides.
  */
 final class ClaimState {
 
-    /** How far the acknowledgement (complete, fail, retry or release) has got. */
+    /** The progress of the acknowledgement that ends the claim: a completion, failure, retry or release. */
     sealed interface Phase {}
 
     enum Step implements Phase {
         RUNNING,
-        /** Sent, with no answer so far. A refused renewal may be its effect. */
+        /**
+         * The acknowledgement has been sent but not answered. If a renewal is refused now, the acknowledgement may be
+         * the reason, so that does not mean that the claim is lost.
+         */
         ENDING,
         ENDED
     }
 
     /**
-     * Accepted in a transaction of the caller's, which may still roll back.
+     * The acknowledgement was accepted in the caller's transaction, which may still roll back.
      *
-     * @param isFinal whether the job cannot be claimed again once that commits
+     * @param isFinal true for a completion or failure, false for a retry or release
      */
     record Uncommitted(Connection connection, boolean isFinal) implements Phase {}
 
@@ -38,9 +42,9 @@ final class ClaimState {
     private volatile Deadline expiry = Deadline.after(Duration.ZERO);
     private volatile boolean isNamedLease;
     private volatile Optional<Route> route = Optional.empty();
-    private final AtomicInteger snapshots = new AtomicInteger();
+    private final AtomicInteger snapshotTransactions = new AtomicInteger();
 
-    /** Call after a claim or a renewal. */
+    /** Records the length and the end of the lease, after a claim or a renewal. */
     void leased(Duration length, Deadline end) {
         lease = length;
         expiry = end;
@@ -50,12 +54,12 @@ final class ClaimState {
         return lease;
     }
 
-    /** By the local clock, on which a lease ends no later than in the database. */
+    /** Whether the lease has expired by the local clock. It never expires later there than in the database. */
     boolean mayHaveExpired() {
         return expiry.hasPassed();
     }
 
-    /** Whether the job can be claimed again after it was completed. */
+    /** Whether this is a claim on a named lease, which can be claimed again after it was completed. */
     boolean isNamedLease() {
         return isNamedLease;
     }
@@ -64,7 +68,7 @@ final class ClaimState {
         isNamedLease = true;
     }
 
-    /** Where the claim was made. */
+    /** The database and schema in which the job was claimed. Its renewals must go there too. */
     Optional<Route> route() {
         return route;
     }
@@ -73,9 +77,12 @@ final class ClaimState {
         route = Optional.of(claimedAt);
     }
 
-    /** Counts the open fenced transactions that would fail if the job's row changed. */
-    AtomicInteger snapshots() {
-        return snapshots;
+    /**
+     * Counts the open fenced transactions that run above READ COMMITTED and would get a serialization failure if a
+     * renewal changed the job's row.
+     */
+    AtomicInteger snapshotTransactions() {
+        return snapshotTransactions;
     }
 
     Phase phase() {
@@ -107,7 +114,7 @@ final class ClaimState {
      * Throws if ending the job would make an open fenced transaction fail its claim check: its writes would roll back,
      * and the job might never run again.
      *
-     * @param connection where the job is to be ended; empty for a connection of the runtime's own
+     * @param connection the connection on which the job is to be ended; empty if the runtime borrows one itself
      */
     void requireNoOtherTransaction(Optional<Connection> connection) throws SQLException {
         for (RestrictedConnection transaction : openTransactions) {
@@ -119,7 +126,7 @@ final class ClaimState {
         }
     }
 
-    /** Call before an acknowledgement is sent on a connection of the runtime's own. */
+    /** Call before an acknowledgement is sent on a connection that the runtime borrows itself. */
     void sending() throws SQLException {
         requireNoOtherTransaction(Optional.empty());
         markEnding();
@@ -137,7 +144,7 @@ final class ClaimState {
         }
     }
 
-    synchronized void answered(Acknowledgement answer, Phase ifAccepted) {
+    synchronized void recordAnswer(Acknowledgement answer, Phase ifAccepted) {
         if (answer.isAccepted()) {
             phase = ifAccepted;
         } else {
@@ -145,14 +152,14 @@ final class ClaimState {
         }
     }
 
-    /** The acknowledgement had no effect, so a refused renewal again means that the claim is lost. */
+    /** Records that the acknowledgement had no effect. From now on, a refused renewal means that the claim is lost. */
     synchronized void notEnded() {
         if (phase == Step.ENDING) {
             phase = Step.RUNNING;
         }
     }
 
-    /** The length of the lease, if its last renewal found the job's row locked. */
+    /** Returns the length of the lease if the last renewal failed because the job's row was locked; otherwise empty. */
     Optional<Duration> blockedRenewal() {
         return blockedRenewal;
     }

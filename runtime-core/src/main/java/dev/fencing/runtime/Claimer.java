@@ -23,22 +23,23 @@ record Claimer(Arbiter arbiter, Epochs epochs, Acknowledger acknowledger, JobFil
     }
 
     List<Claim> claimDue(int limit, String worker, Duration lease) throws SQLException {
-        Optional<Instant> begin = sweepAndBegin();
-        ClaimRequest request = ClaimRequest.ofDue(limit, worker, Arbiter.micros(lease), begin, filter);
+        Optional<Instant> scanStart = sweepAndGetScanStart();
+        ClaimRequest request = ClaimRequest.ofDue(limit, worker, Arbiter.micros(lease), scanStart, filter);
         List<Claim> claims = claim(request, lease);
-        if (begin.isEmpty() || claims.size() == limit) {
+        if (scanStart.isEmpty() || claims.size() == limit) {
             return claims;
         }
         ClaimRequest rest = request.fromBeginning(limit - claims.size());
-        return claims.isEmpty() ? claim(rest, lease) : withRest(claims, rest, lease);
+        return claims.isEmpty() ? claim(rest, lease) : claimMore(claims, rest, lease);
     }
 
     Optional<Claim> completeAndClaimNext(FencingToken done, String worker, Duration lease) throws SQLException {
-        ClaimRequest request = ClaimRequest.ofDue(1, worker, Arbiter.micros(lease), sweepAndBegin(), filter);
+        ClaimRequest request = ClaimRequest.ofDue(1, worker, Arbiter.micros(lease), sweepAndGetScanStart(), filter);
         done.state().sending();
         List<Claim> claims = claim(request.completing(done), lease);
         if (claims.isEmpty()) {
-            // The completion was refused or is a repetition, or the scanned part of the queue was empty.
+            // No job was claimed: the completion was refused, an earlier call had already completed the job, or no job
+            // is due after the cursor. Repeat the completion alone to find out, then scan the whole queue.
             acknowledger
                     .send(done, connection -> arbiter.statements().completeIfHeld(connection, done))
                     .orThrow();
@@ -48,13 +49,19 @@ record Claimer(Arbiter arbiter, Epochs epochs, Acknowledger acknowledger, JobFil
         return claims.stream().findFirst();
     }
 
-    /** Returns where the scan starts. The sweep comes first, because its wait would shorten new leases. */
-    private Optional<Instant> sweepAndBegin() throws SQLException {
-        return cursor.isSweepDue() && arbiter.takeover().sweep(filter) ? Optional.empty() : cursor.begin();
+    /**
+     * Unlocks the expired jobs of paused workers if it is time for that, and returns the due time at which the claim
+     * starts to scan. The unlocking can take a second, so it comes first, where it does not use up the new leases.
+     */
+    private Optional<Instant> sweepAndGetScanStart() throws SQLException {
+        return cursor.isSweepDue() && arbiter.takeover().sweep(filter) ? Optional.empty() : cursor.scanStart();
     }
 
-    /** Ignores a failure, so that the jobs already claimed are not lost. A lasting one recurs in the next claim. */
-    private List<Claim> withRest(List<Claim> claims, ClaimRequest rest, Duration lease) {
+    /**
+     * Adds further claims to those already made. A failure is only logged, because an exception would lose the jobs
+     * that are already claimed. If the problem persists, the next claim throws.
+     */
+    private List<Claim> claimMore(List<Claim> claims, ClaimRequest rest, Duration lease) {
         List<Claim> all = new ArrayList<>(claims);
         try {
             all.addAll(claim(rest, lease));
@@ -65,7 +72,7 @@ record Claimer(Arbiter arbiter, Epochs epochs, Acknowledger acknowledger, JobFil
     }
 
     private List<Claim> claim(ClaimRequest request, Duration lease) throws SQLException {
-        long asked = System.nanoTime();
+        long sentAt = System.nanoTime();
         List<Route> route = new ArrayList<>(1);
         Jdbc.Work<List<ClaimedJob>> claiming = connection -> {
             List<ClaimedJob> rows = arbiter.dialect().claim(connection, arbiter.jobs(), request);
@@ -73,7 +80,7 @@ record Claimer(Arbiter arbiter, Epochs epochs, Acknowledger acknowledger, JobFil
                 route.add(Route.of(connection, rows.get(0).schema()));
             }
             for (ClaimedJob row : rows) {
-                arbiter.takeover().replaced(connection, request, row);
+                arbiter.takeover().endReplacedClaim(connection, request, row);
             }
             return rows;
         };
@@ -81,9 +88,9 @@ record Claimer(Arbiter arbiter, Epochs epochs, Acknowledger acknowledger, JobFil
                 ? Jdbc.inOwnStatement(arbiter.dataSource(), claiming)
                 : Jdbc.inShortTransaction(arbiter.dataSource(), arbiter.dialect(), lease, claiming);
         if (request.job().isEmpty()) {
-            cursor.found(request, claimed);
+            cursor.advance(request, claimed);
         }
-        Deadline deadline = Deadline.of(asked, lease);
+        Deadline deadline = Deadline.of(sentAt, lease);
         List<Claim> claims = claimed.stream()
                 .map(row -> new Claim(epochs.token(row.job(), row.epoch()), lease, deadline, Optional.of(arbiter)))
                 .toList();

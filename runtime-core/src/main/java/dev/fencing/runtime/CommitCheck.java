@@ -9,19 +9,22 @@ import java.util.concurrent.locks.LockSupport;
 /** Finds out, after a handler has returned, whether the transaction in which it ended its job was rolled back. */
 record CommitCheck(Arbiter arbiter, Claim claim, Renewal renewal, RenewalConnections connections) {
 
-    /** The server rolls back a moment after a connection is closed, and other workers lock rows briefly. */
+    /**
+     * How long to wait for the job's row to be unlocked if the handler has closed its connection. The server rolls back
+     * a moment after a connection is closed, and other workers' claims lock the row briefly too.
+     */
     private static final Duration WAIT_IF_CLOSED = Duration.ofMillis(500);
 
     private static final Duration WAIT_IF_OPEN = Duration.ofMillis(5);
 
     /**
-     * Returns if the transaction committed or is still open, as one that surrounds {@link LeaseKeeper#run} is.
+     * Returns normally if the transaction has committed, or is still open because it surrounds the call of {@link LeaseKeeper#run}.
      *
      * @throws IllegalStateException if it rolled back and the job is still claimed
      * @throws FencedOutException if it rolled back and the claim is lost
      */
     void verify(ClaimState.Uncommitted acknowledgement) throws SQLException {
-        // A caller that still holds its connection may hold the pool's last one.
+        // If the caller's connection is still open, it may be the pool's last one, so use a renewal connection.
         Acknowledgement state = acknowledgement.connection().isClosed()
                 ? Jdbc.inOwnStatement(arbiter.dataSource(), connection -> read(connection, WAIT_IF_CLOSED))
                 : connections.use(
@@ -31,7 +34,7 @@ record CommitCheck(Arbiter arbiter, Claim claim, Renewal renewal, RenewalConnect
         boolean wasRescued = state instanceof Acknowledgement.NotHeld notHeld
                 && !arbiter.jobs().isEnded(notHeld.status())
                 && renewal.deadline().hasPassed();
-        // After a committed release, or the end of a named lease, a newer claim is normal.
+        // After a release or retry, or any run of a named lease, a newer claim is normal and does not show a rollback.
         if (acknowledgement.isFinal()
                 && !claim.token().state().isNamedLease()
                 && (wasRescued || state instanceof Acknowledgement.Superseded)) {

@@ -14,7 +14,7 @@ final class CounterRow {
     private CounterRow() {}
 
     /** Reserves the next epochs and returns the last of them. */
-    static long draw(Connection connection, JobTable jobs, int count) throws SQLException {
+    static long reserve(Connection connection, JobTable jobs, int count) throws SQLException {
         return move(connection, jobs, "UPDATE {counter} SET epoch = epoch + ?", count);
     }
 

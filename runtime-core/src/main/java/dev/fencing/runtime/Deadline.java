@@ -9,9 +9,9 @@ import java.time.Duration;
  */
 record Deadline(long nanos) {
 
-    /** Returns the end of a lease, counted from a clock value that was taken before the request was sent. */
-    static Deadline of(long askedAtNanos, Duration lease) {
-        return new Deadline(askedAtNanos + lease.toNanos());
+    /** Returns the end of a lease, counted from the clock value just before its claim or renewal was sent. */
+    static Deadline of(long sentAtNanos, Duration lease) {
+        return new Deadline(sentAtNanos + lease.toNanos());
     }
 
     static Deadline after(Duration duration) {

@@ -30,10 +30,10 @@ sealed interface Dialect permits PostgreSql, MariaDb, H2 {
     /** Returns the SQL expression for the database's current time. */
     String now();
 
-    /** {@link #now()} plus a parameter in microseconds. */
+    /** Returns the SQL expression for the current time plus a number of microseconds, which is its one parameter. */
     String later();
 
-    /** Returns {@link #now()} in a form that is evaluated once per statement, so that it can bound an index scan. */
+    /** Returns {@link #now()} in a form that is evaluated once per statement, so that a comparison such as <code>run_at &lt;= now</code> can use an index. */
     String scanTime();
 
     /** Replaces {@code {now}} by {@link #scanTime()} and {@code {later}} by {@link #later()}. */
@@ -46,7 +46,7 @@ sealed interface Dialect permits PostgreSql, MariaDb, H2 {
         return this;
     }
 
-    /** The clause that takes the lock of an UPDATE, and skips rows for which it would have to wait. */
+    /** Returns the clause with which a SELECT takes the same row lock as an UPDATE, and skips locked rows. */
     default String tryUpdateLock() {
         return "FOR UPDATE SKIP LOCKED";
     }
@@ -109,7 +109,7 @@ sealed interface Dialect permits PostgreSql, MariaDb, H2 {
         return Optional.empty();
     }
 
-    /** Returns a column that every shared counter has. */
+    /** Returns a column of the shared counter's table or sequence, which the startup check selects to test it. */
     String counterColumn();
 
     /**
@@ -126,24 +126,27 @@ sealed interface Dialect permits PostgreSql, MariaDb, H2 {
     /** Locks a shared counter until the transaction ends, advances it to at least this epoch, and returns its value. */
     long moveSharedCounter(Connection connection, JobTable jobs, long atLeast) throws SQLException;
 
-    /** Sets the JDBC isolation level of the next transaction, and returns what to run after it. */
+    /** Sets the JDBC isolation level of the next transaction, and returns the step that restores the old level. */
     default Jdbc.Cleanup isolate(Connection connection, int level) throws SQLException {
         int original = connection.getTransactionIsolation();
         connection.setTransactionIsolation(level);
         return () -> connection.setTransactionIsolation(original);
     }
 
-    /** Returns the statement that presents an epoch, its only parameter, to guards. */
+    /**
+     * Returns the statement that stores an epoch in the session variable that guards read. The epoch is its only
+     * parameter.
+     */
     String presentEpoch();
 
     /** Returns the statement that undoes {@link #presentEpoch()}. */
     String withdrawEpoch();
 
-    /** As {@link #presentEpoch()}, until the transaction ends; empty if the database has only session variables. */
+    /** As {@link #presentEpoch()}, but the value lasts only until the transaction ends. Empty if the database has only session variables. */
     default Optional<String> presentEpochLocally() {
         return Optional.empty();
     }
 
-    /** Whether a connection without auto-commit has work or locks that a commit would end. */
+    /** Whether a connection that is not in auto-commit mode has uncommitted writes or holds locks. */
     boolean hasOpenTransaction(Connection connection) throws SQLException;
 }

@@ -14,7 +14,7 @@ public final class Discard {
     /** Aborts the connection. Its owner still closes it. A failure to abort is added to {@code cause}. */
     public static void connection(Connection connection, Throwable cause) {
         try {
-            // The pool may already have given the session of a closed connection to another borrower.
+            // Never abort a closed connection: the pool may already have lent its session to another thread.
             if (!connection.isClosed()) {
                 connection.abort(Runnable::run);
             }
@@ -24,12 +24,12 @@ public final class Discard {
         try {
             connection.rollback();
         } catch (SQLException | RuntimeException expected) {
-            // A pool evicts a connection when it sees a call on it fail.
+            // This failure is intended: a pool evicts a connection when it sees a call on it fail.
         }
     }
 
-    /** Runs a reset, and discards the connection if that fails. */
-    static void unless(Connection connection, Jdbc.Cleanup reset) throws SQLException {
+    /** Runs a step that resets the connection's session, and discards the connection if that step fails. */
+    static void ifResetFails(Connection connection, Jdbc.Cleanup reset) throws SQLException {
         try {
             reset.close();
         } catch (SQLException | RuntimeException failure) {

@@ -74,7 +74,10 @@ public final class EffectLog {
         }
     }
 
-    /** A collation may treat two step names as equal, and the second step would then never run. */
+    /**
+     * Throws if the recorded step only matches by collation, as 'mail-a' matches 'mail-A' on MySQL. The second step
+     * would otherwise be skipped as a repetition of the first.
+     */
     private void requireSame(Connection connection, Object job, String step) throws SQLException {
         String sql = "SELECT job_id, step FROM " + table + " WHERE job_id = ? AND step = ?";
         try (PreparedStatement query = connection.prepareStatement(sql)) {
@@ -89,9 +92,12 @@ public final class EffectLog {
         }
     }
 
-    /** Numbers have no collation, and CHAR columns pad. */
-    private static boolean isSame(Object sought, String found) {
-        return !(sought instanceof String text) || text.stripTrailing().equals(found.stripTrailing());
+    /**
+     * Compares text exactly, except for the trailing spaces that CHAR columns add. Other values have no collation, so
+     * the database's match is exact.
+     */
+    private static boolean isSame(Object expected, String found) {
+        return !(expected instanceof String text) || text.stripTrailing().equals(found.stripTrailing());
     }
 
     /**

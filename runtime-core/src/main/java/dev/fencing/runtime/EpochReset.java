@@ -33,7 +33,10 @@ public final class EpochReset {
     private static final String MOVE_HELD_JOBS =
             "UPDATE {jobs} SET {epoch} = ?, {lease} = NULL, {status} = {pending} WHERE {status} = {claimed}";
 
-    /** Far more claims than a replica can lag behind, but small enough for one reset to fit a 32-bit column. */
+    /**
+     * How far a reset moves the epoch by default. It is far more than the claims that a lagging replica can have
+     * missed, but small enough for one reset to fit a 32-bit column.
+     */
     private static final long DEFAULT_GAP = 1_000_000_000L;
 
     private final Arbiter arbiter;
@@ -52,9 +55,9 @@ public final class EpochReset {
     }
 
     /**
-     * Returns the same reset with another distance from the greatest epoch found.
+     * Returns a copy that adds this number, instead of a billion, to the greatest epoch found.
      *
-     * @param epochs more than the counter can have advanced in the lost history, including earlier resets; at least 1
+     * @param epochs more than the counter can have advanced in the transactions that were lost, including earlier resets; at least 1
      */
     public EpochReset gap(long epochs) {
         if (epochs < 1) {
@@ -95,7 +98,7 @@ public final class EpochReset {
         return Jdbc.inOwnTransaction(arbiter.dataSource(), connection -> {
             long counter = newest(connection, NamedSql.parse(jobs.sql(LOCK_JOB).replace("?", ":job")), Optional.of(id))
                     .orElseThrow(() -> new IllegalArgumentException("There is no job " + job + " in " + jobs + "."));
-            long target = after(Math.max(counter, newestStored(connection, Optional.of(id))));
+            long target = addGap(Math.max(counter, newestStored(connection, Optional.of(id))));
             Jdbc.update(connection, jobs.sql(MOVE_JOBS + " WHERE {id} = ?"), target, id);
             moveRows(connection, Optional.of(id), target);
             return target;
@@ -119,7 +122,7 @@ public final class EpochReset {
             long claimed = newest(connection, NamedSql.parse(jobs.sql(NEWEST_JOB)), Optional.empty())
                     .orElse(0L);
             long stored = newestStored(connection, Optional.empty());
-            long target = after(Math.max(counter, Math.max(claimed, stored)));
+            long target = addGap(Math.max(counter, Math.max(claimed, stored)));
             arbiter.dialect().moveSharedCounter(connection, jobs, target);
             Jdbc.update(connection, jobs.sql(MOVE_HELD_JOBS), target);
             moveRows(connection, Optional.empty(), target);
@@ -129,8 +132,7 @@ public final class EpochReset {
 
     /**
      * Resets all counters of the job table, as needed after a failover. With a shared counter this is
-     * {@link #runShared()}. Otherwise it updates every job. The rows then count towards the new epoch but keep their
-     * own, since a job that is enqueued later starts at 0.
+     * {@link #runShared()}. Otherwise it updates every job. The new epoch is then also greater than those in the fenced rows, but the rows are not changed: a job that is enqueued later starts at epoch 0, and they would refuse it.
      *
      * @return the new epoch; the next claim of any existing job gets a greater one
      */
@@ -142,22 +144,22 @@ public final class EpochReset {
         return Jdbc.inOwnTransaction(arbiter.dataSource(), connection -> {
             long claimed = newest(connection, NamedSql.parse(jobs.sql(NEWEST_JOB)), Optional.empty())
                     .orElse(0L);
-            long target = after(Math.max(claimed, newestStored(connection, Optional.empty())));
+            long target = addGap(Math.max(claimed, newestStored(connection, Optional.empty())));
             Jdbc.update(connection, jobs.sql(MOVE_JOBS + " WHERE {epoch} < ?"), target, target);
             return target;
         });
     }
 
-    /** Returns the error for a claim whose epoch is not newer than the one that it replaces. */
-    static SQLException isNeeded(JobTable jobs, SQLException why) {
+    /** Returns the error for a shared counter that has issued an epoch no greater than the job's previous one. */
+    static SQLException counterIsBehind(JobTable jobs, SQLException cause) {
         String counter = jobs.sharedCounter().orElse("of " + jobs);
         return new SQLException(
                 "The shared counter " + counter + " has fallen behind the epochs of " + jobs
                         + ". Reset it with EpochReset. A sequence must have CACHE 1.",
-                why);
+                cause);
     }
 
-    private long after(long epoch) {
+    private long addGap(long epoch) {
         if (epoch > Long.MAX_VALUE - gap) {
             throw new IllegalStateException(
                     "Adding " + gap + " to the stored epoch " + epoch + " would overflow. Correct that row first.");

@@ -23,8 +23,8 @@ record Epochs(String database, JobTable jobs) {
         String url = Optional.ofNullable(connection.getMetaData().getURL()).orElse("");
         String database = OPTIONS.matcher(url).replaceFirst("");
         boolean isQualified = jobs.name().contains(".");
-        String place = isQualified ? "" : " " + connection.getCatalog() + " " + connection.getSchema();
-        return new Epochs(database + place, jobs);
+        String catalogAndSchema = isQualified ? "" : " " + connection.getCatalog() + " " + connection.getSchema();
+        return new Epochs(database + catalogAndSchema, jobs);
     }
 
     FencingToken token(JobId job, long epoch) {
@@ -39,9 +39,9 @@ record Epochs(String database, JobTable jobs) {
     void requireOwn(FencingToken token) {
         EpochCounter counter = token.counter();
         if (!counter.equals(counterOf(token.jobId()))) {
-            String elsewhere = counter.database().equals(database) ? "" : " in " + counter.database();
-            throw new IllegalArgumentException(token + elsewhere + " was not claimed from job table " + jobs
-                    + (elsewhere.isEmpty() ? "" : " in " + database));
+            String otherDatabase = counter.database().equals(database) ? "" : " in " + counter.database();
+            throw new IllegalArgumentException(token + otherDatabase + " was not claimed from job table " + jobs
+                    + (otherDatabase.isEmpty() ? "" : " in " + database));
         }
     }
 

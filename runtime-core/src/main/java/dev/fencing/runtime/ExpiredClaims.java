@@ -15,7 +15,10 @@ record ExpiredClaims(Dialect dialect, JobTable jobs) {
              ORDER BY {lease} LIMIT {limit}
             """;
 
-    /** See {@link JobStatements} for why the status is hidden from the planner. */
+    /**
+     * Selects a job's epoch if the job is due or its lease has expired. CONCAT keeps the planner from choosing the
+     * index on the status instead of the primary key; {@link JobStatements} explains why.
+     */
     private static final String CLAIMABLE = """
             SELECT {epoch} FROM {jobs}
              WHERE {id} = ?
@@ -37,7 +40,7 @@ record ExpiredClaims(Dialect dialect, JobTable jobs) {
                 .map(epoch -> new ClaimMark(jobs, job, epoch));
     }
 
-    /** Whether only a lock on its row keeps this claim from being replaced. Requires auto-commit mode. */
+    /** Whether the job could be claimed if another session had not locked its row. Requires auto-commit mode. */
     boolean isBlocked(Connection connection, ClaimMark claim) throws SQLException {
         String probe = jobs.sql("SELECT 1 FROM {jobs} WHERE {id} = ? ") + dialect.tryUpdateLock();
         return !Jdbc.exists(connection, probe, id(claim))
@@ -56,9 +59,9 @@ record ExpiredClaims(Dialect dialect, JobTable jobs) {
     }
 
     /**
-     * Records that a named lease was taken from this claim, which therefore never ended it. A newer epoch alone does
-     * not show that, since a name is also acquired after each run. The record is a due time in the past that is derived
-     * from the epoch, because later claims overwrite every other column.
+     * Records that a named lease was taken over, so that its old holder can later find out that its own commit did not
+     * happen. A newer epoch alone does not show that, since the name is also acquired again after a normal run. The
+     * record is a due time in the past, hashed from the old epoch, because later claims overwrite every other column.
      */
     void recordTakeover(Connection connection, ClaimMark claim) throws SQLException {
         Jdbc.update(connection, jobs.sql("UPDATE {jobs} SET {run_at} = ? WHERE {id} = ?"), record(claim), id(claim));

@@ -12,10 +12,11 @@ import java.util.stream.Stream;
 final class Failures {
 
     /**
-     * Connection exception, operator intervention (PostgreSQL), statement or session killed (MySQL), a driver's
-     * failover (MariaDB), and statement completion unknown.
+     * The SQLSTATE prefixes after which a statement's outcome is unknown, in order: connection exception, operator
+     * intervention (PostgreSQL), statement or session killed (MySQL), driver failover (MariaDB), and statement
+     * completion unknown.
      */
-    private static final List<String> DOUBTFUL_STATES = List.of("08", "57", "70", "25S03", "40003");
+    private static final List<String> UNKNOWN_OUTCOME_STATES = List.of("08", "57", "70", "25S03", "40003");
 
     private Failures() {}
 
@@ -23,10 +24,10 @@ final class Failures {
     static boolean mayHaveTakenEffect(Throwable failure) {
         return sqlCauses(failure)
                 .map(SQLException::getSQLState)
-                .anyMatch(state -> state == null || DOUBTFUL_STATES.stream().anyMatch(state::startsWith));
+                .anyMatch(state -> state == null || UNKNOWN_OUTCOME_STATES.stream().anyMatch(state::startsWith));
     }
 
-    /** On PostgreSQL, on MySQL and MariaDB, or on H2. */
+    /** Whether a lock wait timed out: 55P03 on PostgreSQL, 1205 on MySQL and MariaDB, 50200 on H2. */
     static boolean isLockTimeout(Throwable failure) {
         return sqlCauses(failure)
                 .anyMatch(cause -> "55P03".equals(cause.getSQLState())

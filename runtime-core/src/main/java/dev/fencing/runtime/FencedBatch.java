@@ -15,7 +15,7 @@ public final class FencedBatch {
     private final FencedStatement statement;
     private final FencingToken token;
     private final WriteHooks hooks;
-    private final List<Bindings> runs = new ArrayList<>();
+    private final List<Bindings> entries = new ArrayList<>();
 
     FencedBatch(FencedStatement statement, FencingToken token, WriteHooks hooks) {
         if (statement.kind() == FencedStatement.Kind.BULK || statement.kind() == FencedStatement.Kind.ASSERTION) {
@@ -37,7 +37,7 @@ public final class FencedBatch {
         Bindings run = new Bindings(statement, token);
         parameters.forEach(run::set);
         run.requireAll();
-        runs.add(run);
+        entries.add(run);
         return this;
     }
 
@@ -52,7 +52,7 @@ public final class FencedBatch {
      */
     @CheckReturnValue
     public List<WriteOutcome> execute(Connection connection) throws SQLException {
-        if (runs.isEmpty()) {
+        if (entries.isEmpty()) {
             return List.of();
         }
         Jdbc.requireTransaction(connection);
@@ -82,24 +82,27 @@ public final class FencedBatch {
         int[] counts;
         try (PreparedStatement batch =
                 connection.prepareStatement(statement.sql().text())) {
-            for (Bindings run : runs) {
+            for (Bindings run : entries) {
                 run.bind(batch, statement.sql(), dialect);
                 batch.addBatch();
             }
             counts = batch.executeBatch();
         }
-        List<WriteOutcome> outcomes = new ArrayList<>(runs.size());
-        for (int i = 0; i < runs.size(); i++) {
+        List<WriteOutcome> outcomes = new ArrayList<>(entries.size());
+        for (int i = 0; i < entries.size(); i++) {
             int count = BatchCounts.reported(counts, i);
-            outcomes.add(interpret(connection, dialect, runs.get(i)).interpret(count));
+            outcomes.add(interpret(connection, dialect, entries.get(i)).interpret(count));
         }
         return outcomes;
     }
 
-    /** If update counts are ambiguous, each entry's row must be read before the next entry is executed. */
+    /**
+     * Executes the entries separately, for upserts on MySQL and MariaDB. Their update count does not show whether they
+     * were applied, so each entry's row must be read before the next entry can change it.
+     */
     private List<WriteOutcome> runOneByOne(Connection connection, Dialect dialect) throws SQLException {
-        List<WriteOutcome> outcomes = new ArrayList<>(runs.size());
-        for (Bindings run : runs) {
+        List<WriteOutcome> outcomes = new ArrayList<>(entries.size());
+        for (Bindings run : entries) {
             outcomes.add(interpret(connection, dialect, run).run());
         }
         return outcomes;

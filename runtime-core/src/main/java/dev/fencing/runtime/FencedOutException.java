@@ -20,19 +20,22 @@ public final class FencedOutException extends ExecutionCancelledException {
     }
 
     static FencedOutException byRow(FencingToken token, String row, long storedEpoch) {
-        String why = storedEpoch == token.epoch() ? byEqual(token) : "a newer claim has written it";
+        String reason = storedEpoch == token.epoch() ? equalEpochReason(token) : "a newer claim has written it";
         return new FencedOutException(
                 token,
                 storedEpoch,
-                "fenced out: " + row + " is at epoch " + storedEpoch + " and rejected " + token + ": " + why);
+                "fenced out: " + row + " is at epoch " + storedEpoch + " and rejected " + token + ": " + reason);
     }
 
-    /** With per-job counters, an equal epoch may belong to another job. */
-    private static String byEqual(FencingToken token) {
-        String once = "this claim has already written it, and the statement allows one write per claim";
+    /**
+     * Explains why a row rejected the epoch that it already has. Usually this claim has written the row before, but
+     * with per-job counters another job may have the same epoch.
+     */
+    private static String equalEpochReason(FencingToken token) {
+        String alreadyWritten = "this claim has already written it, and the statement allows one write per claim";
         return token.counter() instanceof EpochCounter.Shared
-                ? once
-                : once + ". If several jobs write this row, use a shared counter";
+                ? alreadyWritten
+                : alreadyWritten + ". If several jobs write this row, use a shared counter";
     }
 
     static FencedOutException by(Acknowledgement refusal) {
@@ -42,7 +45,7 @@ public final class FencedOutException extends ExecutionCancelledException {
         if (refusal instanceof Acknowledgement.NotHeld notHeld) {
             return notHeld(notHeld.token(), notHeld.status());
         }
-        return jobGone(refusal.token());
+        return jobDeleted(refusal.token());
     }
 
     private static FencedOutException bySuccessor(FencingToken token, long currentEpoch) {
@@ -54,7 +57,7 @@ public final class FencedOutException extends ExecutionCancelledException {
         return new FencedOutException(token, -1, "no longer held: " + token + " now has the status '" + status + "'");
     }
 
-    private static FencedOutException jobGone(FencingToken token) {
+    private static FencedOutException jobDeleted(FencingToken token) {
         return new FencedOutException(token, -1, "no longer held: " + token + " was deleted");
     }
 

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 
 /**
  * Reads values that a worker will write back. One statement locks the rows and returns their values with their epochs;
- * a row that a newer claim has written fences the reader out.
+ * if a newer claim has written one of them, the read throws {@link FencedOutException}.
  *
  * <pre>{@code
  * private static final FencedRead QUANTITY = FencedRead.locking("quantity", ITEM);
@@ -49,11 +49,10 @@ public final class FencedRead {
 
     /**
      * Returns a read whose write follows in a later transaction. A second statement stores the claim's epoch in the
-     * rows, and must be committed. Older claims are refused from then on, and a write by a newer claim fences this one
-     * out. A sequence column is set to 0, so number the writes from 1.
+     * rows, and must be committed. From then on the rows refuse older claims, and if a newer claim writes them in between, this claim's write is fenced out. A sequence column is set to 0, so number the writes from 1.
      *
      * @param columns an SQL select list; never user input
-     * @throws IllegalArgumentException if the rows are strict and have no sequence column
+     * @throws IllegalArgumentException if the rows allow only one write per claim: they are not reentrant and have no sequence column
      */
     public static FencedRead stamping(String columns, FencedRows rows) {
         if (!rows.isReentrant() && rows.sequenceColumn().isEmpty()) {

@@ -47,7 +47,10 @@ public final class FencedRows {
         return new FencedRows(Identifier.table(table), "writer_epoch", "", false, "", new Writers.Undeclared());
     }
 
-    /** Describes the job's own row. It fences an insert, which has no existing row to compare epochs with. */
+    /**
+     * Describes the job's row in the job table. An insert is fenced by that row's epoch, because the row that it
+     * inserts has none to compare yet.
+     */
     static FencedRows ofArbiter(JobTable jobs) {
         return of(jobs.name()).epochColumn(jobs.epochColumn()).reentrant().where(jobs.idColumn() + " = :job");
     }
@@ -145,25 +148,29 @@ public final class FencedRows {
         }
     }
 
-    /** Reads the epochs of the rows and locks them; a plain read would see InnoDB's snapshot. */
+    /**
+     * Returns the query that locks the rows and reads their epochs. Without the lock, InnoDB would return the
+     * transaction's snapshot, which may lack a newer epoch.
+     */
     NamedSql lockingRead() {
         return NamedSql.parse(read() + " FOR UPDATE");
     }
 
     /**
-     * Locks the rows and reads these columns, followed by the epoch. Line breaks end any comment in the caller's SQL.
+     * Returns the query that locks the rows and reads these columns, followed by the epoch. The line breaks end any
+     * {@code --} comment in the caller's columns or condition.
      */
     NamedSql lockingRead(String columns) {
         return NamedSql.parse("SELECT " + columns + "\n, " + epochColumn + " FROM " + table + " WHERE (" + condition
                 + "\n) FOR UPDATE");
     }
 
-    /** Stores the epoch in the rows that have an older one, and restarts their sequence numbers. */
+    /** Returns the UPDATE that stores the token's epoch in rows with an older one, and sets their sequence to 0. */
     NamedSql stamp() {
         return advance(sequenceColumn.isEmpty() ? "" : ", " + sequenceColumn + " = 0");
     }
 
-    /** Reads the epochs of the rows as the transaction sees them. */
+    /** Returns the query that reads the epochs of the rows without locking them. */
     NamedSql plainRead() {
         return NamedSql.parse(read());
     }
@@ -174,21 +181,24 @@ public final class FencedRows {
         return "SELECT " + columns + " FROM " + table + where;
     }
 
-    /** Stores the token's epoch in rows that already have it, to test whether the driver counts unchanged rows. */
+    /**
+     * Returns an UPDATE that matches the rows with the token's epoch and changes nothing. Its update count is 0 if the
+     * driver counts only changed rows.
+     */
     NamedSql rewriteOwnEpoch() {
         return NamedSql.parse("UPDATE " + table + " SET " + epochColumn + " = :epoch WHERE (" + condition + ") AND "
                 + epochColumn + " = :epoch");
     }
 
-    /** Sets the epoch in the rows that have an older one. */
+    /** Returns the UPDATE with which {@link EpochReset} raises the rows to a new epoch. */
     NamedSql moveForward() {
         return advance("");
     }
 
     private NamedSql advance(String otherAssignments) {
-        String behind = "(" + epochColumn + " < :epoch OR " + epochColumn + " IS NULL)";
+        String isOlder = "(" + epochColumn + " < :epoch OR " + epochColumn + " IS NULL)";
         return NamedSql.parse("UPDATE " + table + " SET " + epochColumn + " = :epoch" + otherAssignments + " WHERE "
-                + behind + (condition.isEmpty() ? "" : " AND (" + condition + "\n)"));
+                + isOlder + (condition.isEmpty() ? "" : " AND (" + condition + "\n)"));
     }
 
     /** Describes the table and condition, for messages. */

@@ -33,7 +33,7 @@ public final class FencedStatement {
 
     /** How the update count is interpreted. */
     enum Kind {
-        /** One row is expected. Otherwise it is fenced out or missing. */
+        /** The update count must be 1. A count of 0 means that the row is missing or has rejected the epoch. */
         ONE_ROW,
         /** The caller sets the expected number of rows. */
         BULK,
@@ -93,7 +93,7 @@ public final class FencedStatement {
     }
 
     /**
-     * Creates an upsert of one row that also checks the claim, in the job table's database. Its source is {@code SELECT
+     * Creates an upsert of one row that also checks the claim, in the job table's database. The statement takes its values from {@code SELECT
      * … WHERE EXISTS (SELECT 1 FROM jobs WHERE id = :job AND lease_epoch = :epoch FOR SHARE)}.
      */
     public static FencedStatement upsert(String sql, FencedRows row, JobTable arbiter) {
@@ -152,7 +152,10 @@ public final class FencedStatement {
         return kind;
     }
 
-    /** Whether the statement may need a rollback after a partial write, or takes locks that must be kept. */
+    /**
+     * Whether auto-commit mode is refused. A bulk write must be rolled back if it changes only some of its rows, and an
+     * assertion must keep its locks.
+     */
     boolean needsTransaction() {
         return kind == Kind.BULK || kind == Kind.ASSERTION;
     }

@@ -20,14 +20,13 @@ import org.jspecify.annotations.Nullable;
  * });
  * }</pre>
  *
- * <p>The claim is checked last, under the lock of the job's row. Renewals therefore continue during the work, and no
- * takeover fits between the check and the commit. While the transaction is open, ending the job on another connection
+ * <p>The claim is checked last, under the lock of the job's row. Renewals therefore continue during the work, and no other worker can take the job over between the check and the commit. While the transaction is open, ending the job on another connection
  * throws {@link IllegalStateException}.
  *
- * <p>If the worker is paused past its lease, its successor ends the transaction's database session to free its locks.
+ * <p>If the worker is paused past its lease, the worker that takes the job over ends the transaction's database session to free its locks.
  * Every exception but {@link OutcomeUnknownException} means that the transaction did not commit.
  *
- * <p>The fence does not order the current holders of different jobs. Read a value that you will write back with
+ * <p>Workers that hold different jobs do not fence each other out, even if they write the same row. Read a value that you will write back with
  * {@code SELECT … FOR UPDATE}. Not thread-safe.
  */
 public final class FencedTransaction {
@@ -116,7 +115,10 @@ public final class FencedTransaction {
         }
     }
 
-    /** Until the check has locked the job's row, the claim's state keeps other connections from ending the job. */
+    /**
+     * Runs the work, then checks the claim and locks the job's row. Meanwhile the transaction is registered in the
+     * {@link ClaimState}, so that ending the job on another connection throws.
+     */
     <T extends @Nullable Object, X extends Exception> T runAndCheck(Arbiter arbiter, Connection own, Work<T, X> work)
             throws SQLException, X {
         ClaimState.Phase before = token.state().phase();
@@ -132,7 +134,7 @@ public final class FencedTransaction {
         }
     }
 
-    /** How the job ends if this transaction commits; empty if it stays claimed. */
+    /** The completion, failure, retry or release that commits with this transaction; empty if there is none. */
     Optional<ClaimState.Uncommitted> ending() {
         return ending;
     }
@@ -147,8 +149,8 @@ public final class FencedTransaction {
 
     /** Locks the job's row and throws unless the claim is current. Returns whether the job has ended. */
     private boolean checkClaim(Arbiter arbiter, Connection own, ClaimState.Phase before) throws SQLException {
-        // The body may have ended the job itself. The row is still checked, since a savepoint can undo that and its
-        // lock.
+        // The work may have ended the job itself, as by execution.complete(tx.connection()). The row is still checked,
+        // since a rollback to a savepoint undoes that update and releases its lock.
         if (token.state().phase() instanceof ClaimState.Uncommitted ended
                 && !ended.equals(before)
                 && arbiter.statements().confirm(own, token) instanceof Acknowledgement.NotHeld) {

@@ -75,7 +75,7 @@ public final class FencingToken {
     /** Describes the job, epoch and counter, for logs. */
     @Override
     public String toString() {
-        String drawnFrom = counter instanceof EpochCounter.PerJob own ? own.table() : counter.toString();
-        return "job " + jobId + " at epoch " + epoch + " of " + drawnFrom;
+        String counterName = counter instanceof EpochCounter.PerJob own ? own.table() : counter.toString();
+        return "job " + jobId + " at epoch " + epoch + " of " + counterName;
     }
 }

@@ -11,8 +11,7 @@ import java.util.Optional;
  * H2, from version 2.2.
  *
  * <p>{@code FINAL TABLE} returns the rows after an update (manual, "Data Change Delta Table"). The clock does not
- * advance within a transaction ("CURRENT_TIMESTAMP"); claims and renewals see the right time because they have their
- * own. A shared counter is a row, because altering a sequence is DDL and commits.
+ * advance within a transaction ("CURRENT_TIMESTAMP"); claims and renewals see the right time because each runs in a new transaction. A shared counter is a row, because altering a sequence is DDL and commits.
  *
  * <p>SKIP LOCKED does not work in the subquery of an update, so the due jobs are locked first. Rows are locked as they
  * are read. Without an index on the sort order, a claim therefore briefly locks more rows than it takes, and concurrent
@@ -155,7 +154,10 @@ final class H2 implements Dialect, Sessions {
         return this;
     }
 
-    /** H2 has no advisory locks, and bounds every lock wait by its {@code LOCK_TIMEOUT}. */
+    /**
+     * Only presents the epoch to guards. H2 has no advisory locks with which to mark the session, and its {@code
+     * LOCK_TIMEOUT} already limits every lock wait.
+     */
     @Override
     public Marked mark(Connection connection, ClaimMark claim, int lockWaitSeconds) throws SQLException {
         Jdbc.update(connection, presentEpoch(), claim.epoch());
@@ -167,7 +169,7 @@ final class H2 implements Dialect, Sessions {
         return connection.getTransactionIsolation() > Connection.TRANSACTION_READ_COMMITTED;
     }
 
-    /** Only an administrator sees other sessions. */
+    /** Returns all other sessions with uncommitted changes. H2 shows other sessions only to an administrator. */
     @Override
     public List<Long> blockingSessions(Connection connection, ClaimMark claim) throws SQLException {
         return Jdbc.numbers(

@@ -10,7 +10,7 @@ final class Identifier {
 
     private Identifier() {}
 
-    /** A table or sequence, with or without its schema. */
+    /** Validates and returns the name of a table or sequence, with or without its schema. */
     static String table(String name) {
         int dot = name.indexOf('.');
         if (dot < 0) {
@@ -19,7 +19,7 @@ final class Identifier {
         return column(name.substring(0, dot)) + "." + column(name.substring(dot + 1));
     }
 
-    /** A column. */
+    /** Validates and returns the name of a column. */
     static String column(String name) {
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException("Not a plain SQL identifier: \"" + name + "\"");
@@ -27,7 +27,7 @@ final class Identifier {
         return name;
     }
 
-    /** A value of the status column, which is put in SQL as a literal. */
+    /** Validates and returns a value of the status column, which is put in SQL as a literal. */
     static String status(String value) {
         if (!STATUS.matcher(value).matches()) {
             throw new IllegalArgumentException(

@@ -65,7 +65,10 @@ final class Jdbc {
         }
     }
 
-    /** H2 keeps the timeout for the connection. On a broken connection, clearing it would hide the real failure. */
+    /**
+     * Clears a query timeout, which H2 would keep for the whole connection. A closed connection is skipped, because the
+     * exception from this call would hide the real failure.
+     */
     private static void clearTimeout(Connection connection, Statement statement) throws SQLException {
         if (!connection.isClosed()) {
             statement.setQueryTimeout(0);
@@ -92,8 +95,8 @@ final class Jdbc {
     }
 
     /**
-     * Runs a query for the id and epoch of jobs, optionally followed by the replaced epoch, the due time and the
-     * schema.
+     * Runs a query whose columns are a job's id and epoch, optionally followed by the other components of {@link
+     * ClaimedJob} in their order.
      */
     static List<ClaimedJob> claimed(Connection connection, String sql, Object... parameters) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
@@ -102,7 +105,8 @@ final class Jdbc {
                 List<ClaimedJob> claimed = new ArrayList<>();
                 int columns = rows.getMetaData().getColumnCount();
                 while (rows.next()) {
-                    // A due time of '-infinity' cannot serve as the start of the next scan.
+                    // PostgreSQL's '-infinity' arrives as OffsetDateTime.MIN, which the next claim cannot use as the
+                    // start of its scan.
                     Optional<Instant> dueSince = columns > 3
                             ? Optional.ofNullable(rows.getObject(4, OffsetDateTime.class))
                                     .filter(since -> !since.equals(OffsetDateTime.MIN))
@@ -135,10 +139,10 @@ final class Jdbc {
     }
 
     /** As {@link #inOwnTransaction(DataSource, Work)}, but rolls back unless the predicate accepts the result. */
-    static <T> T inOwnTransaction(DataSource dataSource, Work<T> work, Predicate<T> isKept) throws SQLException {
+    static <T> T inOwnTransaction(DataSource dataSource, Work<T> work, Predicate<T> shouldCommit) throws SQLException {
         try (OwnConnection own = OwnConnection.forTransaction(dataSource)) {
             T result = work.run(own.connection());
-            if (isKept.test(result)) {
+            if (shouldCommit.test(result)) {
                 own.commit();
             }
             return result;
@@ -147,7 +151,7 @@ final class Jdbc {
         }
     }
 
-    /** As {@link #inOwnTransaction(DataSource, Work)}. The server rolls it back if this process pauses for so long. */
+    /** As {@link #inOwnTransaction(DataSource, Work)}. The server rolls it back if it is idle for {@code idleLimit}, as when this process is paused. */
     static <T> T inShortTransaction(DataSource dataSource, Dialect dialect, Duration idleLimit, Work<T> work)
             throws SQLException {
         try (OwnConnection own = OwnConnection.forTransaction(dataSource)) {
@@ -160,7 +164,7 @@ final class Jdbc {
         }
     }
 
-    /** Returns the values of a query that are not null, row by row. */
+    /** Returns all non-null values in a query's result as numbers, row by row. */
     static List<Long> numbers(Connection connection, String sql, Object... parameters) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             bind(statement, parameters);
@@ -190,7 +194,7 @@ final class Jdbc {
         }
     }
 
-    /** Locks that must be kept, and writes that may have to be rolled back, need a transaction. */
+    /** Throws in auto-commit mode, in which locks would be released at once and writes could not be rolled back. */
     static void requireTransaction(Connection connection) throws SQLException {
         if (connection.getAutoCommit()) {
             throw new IllegalStateException("This call needs a transaction, but the connection is in auto-commit mode."
@@ -206,7 +210,7 @@ final class Jdbc {
     /** A parameter whose type PostgreSQL infers, so that it matches an enum column as well as text. */
     record Untyped(String text) {}
 
-    /** A final step whose failure must not hide an earlier one. */
+    /** A cleanup step for try-with-resources, which keeps its failure from hiding an earlier exception. */
     interface Cleanup extends AutoCloseable {
         @Override
         void close() throws SQLException;

@@ -16,9 +16,10 @@ import java.util.Optional;
 final class JobStatements {
 
     /**
-     * The row should be found by its id, so CONCAT hides the status from the planner. The statistics of a queue are
-     * always outdated: PostgreSQL would assume that the partial index of claimed jobs is empty, and scan all of it.
-     * CONCAT also works for an enum, and no planner optimises it away.
+     * The condition that a claim is current. CONCAT keeps the planner from using an index on the status, so that it
+     * finds the row by its id. The statistics of a queue are always outdated: PostgreSQL would assume that the partial
+     * index of claimed jobs is empty, and scan all of it. CONCAT also works for an enum, and no planner optimises it
+     * away.
      */
     private static final String HELD = " WHERE {id} = ? AND {epoch} = ? AND CONCAT({status}, '') = {claimed}";
 
@@ -52,7 +53,7 @@ final class JobStatements {
     /**
      * Extends the lease.
      *
-     * @param seconds the timeout for the row lock, which the caller's own transaction may hold
+     * @param seconds how long to wait for the job's row, which a transaction of the same worker may have locked
      */
     Acknowledgement renew(Connection connection, FencingToken token, long leaseMicros, int seconds)
             throws SQLException {
@@ -60,12 +61,13 @@ final class JobStatements {
         if (Jdbc.updateWithin(connection, seconds, sql(RENEW), parameters(token, leaseMicros)) == 1) {
             return new Acknowledgement.Accepted(token);
         }
-        Acknowledgement why = readState(connection, token, "FOR UPDATE", seconds);
-        // A second renewal within one clock tick setsStatus the row unchanged, which some drivers count as 0.
-        if (why.isAccepted() && !dialect.mayCountChangedRows()) {
+        Acknowledgement state = readState(connection, token, "FOR UPDATE", seconds);
+        // The claim is current, but the update count was 0. That is normal if the driver counts only changed rows,
+        // because a second renewal within one clock tick stores the same expiry time.
+        if (state.isAccepted() && !dialect.mayCountChangedRows()) {
             throw unchanged(token);
         }
-        return why;
+        return state;
     }
 
     /**
@@ -89,7 +91,7 @@ final class JobStatements {
         return readState(connection, token, "", 0);
     }
 
-    /** Sets the time before which a held job cannot be claimed again, unless its lease expires. */
+    /** Sets the due time of a claimed job, which delays its next claim. A takeover ignores the due time. */
     Acknowledgement postpone(Connection connection, FencingToken token, long delayMicros) throws SQLException {
         return acknowledge(connection, POSTPONE, token, delayMicros);
     }
@@ -99,22 +101,22 @@ final class JobStatements {
         Jdbc.update(connection, sql(REOPEN), dialect.bindable(job.value()));
     }
 
-    Acknowledgement acknowledge(Connection connection, String statement, FencingToken token, Object... before)
+    Acknowledgement acknowledge(Connection connection, String statement, FencingToken token, Object... leadingValues)
             throws SQLException {
         epochs.requireOwn(token);
         String sql = sql(statement);
-        Object[] parameters = parameters(token, before);
+        Object[] parameters = parameters(token, leadingValues);
         if (Jdbc.update(connection, sql, parameters) == 1) {
             return new Acknowledgement.Accepted(token);
         }
-        Acknowledgement why = readState(connection, token, "FOR UPDATE", 0);
-        if (why.isAccepted() && Jdbc.update(connection, sql, parameters) != 1) {
+        Acknowledgement state = readState(connection, token, "FOR UPDATE", 0);
+        if (state.isAccepted() && Jdbc.update(connection, sql, parameters) != 1) {
             throw unchanged(token);
         }
-        return why;
+        return state;
     }
 
-    /** Whether the statement sets this status. */
+    /** Whether an acknowledgement's SQL sets this status, as {@link #COMPLETE} sets 'done'. */
     boolean setsStatus(String statement, String status) {
         return jobs.sql(statement).contains(jobs.sql("SET {status} = '") + status + "'");
     }
@@ -206,10 +208,10 @@ final class JobStatements {
         }
     }
 
-    private Object[] parameters(FencingToken token, Object... before) {
-        Object[] parameters = Arrays.copyOf(before, before.length + 2, Object[].class);
-        parameters[before.length] = dialect.bindable(token.jobId().value());
-        parameters[before.length + 1] = token.epoch();
+    private Object[] parameters(FencingToken token, Object... leadingValues) {
+        Object[] parameters = Arrays.copyOf(leadingValues, leadingValues.length + 2, Object[].class);
+        parameters[leadingValues.length] = dialect.bindable(token.jobId().value());
+        parameters[leadingValues.length + 1] = token.epoch();
         return parameters;
     }
 

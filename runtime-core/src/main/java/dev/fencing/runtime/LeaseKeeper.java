@@ -30,8 +30,7 @@ import javax.sql.DataSource;
  *
  * <p>A lease is renewed every third of its length, on a daemon thread that no other renewal waits for, with a network
  * timeout. After this process has been paused past a lease, the handler continues only once the database has confirmed
- * the claim. The clock is {@link System#nanoTime}, which runs while a process is stopped but not while a machine
- * sleeps; the fence holds in both cases.
+ * the claim. Pauses are measured with {@link System#nanoTime}, which advances while a process is stopped but not while a machine sleeps. Fencing does not depend on it, and holds in both cases.
  *
  * <p>Thread-safe; one keeper serves a whole process.
  */
@@ -52,13 +51,13 @@ public final class LeaseKeeper implements AutoCloseable {
                 ? new RenewalConnections.Dedicated(renewals.get())
                 : new ReservedConnection(arbiter.dataSource(), workers);
         this.routes = new Routes(arbiter.dataSource(), workers, shared);
-        // A finished execution is not kept in memory until its next renewal would have been due.
+        // Otherwise the timer would keep each finished execution in memory until its next renewal was due.
         timer.setRemoveOnCancelPolicy(true);
-        long interval = LeaseWatch.RELIEF_INTERVAL.toMillis();
+        long interval = LeaseWatch.UNBLOCK_INTERVAL.toMillis();
         this.housekeeping = List.of(
                 timer.scheduleWithFixedDelay(() -> workers.execute(routes::releaseIfIdle), 1, 1, TimeUnit.SECONDS),
                 timer.scheduleWithFixedDelay(
-                        () -> watches.forEach(LeaseWatch::relieve), interval, interval, TimeUnit.MILLISECONDS));
+                        () -> watches.forEach(LeaseWatch::unblockHandler), interval, interval, TimeUnit.MILLISECONDS));
     }
 
     /**
@@ -151,7 +150,7 @@ public final class LeaseKeeper implements AutoCloseable {
             connections.prepare();
             maxRunTime.ifPresent(watch::limit);
             R result = handler.handle(execution);
-            // A lapse during the commit that ended the job has not prevented it.
+            // If the job has ended, a lease that lapsed during that commit did no harm, so the run succeeds.
             if (state.phase() != ClaimState.Step.ENDED
                     || !(cancellation.reason().orElse(null) instanceof LeaseLapsedException)) {
                 cancellation.throwIfCancelled();
@@ -183,14 +182,16 @@ public final class LeaseKeeper implements AutoCloseable {
     }
 
     /**
-     * A fenced-out write cancels the execution even if it was bound only to the token. Another claim's loss does not.
+     * Returns what {@link #run} throws when the handler has thrown: the reason for the cancellation if there is one,
+     * else the handler's exception. A {@link FencedOutException} for this claim cancels the execution even if the write
+     * was bound only to the token. One for another claim does not.
      */
     private static Exception reasonFor(Exception thrown, Claim claim, Cancellation cancellation) {
         if (thrown instanceof ExecutionCancelledException lost && claim.token().equals(lost.token())) {
             cancellation.cancel(lost);
         }
         ExecutionCancelledException reason = cancellation.reason().orElse(null);
-        // If the outcome is unknown, the cancellation would wrongly imply a rollback.
+        // An OutcomeUnknownException is kept, because throwing the cancellation would wrongly imply a rollback.
         if (reason == null || reason == thrown || Failures.isOutcomeUnknown(thrown)) {
             return thrown;
         }
@@ -201,7 +202,8 @@ public final class LeaseKeeper implements AutoCloseable {
     private static ThreadFactory daemons(String name) {
         AtomicLong count = new AtomicLong();
         return task -> {
-            // An inherited thread-local could route this thread to the tenant of whichever handler started it.
+            // Inherit no thread-locals: a routing DataSource would send this thread to the tenant of whichever handler
+            // started it.
             Thread thread = new Thread(null, task, name + "-" + count.incrementAndGet(), 0, false);
             thread.setDaemon(true);
             return thread;

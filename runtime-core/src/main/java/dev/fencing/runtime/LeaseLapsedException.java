@@ -8,7 +8,7 @@ public final class LeaseLapsedException extends ExecutionCancelledException {
 
     private static final long serialVersionUID = 1L;
 
-    LeaseLapsedException(FencingToken token, String why, Throwable... causes) {
-        super(token, "lease lapsed: " + token + ": " + why, causes);
+    LeaseLapsedException(FencingToken token, String reason, Throwable... causes) {
+        super(token, "lease lapsed: " + token + ": " + reason, causes);
     }
 }

@@ -16,19 +16,20 @@ import org.jspecify.annotations.Nullable;
 final class LeaseWatch {
 
     /**
-     * Short, because an expired lease can be taken between the release of the row's lock and the next attempt, and
-     * because a {@link Takeover} must see the signals.
+     * The pause between renewal attempts while the job's row is locked and the lease is about to expire, or has
+     * expired. It is short because another worker can claim the job as soon as the lock is released, and because each
+     * attempt sends a {@linkplain Sessions#signal signal} that a {@link Takeover} must not miss.
      */
     private static final Duration LOCKED_RETRY = Duration.ofMillis(20);
 
-    static final Duration RELIEF_INTERVAL = Duration.ofMillis(400);
+    static final Duration UNBLOCK_INTERVAL = Duration.ofMillis(400);
 
     private final Renewal renewal;
     private final FencingListener listener;
     private final ScheduledExecutorService timer;
     private final ExecutorService workers;
     private final BooleanSupplier isKeeperClosed;
-    private final Deadline firstRelief = Deadline.after(RELIEF_INTERVAL);
+    private final Deadline firstUnblock = Deadline.after(UNBLOCK_INTERVAL);
     private long lastTick = System.nanoTime();
     private boolean wasLapsed;
     private @Nullable ScheduledFuture<?> next;
@@ -48,18 +49,19 @@ final class LeaseWatch {
         this.isKeeperClosed = isKeeperClosed;
     }
 
-    /** The first renewal is due a third of the lease after the claim, however late the execution starts. */
+    /** Schedules the first renewal for a third of the lease after the claim, however late the execution starts. */
     synchronized void begin() {
         tickAfter(renewal.deadline().remaining().toNanos()
                 - 2 * renewal.interval().toNanos());
     }
 
     /**
-     * The keeper calls this for all executions at once. A task for each would wake the timer's thread for every job.
+     * Starts {@link Renewal#unblockHandler} unless the execution has only just begun. The keeper calls this for all
+     * executions from one periodic task, because a task for each would wake the timer's thread for every job.
      */
-    void relieve() {
-        if (firstRelief.hasPassed()) {
-            workers.execute(renewal::relieve);
+    void unblockHandler() {
+        if (firstUnblock.hasPassed()) {
+            workers.execute(renewal::unblockHandler);
         }
     }
 
@@ -96,7 +98,8 @@ final class LeaseWatch {
         boolean isLapsed = remaining < 0;
         long interval = renewal.interval().toNanos();
         long delay = isLapsed ? interval : Math.min(interval, remaining);
-        // A lapsed lease gets one more interval, since it can be renewed unless another worker has taken the job.
+        // An expired lease can be renewed unless another worker has taken the job, so it gets one more interval before
+        // the execution is cancelled.
         if (isLapsed && ((wasLapsed && !wasPaused) || isKeeperClosed.getAsBoolean())) {
             workers.execute(renewal::cancelIfLapsed);
         } else if (renewal.isNeeded()) {

@@ -27,50 +27,50 @@ final class Listeners {
 
         @Override
         public void claimed(FencingToken token) {
-            tell(listener -> listener.claimed(token));
+            dispatch(listener -> listener.claimed(token));
         }
 
         @Override
         public void renewed(FencingToken token) {
-            tell(listener -> listener.renewed(token));
+            dispatch(listener -> listener.renewed(token));
         }
 
         @Override
         public void refused(Acknowledgement answer) {
-            tell(listener -> listener.refused(answer));
+            dispatch(listener -> listener.refused(answer));
         }
 
         @Override
         public void fencedOut(WriteOutcome.FencedOut outcome) {
-            tell(listener -> listener.fencedOut(outcome));
+            dispatch(listener -> listener.fencedOut(outcome));
         }
 
         @Override
         public void cancelled(ExecutionCancelledException reason) {
-            tell(listener -> listener.cancelled(reason));
+            dispatch(listener -> listener.cancelled(reason));
         }
 
         @Override
         public void paused(Duration pause) {
-            tell(listener -> listener.paused(pause));
+            dispatch(listener -> listener.paused(pause));
         }
 
         @Override
         public void sessionEnded(BlockingSession session) {
-            tell(listener -> listener.sessionEnded(session));
+            dispatch(listener -> listener.sessionEnded(session));
         }
 
         @Override
         public void takeoverBlocked(BlockingSession session) {
-            tell(listener -> listener.takeoverBlocked(session));
+            dispatch(listener -> listener.takeoverBlocked(session));
         }
 
-        private void tell(Consumer<FencingListener> event) {
-            tell(first, event);
-            tell(second, event);
+        private void dispatch(Consumer<FencingListener> event) {
+            dispatch(first, event);
+            dispatch(second, event);
         }
 
-        private static void tell(FencingListener listener, Consumer<FencingListener> event) {
+        private static void dispatch(FencingListener listener, Consumer<FencingListener> event) {
             try {
                 event.accept(listener);
             } catch (RuntimeException e) {

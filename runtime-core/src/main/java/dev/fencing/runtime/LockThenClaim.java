@@ -20,7 +20,7 @@ final class LockThenClaim {
                FOR UPDATE SKIP LOCKED
             """;
 
-    private static final String LOCK_LAPSED = """
+    private static final String LOCK_EXPIRED = """
             SELECT {id}, {epoch}, CASE WHEN {status} = {claimed} THEN {epoch} END
               FROM {jobs}
              WHERE {status} = {claimed} AND {lease} < {now} {filter}
@@ -38,13 +38,13 @@ final class LockThenClaim {
                FOR UPDATE SKIP LOCKED
             """;
 
-    private static final String MARK_NEXT = """
+    private static final String CLAIM_WITH_JOB_COUNTER = """
             UPDATE {jobs}
                SET {status} = {claimed}, {worker} = ?, {epoch} = {epoch} + 1, {lease} = {later}
              WHERE {id} IN (%s)
             """;
 
-    private static final String MARK_DRAWN = """
+    private static final String CLAIM_WITH_SHARED_COUNTER = """
             UPDATE {jobs}
                SET {status} = {claimed}, {worker} = ?, {lease} = {later}, {epoch} = ?
              WHERE {id} = ?
@@ -60,7 +60,7 @@ final class LockThenClaim {
         this.request = request;
     }
 
-    /** Runs in the connection's transaction, which must serve only this claim. */
+    /** Claims the jobs in the connection's transaction, which must contain no other work. */
     List<ClaimedJob> run(Connection connection) throws SQLException {
         if (request.done().isPresent()
                 && !isCompleted(connection, request.done().get())) {
@@ -70,7 +70,7 @@ final class LockThenClaim {
         if (locked.isEmpty()) {
             return List.of();
         }
-        return jobs.sharedCounter().isPresent() ? markDrawn(connection, locked) : markNext(connection, locked);
+        return jobs.sharedCounter().isPresent() ? claimWithSharedCounter(connection, locked) : claimWithJobCounter(connection, locked);
     }
 
     private boolean isCompleted(Connection connection, FencingToken done) throws SQLException {
@@ -86,7 +86,7 @@ final class LockThenClaim {
                     dialect.bindable(request.job().get().value()));
         }
         Object[] filter = dialect.parameters(request.filter()).toArray();
-        List<ClaimedJob> locked = new ArrayList<>(Jdbc.claimed(connection, sql(LOCK_LAPSED, request.limit()), filter));
+        List<ClaimedJob> locked = new ArrayList<>(Jdbc.claimed(connection, sql(LOCK_EXPIRED, request.limit()), filter));
         int left = request.limit() - locked.size();
         if (left > 0) {
             locked.addAll(Jdbc.claimed(connection, sql(LOCK_DUE, left), filter));
@@ -94,36 +94,36 @@ final class LockThenClaim {
         return locked;
     }
 
-    private List<ClaimedJob> markNext(Connection connection, List<ClaimedJob> locked) throws SQLException {
+    private List<ClaimedJob> claimWithJobCounter(Connection connection, List<ClaimedJob> locked) throws SQLException {
         String ids = locked.stream().map(row -> "?").collect(Collectors.joining(", "));
         List<Object> parameters = new ArrayList<>(List.of(request.worker(), request.leaseMicros()));
         locked.forEach(row -> parameters.add(dialect.bindable(row.job().value())));
-        requireAll(locked.size(), Jdbc.update(connection, sql(MARK_NEXT, 0).formatted(ids), parameters.toArray()));
+        requireAll(locked.size(), Jdbc.update(connection, sql(CLAIM_WITH_JOB_COUNTER, 0).formatted(ids), parameters.toArray()));
         return locked.stream().map(row -> row.withEpoch(row.epoch() + 1)).toList();
     }
 
-    private List<ClaimedJob> markDrawn(Connection connection, List<ClaimedJob> locked) throws SQLException {
-        long epoch = CounterRow.draw(connection, jobs, locked.size()) - locked.size();
+    private List<ClaimedJob> claimWithSharedCounter(Connection connection, List<ClaimedJob> locked) throws SQLException {
+        long epoch = CounterRow.reserve(connection, jobs, locked.size()) - locked.size();
         List<ClaimedJob> claimed = new ArrayList<>();
         for (ClaimedJob row : locked) {
             epoch++;
             if (row.epoch() >= epoch) {
-                throw EpochReset.isNeeded(
+                throw EpochReset.counterIsBehind(
                         jobs,
                         new SQLException("job " + row.job() + " received epoch " + epoch + " after " + row.epoch()));
             }
             Object job = dialect.bindable(row.job().value());
             long rows =
-                    Jdbc.update(connection, sql(MARK_DRAWN, 0), request.worker(), request.leaseMicros(), epoch, job);
+                    Jdbc.update(connection, sql(CLAIM_WITH_SHARED_COUNTER, 0), request.worker(), request.leaseMicros(), epoch, job);
             requireAll(1, rows);
             claimed.add(row.withEpoch(epoch));
         }
         return claimed;
     }
 
-    private static void requireAll(long locked, long marked) throws SQLException {
-        if (locked != marked) {
-            throw new SQLException("Only " + marked + " of " + locked
+    private static void requireAll(long locked, long updated) throws SQLException {
+        if (locked != updated) {
+            throw new SQLException("Only " + updated + " of " + locked
                     + " locked jobs were claimed. Check for a trigger that discards updates.");
         }
     }

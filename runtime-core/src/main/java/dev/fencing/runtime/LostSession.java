@@ -6,18 +6,28 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
-/** Finds out, on another connection, the outcome of a fenced transaction whose session is lost. */
+/**
+ * Uses another connection to find out whether a fenced transaction has committed, after its own connection broke or its
+ * session was ended.
+ */
 record LostSession(Arbiter arbiter, FencingToken token, Sessions.Marked marked, Throwable failure) {
 
-    /** For the server to finish the transaction, and for a successor that has ended it to claim the job. */
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    /**
+     * How long to wait for the server to finish the transaction, and for the worker that has ended its session to claim
+     * the job.
+     */
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(20);
 
-    /** A pool may hold further connections that broke at the same time. */
+    /** How many connections to try. The pool may hold others that broke at the same time. */
     private static final int ATTEMPTS = 3;
 
-    /** @param refusal why the claim is lost, if it is */
+    /**
+     * Whether the transaction has committed, and whether the claim is still current.
+     *
+     * @param refusal the state of the job's row if the claim is no longer current
+     */
     record Outcome(boolean isCommitted, Optional<Acknowledgement> refusal) {
 
         static Outcome of(boolean isCommitted, Acknowledgement state) {
@@ -25,20 +35,32 @@ record LostSession(Arbiter arbiter, FencingToken token, Sessions.Marked marked, 
         }
     }
 
-    /** @param isFinished whether the transaction has let go of the job's row, so that it can no longer commit */
+    /**
+     * The state of the job's row.
+     *
+     * @param isFinished whether the lost transaction has released its lock on the row, so that it can no longer commit
+     */
     private record Row(Acknowledgement state, boolean isFinished) {}
 
-    /** No commit was sent, so the only question is whether the claim is lost. */
+    /**
+     * Returns the outcome if the session was lost before the commit was sent. The transaction has then rolled back, and
+     * the only question is whether the claim is lost too.
+     */
     Outcome beforeCommit() {
-        return ask(connection ->
-                        Optional.of(Outcome.of(false, settled(connection).state())))
+        return onOtherConnection(connection ->
+                        Optional.of(Outcome.of(false, awaitFinalState(connection).state())))
                 .orElse(new Outcome(false, Optional.empty()));
     }
 
-    /** @param ending how the transaction ends the job, if it does */
+    /**
+     * Returns the outcome if the session was lost after the commit was sent. PostgreSQL reports it by transaction id.
+     * Otherwise it is inferred from the job's row, if the transaction was to end the job.
+     *
+     * @param ending the completion, failure, retry or release in the transaction, if any
+     */
     Outcome duringCommit(Optional<ClaimState.Uncommitted> ending) throws OutcomeUnknownException {
-        return ask(connection -> {
-                    Row row = settled(connection);
+        return onOtherConnection(connection -> {
+                    Row row = awaitFinalState(connection);
                     Optional<Boolean> isCommitted = marked.hasCommitted(connection);
                     if (isCommitted.isEmpty() && ending.isPresent() && row.isFinished()) {
                         isCommitted = hasEndedJob(connection, row.state(), ending.get());
@@ -49,7 +71,7 @@ record LostSession(Arbiter arbiter, FencingToken token, Sessions.Marked marked, 
     }
 
     void reportLockTimeout() {
-        ask(connection -> {
+        onOtherConnection(connection -> {
             arbiter.takeover().sessions().reportLockTimeout(connection, claim());
             return Optional.empty();
         });
@@ -60,7 +82,8 @@ record LostSession(Arbiter arbiter, FencingToken token, Sessions.Marked marked, 
         if (state.isAccepted()) {
             return Optional.of(false);
         }
-        // Only a rescue, which needs an expired lease, also leaves the epoch as it is.
+        // The job has this claim's epoch but is no longer claimed, so either the commit or a rescue changed its status.
+        // A rescue needs an expired lease, and never makes a job done or failed.
         if (state instanceof Acknowledgement.NotHeld notHeld
                 && (arbiter.jobs().isEnded(notHeld.status()) || !token.state().mayHaveExpired())) {
             return Optional.of(true);
@@ -71,8 +94,8 @@ record LostSession(Arbiter arbiter, FencingToken token, Sessions.Marked marked, 
         return isRolledBack ? Optional.of(false) : Optional.empty();
     }
 
-    private Row settled(Connection connection) throws SQLException {
-        Deadline deadline = Deadline.after(PATIENCE);
+    private Row awaitFinalState(Connection connection) throws SQLException {
+        Deadline deadline = Deadline.after(TIMEOUT);
         while (true) {
             boolean isUnlocked = arbiter.statements().isHeldAndUnlocked(connection, token);
             boolean isExpired = arbiter.takeover()
@@ -87,17 +110,18 @@ record LostSession(Arbiter arbiter, FencingToken token, Sessions.Marked marked, 
         }
     }
 
-    private Optional<Outcome> ask(Jdbc.Work<Optional<Outcome>> question) {
+    private Optional<Outcome> onOtherConnection(Jdbc.Work<Optional<Outcome>> query) {
         int seconds = NetworkTimeout.seconds(token.state().lease());
-        Deadline deadline = Deadline.after(PATIENCE);
-        // A cancellation interrupts the handler at about this time, and pools refuse an interrupted thread.
+        Deadline deadline = Deadline.after(TIMEOUT);
+        // Clear the interrupt flag meanwhile: a cancellation interrupts the handler at about this time, and pools lend
+        // no connection to an interrupted thread.
         boolean wasInterrupted = false;
         try {
             for (int attempt = 0; attempt < ATTEMPTS && (attempt == 0 || !deadline.hasPassed()); attempt++) {
                 wasInterrupted |= Thread.interrupted();
                 try {
                     return Jdbc.inOwnStatement(
-                            arbiter.dataSource(), connection -> NetworkTimeout.within(connection, seconds, question));
+                            arbiter.dataSource(), connection -> NetworkTimeout.within(connection, seconds, query));
                 } catch (SQLException | RuntimeException e) {
                     failure.addSuppressed(e);
                 }

@@ -16,15 +16,16 @@ import java.util.UUID;
  * MariaDB, from version 10.6, and MySQL, from version 8.0.
  *
  * <p>{@code CURRENT_TIMESTAMP(6)} is the time at which the statement began (MariaDB, "NOW"). {@code SYSDATE} is more
- * recent, but cannot bound an index scan. {@code LAST_INSERT_ID(expression)} returns the new epoch with the update
+ * recent, but a comparison with it cannot use an index. {@code LAST_INSERT_ID(expression)} returns the new epoch with the update
  * count ("LAST_INSERT_ID"), so a claim by id takes one round trip. There is no UPDATE … RETURNING, so claiming several
  * jobs needs SKIP LOCKED in a short transaction. A shared counter is a row, because MySQL has no sequences.
  */
 final class MariaDb implements Dialect {
 
     /**
-     * The subquery skips a locked row, for which an UPDATE would wait even if its condition is false. The id must not
-     * be repeated in the WHERE clause, or the optimizer reads that row first.
+     * Claims a pending job by id. The subquery skips the row if it is locked; a plain UPDATE would wait for it even if
+     * its condition is false. The id must not be repeated in the outer WHERE clause, or the optimizer reads the row
+     * before it runs the subquery.
      */
     private static final String CLAIM_ONE = """
             UPDATE (SELECT {id} AS job FROM {jobs} WHERE {id} = ? LIMIT 1 FOR UPDATE SKIP LOCKED) AS free
@@ -36,10 +37,16 @@ final class MariaDb implements Dialect {
 
     private static final String ACTIVE_TRANSACTION = "25001";
 
-    /** InnoDB locks the gaps between rows at its default level, and workers that enqueue would wait for them. */
+    /**
+     * Runs before a claim. At InnoDB's default level, REPEATABLE READ, the claim would also lock the gaps between rows,
+     * and so block workers that insert jobs.
+     */
     private static final String READ_COMMITTED = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED";
 
-    /** Each server takes the other's syntax for a comment. MySQL accepts its hint from 8.0.17. */
+    /**
+     * Sets the time zone for one statement on MariaDB; {@link #UTC_ON_MYSQL} does so on MySQL 8.0.17 and later. Both
+     * are added to a statement, since each server treats the other's syntax as a comment.
+     */
     private static final String UTC_ON_MARIADB = "/*M! SET STATEMENT time_zone = '+00:00' FOR */ ";
 
     private static final String UTC_ON_MYSQL = " /*+ SET_VAR(time_zone = '+00:00') */";
@@ -53,7 +60,10 @@ final class MariaDb implements Dialect {
 
     private final boolean usesUtc;
 
-    /** MariaDB's {@code innodb_snapshot_isolation}, which is on by default in its newer releases. */
+    /**
+     * Whether MariaDB's {@code innodb_snapshot_isolation} is on, as it is by default in newer releases. Locking a row
+     * that has changed since the transaction's snapshot then fails.
+     */
     private final boolean hasSnapshotIsolation;
 
     MariaDb(boolean usesUtc, boolean hasSnapshotIsolation) {
@@ -61,7 +71,10 @@ final class MariaDb implements Dialect {
         this.usesUtc = usesUtc;
     }
 
-    /** DATETIME columns hold the session's local time, so reading them as UTC would shift every stored lease. */
+    /**
+     * Looks up the column types and the snapshot isolation setting. Statements run in UTC unless the lease or due time
+     * is a DATETIME column: those hold the session's local time, so UTC would shift every stored lease.
+     */
     @Override
     public Dialect forTable(Connection connection, JobTable jobs) throws SQLException {
         int dot = jobs.name().indexOf('.');
@@ -75,8 +88,9 @@ final class MariaDb implements Dialect {
     }
 
     /**
-     * TIMESTAMP values are added and compared as local time, which skips or repeats an hour at a clock change. A
-     * statement that reads the clock therefore runs in UTC. The session's time zone is not changed.
+     * Also makes a statement that reads the clock run in UTC, without changing the session's time zone. The server adds
+     * and compares TIMESTAMP values in local time, which skips or repeats an hour when daylight saving time starts or
+     * ends.
      */
     @Override
     public String withClock(String statement) {
@@ -131,7 +145,10 @@ final class MariaDb implements Dialect {
         }
     }
 
-    /** If the table has a trigger, no generated key is returned (seen on MariaDB 10.11), so the session is queried. */
+    /**
+     * Returns the epoch that the claim passed to LAST_INSERT_ID. It normally arrives as a generated key, but not if the
+     * table has a trigger (seen on MariaDB 10.11), and is then queried.
+     */
     private static long newEpoch(PreparedStatement claim) throws SQLException {
         try (ResultSet keys = claim.getGeneratedKeys()) {
             if (keys.next()) {
@@ -156,7 +173,10 @@ final class MariaDb implements Dialect {
         return true;
     }
 
-    /** INSERT IGNORE would also truncate a key that is too long, which could then match another. */
+    /**
+     * Leaves the insert unchanged; the caller catches the duplicate key error. INSERT IGNORE would also truncate a key
+     * that is too long, which could then match another job's.
+     */
     @Override
     public String insertIfAbsent(String insert) {
         return insert;
@@ -186,7 +206,10 @@ final class MariaDb implements Dialect {
         return Optional.empty();
     }
 
-    /** Only binary no-pad collations distinguish all strings (MariaDB, "Supported Character Sets"). */
+    /**
+     * Finds every collation except the binary no-pad ones, since only those distinguish 'a', 'A' and 'a ' (MariaDB
+     * manual, "Supported Character Sets").
+     */
     @Override
     public String mergingCollation() {
         return """
@@ -246,7 +269,9 @@ final class MariaDb implements Dialect {
         return "SET @fencing_epoch = NULL";
     }
 
-    /** MySQL has no {@code @@in_transaction}, but both servers refuse SET TRANSACTION during one. */
+    /**
+     * Tries SET TRANSACTION, which both servers refuse during a transaction. Only MariaDB has {@code @@in_transaction}.
+     */
     @Override
     public boolean hasOpenTransaction(Connection connection) throws SQLException {
         try {

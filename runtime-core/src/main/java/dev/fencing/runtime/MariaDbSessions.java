@@ -10,16 +10,25 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Marks, finds and ends the sessions of a claim on MariaDB and MySQL, by user locks. */
+/**
+ * Marks, finds and ends the sessions of a claim on MariaDB and MySQL, with user locks ({@code GET_LOCK}).
+ *
+ * <p>A fenced transaction takes a <em>job lock</em>, which shows that some transaction of the job is open, and a
+ * <em>slot lock</em>, whose name is the claim's followed by a digit. A worker that takes the job over kills the owners
+ * of the slot locks. Meanwhile it holds the <em>gate lock</em>, whose name is the claim's without a digit.
+ */
 record MariaDbSessions(Dialect dialect, boolean hasSnapshotIsolation) implements Sessions {
 
-    /** User locks are exclusive, so each concurrent transaction of a claim needs a name of its own. */
+    /**
+     * How many concurrent transactions of one claim can be marked. A user lock has only one owner, so each transaction
+     * needs its own lock name, called a slot.
+     */
     private static final int SLOTS = 8;
 
     /**
-     * Takes the job's lock, which only tells whether another transaction of the job is open, and the first free slot of
-     * the claim. The claim's name without a slot is the gate, which a successor holds while it ends sessions. The value
-     * of a system variable may be evaluated twice, so it must take no lock.
+     * Presents the epoch, and takes the job lock and the first free slot lock. If another session has the job lock, it
+     * also shortens this session's lock wait timeout. While the gate lock is held, it takes no slot. The expression for
+     * a system variable may be evaluated twice, so GET_LOCK appears only in those for user variables.
      */
     private static final String MARK = """
             SET @fencing_epoch = ?, @fencing_lock_wait = @@innodb_lock_wait_timeout,
@@ -31,7 +40,10 @@ record MariaDbSessions(Dialect dialect, boolean hasSnapshotIsolation) implements
                                    FROM (SELECT CONCAT({table}, ?) AS n LIMIT 1) AS claim)
             """.formatted(eachSlot("WHEN GET_LOCK(CONCAT(n, '#'), 0) THEN '#'", " "));
 
-    /** Waits at the gate after the release, so that a KILL which has already found this session hits this statement. */
+    /**
+     * Undoes {@link #MARK}, then waits for the gate lock if another worker holds it. That worker may already have
+     * chosen to kill this session, and the KILL must hit this statement, not the pool's next borrower.
+     */
     private static final String UNMARK = """
             SET @fencing_epoch = NULL, @fencing_job = CAST(RELEASE_LOCK(@fencing_job) AS CHAR),
                 SESSION innodb_lock_wait_timeout = CAST(@fencing_lock_wait AS UNSIGNED),
@@ -49,7 +61,7 @@ record MariaDbSessions(Dialect dialect, boolean hasSnapshotIsolation) implements
 
     @Override
     public Marked mark(Connection connection, ClaimMark claim, int lockWaitSeconds) throws SQLException {
-        String sql = MARK.replace("{table}", table(claim));
+        String sql = MARK.replace("{table}", lockPrefix(claim));
         try {
             String job = jobName(claim);
             Jdbc.update(connection, sql, claim.epoch(), job, lockWaitSeconds, job, job, claimName(claim));
@@ -68,7 +80,10 @@ record MariaDbSessions(Dialect dialect, boolean hasSnapshotIsolation) implements
         return hasSnapshotIsolation && connection.getTransactionIsolation() > Connection.TRANSACTION_READ_COMMITTED;
     }
 
-    /** Older claims cannot be listed. Their sessions were ended in the transaction that replaced them. */
+    /**
+     * Returns only the sessions of this claim, since user locks can only be looked up by their exact name. The sessions
+     * of older claims were ended when those claims were taken over.
+     */
     @Override
     public List<Long> markedSessions(Connection connection, ClaimMark claim) throws SQLException {
         return owners(connection, eachSlot("IS_USED_LOCK(" + lock(claim, claimName(claim) + "#") + ")", ", "));
@@ -80,10 +95,11 @@ record MariaDbSessions(Dialect dialect, boolean hasSnapshotIsolation) implements
         if (!Jdbc.numbers(connection, "SELECT GET_LOCK(" + gate + ", 1)").contains(1L)) {
             throw new SQLTimeoutException("another worker is ending it");
         }
-        Jdbc.Cleanup open =
-                () -> Discard.unless(connection, () -> Jdbc.execute(connection, "DO RELEASE_LOCK(" + gate + ")"));
-        try (open) {
-            // The gate keeps new transactions unmarked, so a renewal after this check cannot put one at risk.
+        Jdbc.Cleanup releaseGate =
+                () -> Discard.ifResetFails(connection, () -> Jdbc.execute(connection, "DO RELEASE_LOCK(" + gate + ")"));
+        try (releaseGate) {
+            // No new transaction can take a slot while the gate lock is held. If the holder renews after this check and
+            // starts another transaction, that one is therefore not killed.
             String hasLease = dialect.withClock(claim.jobs().sql(HAS_LEASE));
             List<Long> ended = new ArrayList<>();
             if (!Jdbc.exists(connection, hasLease, dialect.bindable(claim.job().value()), claim.epoch())) {
@@ -110,7 +126,10 @@ record MariaDbSessions(Dialect dialect, boolean hasSnapshotIsolation) implements
         }
     }
 
-    /** Lock waits are visible only with the PROCESS privilege, so any statement that has run for a second counts. */
+    /**
+     * Treats any statement that has run for a second as waiting, because seeing real lock waits needs the PROCESS
+     * privilege.
+     */
     @Override
     public boolean isWaiting(Connection connection, ClaimMark claim) throws SQLException {
         String sql = "SELECT 1 FROM information_schema.processlist WHERE id = ? AND command <> 'Sleep' AND time >= 1";
@@ -130,7 +149,7 @@ record MariaDbSessions(Dialect dialect, boolean hasSnapshotIsolation) implements
     @Override
     public void signal(Connection connection, ClaimMark claim) throws SQLException {
         String lock = lock(claim, claimName(claim) + "s");
-        Discard.unless(
+        Discard.ifResetFails(
                 connection,
                 () -> Jdbc.execute(
                         connection, "DO GET_LOCK(" + lock + ", 0), SLEEP(0.03), RELEASE_LOCK(" + lock + ")"));
@@ -148,7 +167,7 @@ record MariaDbSessions(Dialect dialect, boolean hasSnapshotIsolation) implements
         return () -> Jdbc.execute(connection, "SET SESSION wait_timeout = @fencing_wait");
     }
 
-    /** Runs IS_USED_LOCK expressions, and returns the sessions other than this one. */
+    /** Evaluates a list of IS_USED_LOCK calls, and returns the sessions other than this one that own the locks. */
     private static List<Long> owners(Connection connection, String expressions) throws SQLException {
         List<Long> sessions = Jdbc.numbers(connection, "SELECT CONNECTION_ID(), " + expressions);
         return sessions.stream()
@@ -156,15 +175,18 @@ record MariaDbSessions(Dialect dialect, boolean hasSnapshotIsolation) implements
                 .toList();
     }
 
-    /** Lock names are global to the server and at most 64 characters long. This is their first part, as SQL. */
-    private static String table(ClaimMark claim) {
+    /**
+     * Returns SQL for the prefix of the lock names: a hash of the job table's database and name. It is needed because
+     * lock names are global to the server, and hashed because they have at most 64 characters.
+     */
+    private static String lockPrefix(ClaimMark claim) {
         String name = claim.jobs().name();
         String qualified = name.contains(".") ? "'" + name + "'" : "CONCAT(IFNULL(DATABASE(), ''), '." + name + "')";
         return "CONCAT('fencing:', LEFT(SHA2(" + qualified + ", 256), 16))";
     }
 
     private static String lock(ClaimMark claim, String name) {
-        return "CONCAT(" + table(claim) + ", '" + name + "')";
+        return "CONCAT(" + lockPrefix(claim) + ", '" + name + "')";
     }
 
     private static String jobName(ClaimMark claim) {

@@ -5,8 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Issues fencing tokens for messages from a broker. A receipt identifies a delivery but does not order deliveries, so
- * each message gets a row in a job table, by its stable key.
+ * Issues fencing tokens for messages from a broker. The broker's receipt for a delivery does not show which of two deliveries is newer, so each message gets a row in a job table. Its id is a key that is the same in every delivery.
  *
  * <pre>{@code
  * MessageClaims claims = MessageClaims.of(Arbiter.of(dataSource, JobTable.of("message_claims")));

@@ -101,7 +101,7 @@ public final class NamedLeases {
             });
         } catch (Exception | Error failure) {
             try {
-                // A refusal means that the name is already free or has a new holder.
+                // The result is ignored: a refusal means that the name is already free or has a new holder.
                 Acknowledgement unused =
                         minInterval.isZero() ? arbiter.release(token) : arbiter.retryLater(token, Duration.ZERO);
             } catch (SQLException | RuntimeException e) {
@@ -112,15 +112,17 @@ public final class NamedLeases {
     }
 
     /**
-     * Returns whether the last run under this name has succeeded, and no other has begun. After {@link #runIfFree}
-     * returned false, this distinguishes a minimum interval from a holder that may still fail.
+     * Returns whether the last run under this name has succeeded, and no other has begun. If {@link #runIfFree} has just returned false, true means that the work is done and its minimum interval has not passed, and false that another run may be in progress and may still fail.
      */
     @CheckReturnValue
     public boolean isDone(String name) throws SQLException {
         return arbiter.status(JobId.of(name)).filter(arbiter.jobs()::isDone).isPresent();
     }
 
-    /** Completion leaves the due time unchanged, so the interval takes effect in the commit that completes the run. */
+    /**
+     * Sets the row's due time to the end of the minimum interval. Completing the run keeps that time, so the name stays
+     * taken until then. If the run fails, {@link #runIfFree} resets it.
+     */
     private void startInterval(FencingToken token) throws SQLException {
         if (!minInterval.isZero()) {
             long micros = TimeUnit.MICROSECONDS.convert(minInterval);
@@ -131,7 +133,7 @@ public final class NamedLeases {
         }
     }
 
-    /** Makes the row claimable if nobody holds it. */
+    /** Creates the name's row if it is missing, or makes it pending again if its last run has ended and it is due. */
     private JobId prepare(Connection connection, JobId id) throws SQLException {
         JobStatements statements = arbiter.statements();
         Optional<String> status = statements.status(connection, id);

@@ -16,7 +16,7 @@ import java.util.Set;
 record NamedSql(String text, List<String> names) {
 
     static NamedSql parse(String sql) {
-        return new Reader(sql).read();
+        return new Parser(sql).parse();
     }
 
     boolean uses(String name) {
@@ -28,68 +28,71 @@ record NamedSql(String text, List<String> names) {
     }
 
     /** Parses the SQL in one pass. */
-    private static final class Reader {
+    private static final class Parser {
         private final String sql;
         private final StringBuilder text = new StringBuilder();
         private final List<String> names = new ArrayList<>();
-        private int at;
+        private int offset;
 
-        Reader(String sql) {
+        Parser(String sql) {
             this.sql = sql;
         }
 
-        NamedSql read() {
-            while (at < sql.length()) {
-                char c = sql.charAt(at);
+        NamedSql parse() {
+            while (offset < sql.length()) {
+                char c = sql.charAt(offset);
                 switch (c) {
                     case '\'', '"', '`' -> copyThrough(endOfQuoted(c));
-                    case '-' -> copyThrough(looksAt("--") ? endOf("\n", 2) : at + 1);
-                    case '/' -> copyThrough(looksAt("/*") ? endOf("*/", 2) : at + 1);
+                    case '-' -> copyThrough(startsWith("--") ? endOf("\n", 2) : offset + 1);
+                    case '/' -> copyThrough(startsWith("/*") ? endOf("*/", 2) : offset + 1);
                     case '$' -> copyThrough(endOfDollarQuoted());
                     case '?' -> placeholder();
                     case ':' -> colon();
-                    default -> copyThrough(Character.isJavaIdentifierStart(c) ? endOfName(at) : at + 1);
+                    default -> copyThrough(Character.isJavaIdentifierStart(c) ? endOfName(offset) : offset + 1);
                 }
             }
             return new NamedSql(text.toString(), List.copyOf(names));
         }
 
         private void copyThrough(int end) {
-            text.append(sql, at, end);
-            at = end;
+            text.append(sql, offset, end);
+            offset = end;
         }
 
-        private boolean looksAt(String what) {
-            return sql.startsWith(what, at);
+        private boolean startsWith(String what) {
+            return sql.startsWith(what, offset);
         }
 
-        /** A doubled quote is parsed as the end of one string and the start of another, with the same result. */
+        /**
+         * Returns the offset after the closing quote. {@code 'it''s'} is read as two adjacent strings, which skips the
+         * same characters.
+         */
         private int endOfQuoted(char quote) {
-            for (int i = at + 1; i < sql.length(); i++) {
+            for (int i = offset + 1; i < sql.length(); i++) {
                 char c = sql.charAt(i);
                 if (c == '\\' && i + 1 < sql.length() && sql.charAt(i + 1) == quote) {
-                    throw refused("A backslash before a quote is not portable (pass the value as a parameter)");
+                    throw syntaxError("A backslash before a quote is not portable (pass the value as a parameter)");
                 }
                 if (c == quote) {
                     return i + 1;
                 }
             }
-            throw refused("Unterminated " + quote);
+            throw syntaxError("Unterminated " + quote);
         }
 
         private int endOf(String terminator, int skip) {
-            int end = sql.indexOf(terminator, at + skip);
+            int end = sql.indexOf(terminator, offset + skip);
             return end < 0 ? sql.length() : end + terminator.length();
         }
 
         private int endOfDollarQuoted() {
-            int tagEnd = sql.indexOf('$', at + 1);
+            int tagEnd = sql.indexOf('$', offset + 1);
             if (tagEnd < 0) {
-                return at + 1;
+                return offset + 1;
             }
-            String tag = sql.substring(at, tagEnd + 1);
+            String tag = sql.substring(offset, tagEnd + 1);
             boolean isTag = tag.chars().skip(1).allMatch(Character::isJavaIdentifierPart);
-            return isTag ? endOf(tag, tag.length()) : at + 1;
+            return isTag ? endOf(tag, tag.length()) : offset + 1;
         }
 
         private int endOfName(int start) {
@@ -101,30 +104,30 @@ record NamedSql(String text, List<String> names) {
         }
 
         private void placeholder() {
-            if (!looksAt("??")) {
-                throw refused("Positional ? is not supported (write :name, or ?? in an operator)");
+            if (!startsWith("??")) {
+                throw syntaxError("Positional ? is not supported (write :name, or ?? in an operator)");
             }
-            copyThrough(at + 2);
+            copyThrough(offset + 2);
         }
 
         private void colon() {
-            if (looksAt("::") || looksAt(":=")) {
-                copyThrough(at + 2);
+            if (startsWith("::") || startsWith(":=")) {
+                copyThrough(offset + 2);
                 return;
             }
-            int start = at + 1;
+            int start = offset + 1;
             if (start < sql.length() && Character.isJavaIdentifierStart(sql.charAt(start))) {
                 int end = endOfName(start);
                 names.add(sql.substring(start, end));
                 text.append('?');
-                at = end;
+                offset = end;
             } else {
                 copyThrough(start);
             }
         }
 
-        private IllegalArgumentException refused(String why) {
-            return new IllegalArgumentException(why + ", at offset " + at + " of: " + sql);
+        private IllegalArgumentException syntaxError(String problem) {
+            return new IllegalArgumentException(problem + ", at offset " + offset + " of: " + sql);
         }
     }
 }

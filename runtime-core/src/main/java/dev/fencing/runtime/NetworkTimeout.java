@@ -5,10 +5,10 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.time.Duration;
 
-/** Limits how long a connection waits for the server. A query timeout alone needs a server that still answers. */
+/** Limits how long a connection waits for the server. A query timeout is not enough, because it works only if the server still answers. */
 final class NetworkTimeout {
 
-    /** Lets the query timeout fire first, which keeps the connection usable. */
+    /** Added to the network timeout so that the query timeout fires first, which keeps the connection usable. */
     private static final int MARGIN_MILLIS = 250;
 
     private NetworkTimeout() {}

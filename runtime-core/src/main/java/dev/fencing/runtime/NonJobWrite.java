@@ -23,10 +23,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NonJobWrite implements AutoCloseable {
 
-    /** PostgreSQL runs nothing more in such a transaction, and its rollback clears the flag. */
+    /**
+     * PostgreSQL's SQLSTATE for a statement in a transaction that has already failed. It is ignored when the flag is
+     * cleared, because the rollback clears the flag too.
+     */
     private static final String FAILED_TRANSACTION = "25P02";
 
-    /** Where guards look for the declaration. */
+    /** The statements that read, set and clear the flag by which guards recognise a non-job write. */
     private record Flag(String read, String set, String clear) {}
 
     private static final Flag TRANSACTION_SETTING = new Flag(
@@ -80,7 +83,8 @@ public final class NonJobWrite implements AutoCloseable {
             NonJobWrite write = inTransaction(own.connection());
             try (write) {
                 result = work.run(own.connection());
-                // Throws if the work discarded an error, after which PostgreSQL would turn the commit into a rollback.
+                // This statement throws on PostgreSQL if the work has caught and ignored an SQL error. The commit would
+                // otherwise roll back silently.
                 write.clear();
             }
             own.commit();
@@ -88,7 +92,10 @@ public final class NonJobWrite implements AutoCloseable {
         }
     }
 
-    /** Ends the declaration. It neither commits nor rolls back, but aborts a session that would keep it. */
+    /**
+     * Makes guards refuse writes without an epoch again. It neither commits nor rolls back. If the session variable
+     * cannot be cleared, the connection is aborted.
+     */
     @Override
     public void close() throws SQLException {
         try {
@@ -103,7 +110,7 @@ public final class NonJobWrite implements AutoCloseable {
     private void clear() throws SQLException {
         if (ownsFlag) {
             if (flag.equals(SESSION_VARIABLE)) {
-                Discard.unless(connection, () -> Jdbc.execute(connection, flag.clear()));
+                Discard.ifResetFails(connection, () -> Jdbc.execute(connection, flag.clear()));
             } else {
                 Jdbc.execute(connection, flag.clear());
             }

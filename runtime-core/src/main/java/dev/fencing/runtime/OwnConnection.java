@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import javax.sql.DataSource;
 
 /**
- * A connection on which the runtime decides when to commit. Closing it rolls back what was not committed and returns
+ * A connection that the runtime has borrowed from a pool and commits itself, unlike one that a caller passes in. Closing it rolls back what was not committed and returns
  * the connection in the state in which it was borrowed.
  */
 final class OwnConnection implements AutoCloseable {
@@ -24,7 +24,7 @@ final class OwnConnection implements AutoCloseable {
         this.connection = connection;
         this.autoCommit = autoCommit;
         this.originalAutoCommit = connection.getAutoCommit();
-        // Auto-commit alone does not tell: many pools are configured to turn it off.
+        // Many pools turn auto-commit off, so that alone does not mean that a transaction is open. Ask the database.
         if (!originalAutoCommit && Dialect.of(connection).hasOpenTransaction(connection)) {
             throw new IllegalStateException("The DataSource returned a connection with an open transaction, which this"
                     + " call would commit. Pass the Connection to join that transaction, or the underlying pool to run"
@@ -43,8 +43,8 @@ final class OwnConnection implements AutoCloseable {
         return borrow(dataSource, true);
     }
 
-    /** As {@link #withAutoCommit}, but makes a lazy proxy take its connection from the pool now. */
-    static OwnConnection toKeep(DataSource dataSource) throws SQLException {
+    /** As {@link #withAutoCommit}, but takes a real connection from the pool at once, even through a proxy such as Spring's {@code LazyConnectionDataSourceProxy}. */
+    static OwnConnection borrowEagerly(DataSource dataSource) throws SQLException {
         OwnConnection own = withAutoCommit(dataSource);
         try {
             own.connection.getMetaData();
@@ -82,15 +82,15 @@ final class OwnConnection implements AutoCloseable {
 
     @Override
     public void close() throws SQLException {
-        // On an interrupted virtual thread, the rollback would close the socket.
+        // Clear the interrupt flag meanwhile: on an interrupted virtual thread, the rollback would close the socket.
         boolean wasInterrupted = Thread.interrupted();
         try (connection) {
-            Discard.unless(connection, this::reset);
+            Discard.ifResetFails(connection, this::reset);
         } catch (SQLException e) {
             if (!isCommitted) {
                 throw e;
             }
-            // The caller would take an exception for a failed transaction.
+            // Only logged: after an exception, the caller would assume that the committed transaction had failed.
             LOGGER.log(Level.DEBUG, "A connection was discarded after its commit.", e);
         } finally {
             if (wasInterrupted) {
@@ -108,7 +108,7 @@ final class OwnConnection implements AutoCloseable {
     }
 
     private void reset() throws SQLException {
-        // First, because turning auto-commit on commits.
+        // Roll back first, because turning auto-commit back on would commit the open transaction.
         if (!autoCommit && !isCommitted) {
             connection.rollback();
         }

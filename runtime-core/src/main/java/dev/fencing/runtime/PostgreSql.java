@@ -15,14 +15,14 @@ import java.util.Optional;
  *
  * <p>Only {@code clock_timestamp()} advances within a transaction (manual, 9.9.5 "Current Date/Time"). A locking
  * subquery with a LIMIT may be evaluated again and lock more rows than its limit, so the rows are selected in a
- * materialized CTE (7.8.3 "Common Table Expression Materialization"). A volatile function cannot bound an index scan
- * (38.7 "Function Volatility Categories"), so it is wrapped in a scalar subquery, which is evaluated once.
+ * materialized CTE (7.8.3 "Common Table Expression Materialization"). A comparison with a volatile function cannot use an index (38.7 "Function Volatility Categories"), so {@code clock_timestamp()} is wrapped in a scalar subquery, which is evaluated once.
  */
 final class PostgreSql implements Dialect {
 
     /**
-     * See {@link JobStatements} for why the status is hidden from the planner. A shared epoch is taken only after the
-     * row is locked; otherwise it could be older than the one that it replaces.
+     * Claims one job by id. CONCAT makes the planner use the primary key; {@link JobStatements} explains why. A shared
+     * counter's next value is taken only after the row is locked. Otherwise a concurrent claim could store a greater
+     * epoch first.
      */
     private static final String CLAIM_ONE = """
             WITH free AS MATERIALIZED (
@@ -71,7 +71,8 @@ final class PostgreSql implements Dialect {
             """;
 
     /**
-     * The usual case in a busy queue: enough jobs are due after the cursor, where the index has no dead entries yet.
+     * Claims pending jobs that are due at or after the {@link ClaimScanCursor}, which skips the dead index entries
+     * before it. In a busy queue this usually finds enough jobs.
      */
     private static final String CLAIM_FROM_CURSOR = """
             WITH {completion} free AS MATERIALIZED (
@@ -103,9 +104,9 @@ final class PostgreSql implements Dialect {
     private static final String NEXT_PER_JOB = "j.{epoch} + 1";
 
     /**
-     * A sequence can fall behind the table after a restore, or with a CACHE, which lets sessions take values out of
-     * order. An invalid cast then fails the claim. Its text depends on the row, so that the planner does not evaluate
-     * it early.
+     * The new epoch from a shared sequence. The claim must fail if that is not greater than the job's epoch, as after a
+     * restore, or with a CACHE, which lets sessions take values out of order. An invalid cast raises the error. Its
+     * text includes the row's epoch, so that the planner cannot evaluate it in advance.
      */
     private static final String NEXT_SHARED = """
             CASE WHEN free.drawn > j.{epoch} THEN free.drawn
@@ -120,7 +121,10 @@ final class PostgreSql implements Dialect {
         return "clock_timestamp()";
     }
 
-    /** Uses the statement's start, or a paused worker's renewal that waited for a lock would get a whole new lease. */
+    /**
+     * Counts from the start of the statement. With {@code clock_timestamp()}, a renewal that has waited for a row lock
+     * would grant a whole new lease to a worker that has been paused meanwhile.
+     */
     @Override
     public String later() {
         return "statement_timestamp() + ? * INTERVAL '1 microsecond'";
@@ -136,7 +140,10 @@ final class PostgreSql implements Dialect {
         return "FOR SHARE";
     }
 
-    /** Unlike FOR UPDATE, this does not conflict with the lock that a foreign key takes. */
+    /**
+     * Unlike FOR UPDATE, this clause does not conflict with the lock that inserting a row with a foreign key to the job
+     * takes.
+     */
     @Override
     public String tryUpdateLock() {
         return "FOR NO KEY UPDATE SKIP LOCKED";
@@ -157,17 +164,17 @@ final class PostgreSql implements Dialect {
                     ? claimDue(connection, jobs, request, nextEpoch, free)
                     : Jdbc.claimed(
                             connection,
-                            jobs.sql(numbered(CLAIM_ONE, nextEpoch, free)),
+                            jobs.sql(withNextEpoch(CLAIM_ONE, nextEpoch, free)),
                             bindable(request.job().get().value()),
                             request.worker(),
                             request.leaseMicros());
         } catch (SQLException e) {
-            boolean behind = e.getMessage() != null && e.getMessage().contains(BEHIND);
-            throw behind ? EpochReset.isNeeded(jobs, e) : e;
+            boolean isCounterBehind = e.getMessage() != null && e.getMessage().contains(BEHIND);
+            throw isCounterBehind ? EpochReset.counterIsBehind(jobs, e) : e;
         }
     }
 
-    private static String numbered(String statement, String nextEpoch, String free) {
+    private static String withNextEpoch(String statement, String nextEpoch, String free) {
         return statement
                 .replace("{next epoch}", nextEpoch)
                 .replace("{behind}", BEHIND)
@@ -188,10 +195,10 @@ final class PostgreSql implements Dialect {
         List<Object> filter = parameters(request.filter());
         parameters.addAll(filter);
         if (request.scanStart().isEmpty()) {
-            parameters.addAll(filter); // once for lapsed jobs, once for due ones
+            parameters.addAll(filter); // the filter appears twice: for expired jobs and for pending ones
         }
         parameters.addAll(List.of(request.worker(), request.leaseMicros()));
-        String sql = jobs.sql(numbered(request.filter().applyTo(statement), nextEpoch, free), request.limit());
+        String sql = jobs.sql(withNextEpoch(request.filter().applyTo(statement), nextEpoch, free), request.limit());
         return Jdbc.claimed(connection, sql, parameters.toArray());
     }
 
@@ -233,8 +240,7 @@ final class PostgreSql implements Dialect {
     }
 
     /**
-     * Finds BEFORE row triggers that can return NULL, BEFORE UPDATE triggers that can return OLD, and INSTEAD rules. A
-     * trigger that also fires on deletes returns OLD for a legitimate reason.
+     * Finds BEFORE row triggers that can return NULL, BEFORE UPDATE triggers that can return OLD, and INSTEAD rules. Returning OLD is not reported for a trigger that also fires on DELETE, where it is the normal result.
      */
     @Override
     public Optional<String> swallowingTriggers() {
@@ -255,7 +261,7 @@ final class PostgreSql implements Dialect {
                 """);
     }
 
-    /** Manual, 24.2.2.4 "Nondeterministic Collations". */
+    /** Finds a nondeterministic collation, the only kind that treats different strings as equal (manual, 24.2.2.4). */
     @Override
     public String mergingCollation() {
         return """
@@ -271,7 +277,10 @@ final class PostgreSql implements Dialect {
         return "last_value";
     }
 
-    /** With a cache, sessions take values out of order (manual, "CREATE SEQUENCE", Notes). */
+    /**
+     * Finds a sequence that cycles, counts down, or has a cache, with which sessions take values out of order (manual,
+     * "CREATE SEQUENCE", Notes).
+     */
     @Override
     public Optional<String> unorderedCounter() {
         return Optional.of("""
@@ -290,9 +299,9 @@ final class PostgreSql implements Dialect {
     }
 
     /**
-     * The EXCLUSIVE lock blocks this table's claims, which lock a row first (manual, 13.3.1). Claims of another table
-     * may use the same sequence. The ALTER changes nothing, but unlike setval it blocks nextval until the transaction
-     * ends.
+     * Blocks all claims before it moves the sequence. The table lock blocks this job table's claims, which begin by
+     * locking a row (manual, 13.3.1). Another job table may use the same sequence, so an ALTER SEQUENCE that changes
+     * nothing also blocks nextval until the transaction ends; setval alone would not.
      */
     @Override
     public long moveSharedCounter(Connection connection, JobTable jobs, long atLeast) throws SQLException {
@@ -308,7 +317,10 @@ final class PostgreSql implements Dialect {
         }
     }
 
-    /** The driver would set the session's level, which PgBouncer may apply to another client. */
+    /**
+     * Sets the level for this transaction only. {@code setTransactionIsolation} would set it for the session, which
+     * PgBouncer may pass on to another client.
+     */
     @Override
     public Jdbc.Cleanup isolate(Connection connection, int level) throws SQLException {
         String name = switch (level) {
@@ -336,8 +348,9 @@ final class PostgreSql implements Dialect {
     }
 
     /**
-     * JDBC forbids {@code setReadOnly} during a transaction, which answers the common case without a round trip. A
-     * pool's own setup or validation query can leave a transaction open too, but that one holds no locks.
+     * Tries {@code setReadOnly}, which JDBC forbids during a transaction, so the common case needs no round trip. If it
+     * throws, the transaction counts only if it holds locks. One that was left open by the pool's setup or validation
+     * query holds none.
      */
     @Override
     public boolean hasOpenTransaction(Connection connection) throws SQLException {

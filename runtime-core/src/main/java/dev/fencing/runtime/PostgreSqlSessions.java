@@ -8,17 +8,26 @@ import java.sql.Savepoint;
 import java.util.List;
 import java.util.Optional;
 
-/** Marks, finds and ends the sessions of a claim on PostgreSQL, by advisory locks. */
+/**
+ * Marks, finds and ends the sessions of a claim on PostgreSQL, with advisory locks.
+ *
+ * <p>A fenced transaction takes two shared locks: the <em>job lock</em>, and an <em>epoch lock</em> whose key includes
+ * the claim's epoch. A worker that takes the job over finds the transaction by them, and holds the job's <em>gate
+ * lock</em> while it ends the session.
+ */
 final class PostgreSqlSessions implements Sessions {
 
-    /** An advisory lock's key: a parameter, made specific to the job table. Such locks belong to one database. */
+    /**
+     * The key of an advisory lock: a parameter, XORed with the job table's oid so that it differs between tables. The
+     * database need not be included, because each has its own advisory locks.
+     */
     private static final String KEY =
             "(CAST(? AS bigint) # (CAST(CAST(to_regclass('{jobs}') AS oid) AS bigint) << 32))";
 
     /**
-     * Takes one lock for the job and one that contains the epoch. Both end with the transaction, so they are safe
-     * behind PgBouncer. The job's lock is first tried exclusively, to see whether another transaction of the job is
-     * open. OFFSET keeps the planner from computing that lock's key once for each use.
+     * Presents the epoch, and takes the job lock and the epoch lock. Both end with the transaction, so they are safe
+     * behind PgBouncer. The job lock is first tried exclusively: if that fails, another transaction of the job is open,
+     * and a lock timeout is set. OFFSET 0 keeps the planner from computing that lock's key again for each use.
      */
     private static final String MARK = """
             SELECT txid_current(), CAST(date_part('epoch', pg_postmaster_start_time()) * 1000 AS bigint),
@@ -31,7 +40,7 @@ final class PostgreSqlSessions implements Sessions {
               FROM (SELECT {key} AS job OFFSET 0) AS mark
             """;
 
-    /** The transactions that hold the job's lock and that of an epoch up to the given one. */
+    /** Selects the other sessions that hold the job lock, and the epoch lock of the given epoch or an older one. */
     private static final String MARKED = """
             WITH held AS MATERIALIZED (
                 SELECT pid, virtualtransaction, (CAST(classid AS bigint) << 32) | CAST(objid AS bigint) AS key
@@ -46,8 +55,8 @@ final class PostgreSqlSessions implements Sessions {
             """;
 
     /**
-     * CASE orders the steps: take the gate lock, find the sessions, end them. A holder waits for that lock before it
-     * returns its connection to the pool.
+     * Ends the sessions that {@link #MARKED} finds, unless the claim's lease is valid. CASE forces the order: take the
+     * gate lock, check the lease, find the sessions. See {@link #PASS_GATE} for the purpose of that lock.
      */
     private static final String END_MARKED = """
             SELECT pid
@@ -60,7 +69,10 @@ final class PostgreSqlSessions implements Sessions {
              WHERE pg_terminate_backend(pid)
             """.formatted(MARKED);
 
-    /** Waits for a successor that may have found this session before its transaction ended. */
+    /**
+     * Waits for the gate lock before a connection returns to its pool. Another worker may have found this session while
+     * its transaction was open, and must not end it after the pool has lent it to someone else.
+     */
     private static final String PASS_GATE = """
             SELECT set_config('lock_timeout', '2s', true), pg_advisory_lock_shared(gate), pg_advisory_unlock_shared(gate)
               FROM (SELECT {key} AS gate) AS mark
@@ -71,8 +83,9 @@ final class PostgreSqlSessions implements Sessions {
             """;
 
     /**
-     * After a crash or a failover, the id of a transaction that left no log is given to another one. A commit therefore
-     * counts only on the same server, and only if its statistics were not reset, as crash recovery does.
+     * Selects 1 if a transaction has committed, 0 if it was aborted, and NULL if that is unknown. After a crash or a
+     * failover, the id of a transaction that never reached the log is reused. 'committed' is therefore trusted only if
+     * the server's start time is unchanged, and its statistics have not been reset since, as crash recovery does.
      */
     private static final String OUTCOME = """
             SELECT CASE txid_status(?)
@@ -109,7 +122,8 @@ final class PostgreSqlSessions implements Sessions {
     @Override
     public List<Long> endSessions(Connection connection, ClaimMark claim) throws SQLException {
         Savepoint savepoint = connection.getAutoCommit() ? null : connection.setSavepoint();
-        // Releases the gate lock at once, and keeps a permission error from aborting the transaction.
+        // Rolling back to the savepoint releases the gate lock at once, and keeps a permission error from aborting the
+        // caller's transaction.
         Jdbc.Cleanup undo = savepoint == null ? () -> {} : () -> connection.rollback(savepoint);
         try (undo) {
             return Jdbc.numbers(

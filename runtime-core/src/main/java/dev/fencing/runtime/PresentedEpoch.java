@@ -24,7 +24,10 @@ public final class PresentedEpoch implements AutoCloseable {
 
     private static final Logger LOGGER = System.getLogger(PresentedEpoch.class.getName());
 
-    /** PostgreSQL runs nothing more in such a transaction, and its rollback undoes what was set in it. */
+    /**
+     * PostgreSQL's SQLSTATE for a statement in a transaction that has already failed. It is ignored when the epoch is
+     * withdrawn, because the rollback undoes what was set in that transaction.
+     */
     private static final String FAILED_TRANSACTION = "25P02";
 
     private final Jdbc.Cleanup withdrawal;
@@ -63,10 +66,13 @@ public final class PresentedEpoch implements AutoCloseable {
             return new PresentedEpoch(() -> set(connection, locally.get(), ""));
         }
         set(connection, dialect.presentEpoch(), token.epoch());
-        return new PresentedEpoch(() -> Discard.unless(connection, () -> withdrawFromSession(connection, dialect)));
+        return new PresentedEpoch(() -> Discard.ifResetFails(connection, () -> withdrawFromSession(connection, dialect)));
     }
 
-    /** Withdraws the epoch. If it would stay on the session because that fails, the connection is aborted. */
+    /**
+     * Removes the epoch from the connection. If that fails and the epoch would stay set for the pool's next borrower,
+     * the connection is aborted.
+     */
     @Override
     public void close() throws SQLException {
         try {
@@ -79,7 +85,9 @@ public final class PresentedEpoch implements AutoCloseable {
     }
 
     /**
-     * Where settings are transactional and the caller has left auto-commit mode, a rollback would restore the epoch.
+     * Clears an epoch that was set for the whole session. If the caller has since left auto-commit mode on PostgreSQL,
+     * a rollback would bring the epoch back. The change is then committed, unless that would also commit the caller's
+     * work.
      */
     private static void withdrawFromSession(Connection connection, Dialect dialect) throws SQLException {
         boolean needsCommit = dialect.presentEpochLocally().isPresent() && !connection.getAutoCommit();

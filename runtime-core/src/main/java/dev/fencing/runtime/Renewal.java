@@ -20,13 +20,12 @@ import org.jspecify.annotations.Nullable;
  * prevent the next.
  *
  * <p>A renewal does not wait for the lock of the job's row, which the handler's own transaction may hold for longer
- * than the lease. The handler then continues, the renewal is tried again, and signals keep a {@link Takeover} from
- * ending that transaction.
+ * than the lease. The handler then continues, and the renewal is tried again. Meanwhile {@link #signal} shows that this worker is running, so that a {@link Takeover} does not end that transaction.
  */
 final class Renewal {
 
     enum Result {
-        /** Renewed, refused or no longer needed. */
+        /** No further attempt is needed: the lease was renewed, the renewal was refused, or the job has ended. */
         SETTLED,
         ROW_LOCKED,
         FAILED
@@ -42,10 +41,13 @@ final class Renewal {
     private final ExecutorService workers;
     private final AtomicReference<Deadline> deadline;
 
-    /** One lease after the database last showed the claim to be current, whether or not it could be renewed. */
+    /**
+     * Until when the handler may continue without a new check: one lease length after the database last showed the
+     * claim to be current. It is later than {@link #deadline} if a row lock has prevented the renewal.
+     */
     private final AtomicReference<Deadline> trustedUntil;
 
-    private final AtomicBoolean isRelieving = new AtomicBoolean();
+    private final AtomicBoolean isUnblocking = new AtomicBoolean();
     private volatile @Nullable Exception lastFailure;
 
     Renewal(
@@ -86,7 +88,7 @@ final class Renewal {
                 && cancellation.reason().isEmpty();
     }
 
-    /** Makes one attempt in the background. */
+    /** Makes one attempt to renew the lease. Called on one of the keeper's threads. */
     Result renew() {
         if (!isNeeded()) {
             return Result.SETTLED;
@@ -94,7 +96,7 @@ final class Renewal {
         return token.state().isAcknowledged() ? awaitCommit() : attempt(false);
     }
 
-    /** Shows other workers that this one is running, although its lease cannot be renewed. */
+    /** Shows other workers that this worker is not paused, while a lock on the job's row prevents renewals. */
     void signal() {
         try {
             use(connection -> {
@@ -106,20 +108,24 @@ final class Renewal {
         }
     }
 
-    /** Frees the handler's transaction if it waits for a paused holder of another job. */
-    void relieve() {
-        // After a pause of this process, its other claims have expired too, and are about to be renewed.
+    /**
+     * If the handler's fenced transaction is waiting for a lock, ends the sessions of other jobs whose leases have
+     * expired. A paused worker may be holding that lock.
+     */
+    void unblockHandler() {
+        // Do nothing if this lease has expired: this process may just have been paused, and would then end the sessions
+        // of its own other jobs, whose leases are about to be renewed.
         if (!token.state().hasOpenTransaction()
                 || trustedUntil().hasPassed()
-                || !isRelieving.compareAndSet(false, true)) {
+                || !isUnblocking.compareAndSet(false, true)) {
             return;
         }
         try {
-            arbiter.takeover().relieve(connections, this::use, ClaimMark.of(arbiter.jobs(), token));
+            arbiter.takeover().unblockHandler(connections, this::use, ClaimMark.of(arbiter.jobs(), token));
         } catch (SQLException | RuntimeException e) {
             LOGGER.log(Level.DEBUG, "Looking for paused holders of other jobs failed.", e);
         } finally {
-            isRelieving.set(false);
+            isUnblocking.set(false);
         }
     }
 
@@ -130,9 +136,12 @@ final class Renewal {
         }
     }
 
-    /** A job that was ended in an open transaction is no longer renewed, but that transaction needs the signals. */
+    /**
+     * Replaces the renewal after the handler has ended the job in a transaction that may still be open. Returns
+     * ROW_LOCKED while it is, so that this worker keeps signalling and no other worker ends that transaction.
+     */
     private Result awaitCommit() {
-        long asked = System.nanoTime();
+        long sentAt = System.nanoTime();
         JobStatements statements = arbiter.statements();
         try {
             if (use(connection -> statements.isHeldAndUnlocked(connection, token)
@@ -143,11 +152,14 @@ final class Renewal {
             lastFailure = e;
             return Result.FAILED;
         }
-        trustedUntil.accumulateAndGet(Deadline.of(asked, lease), Deadline::orLater);
+        trustedUntil.accumulateAndGet(Deadline.of(sentAt, lease), Deadline::orLater);
         return Result.ROW_LOCKED;
     }
 
-    /** Called by the handler: after a lapse, it continues only once the database has confirmed the claim. */
+    /**
+     * Called on the handler's thread. If the lease has expired by the local clock, tries to renew it, and cancels the
+     * execution unless the database confirms the claim.
+     */
     void verifyIfLapsed() {
         if (!trustedUntil().hasPassed()
                 || token.state().phase() == ClaimState.Step.ENDED
@@ -169,14 +181,15 @@ final class Renewal {
     }
 
     private Result attempt(boolean isForHandler) {
-        long asked = System.nanoTime();
+        long sentAt = System.nanoTime();
         boolean wasLapsed = trustedUntil().hasPassed();
         Optional<Acknowledgement> answer;
         try {
             answer = isForHandler ? sendFromWorker() : send();
         } catch (SQLException | RuntimeException e) {
             lastFailure = e;
-            // An attempt that began in time may have failed only because this process was paused.
+            // Cancel only if the lease had expired before this attempt began. An earlier attempt may have failed only
+            // because this process was paused in the middle of it.
             if (wasLapsed) {
                 cancelIfLapsed();
             }
@@ -185,11 +198,11 @@ final class Renewal {
         lastFailure = null;
         token.state().blockedRenewal(answer.isEmpty() ? Optional.of(lease) : Optional.empty());
         if (answer.isEmpty()) {
-            trustedUntil.accumulateAndGet(Deadline.of(asked, lease), Deadline::orLater);
+            trustedUntil.accumulateAndGet(Deadline.of(sentAt, lease), Deadline::orLater);
             return Result.ROW_LOCKED;
         }
         if (answer.get().isAccepted()) {
-            deadline.accumulateAndGet(Deadline.of(asked, lease), Deadline::orLater);
+            deadline.accumulateAndGet(Deadline.of(sentAt, lease), Deadline::orLater);
             trustedUntil.accumulateAndGet(deadline(), Deadline::orLater);
             token.state().leased(lease, deadline());
             arbiter.listener().renewed(token);
@@ -201,7 +214,9 @@ final class Renewal {
     }
 
     /**
-     * After an acknowledgement a refusal is expected. A handler that is about to write still stops at a newer claim.
+     * Whether a refused renewal cancels the execution. Once the handler has begun to complete, fail or release the job,
+     * a refusal is expected. It then cancels only if the handler itself asked, as it does before a write, and the job
+     * has a newer claim.
      */
     private boolean endsExecution(Acknowledgement refusal, boolean isForHandler) {
         return token.state().phase() == ClaimState.Step.RUNNING
@@ -218,7 +233,10 @@ final class Renewal {
         return connections.use(lease, NetworkTimeout.seconds(interval()), work);
     }
 
-    /** On the handler's thread, a framework's DataSource could return the handler's own connection. */
+    /**
+     * Renews on one of the keeper's threads, and waits for the result. On the handler's thread, a transaction-aware
+     * DataSource could return the connection of the handler's own transaction.
+     */
     private Optional<Acknowledgement> sendFromWorker() throws SQLException {
         try {
             return workers.submit(this::send).get(lease.toNanos(), TimeUnit.NANOSECONDS);

@@ -10,10 +10,10 @@ sealed interface RenewalConnections permits RenewalConnections.Dedicated, Reserv
     /**
      * Runs the work on a connection in auto-commit mode.
      *
-     * @param patience how long to wait for a connection
+     * @param timeout how long to wait for a connection
      * @param seconds the network timeout
      */
-    <T> T use(Duration patience, int seconds, Jdbc.Work<T> work) throws SQLException;
+    <T> T use(Duration timeout, int seconds, Jdbc.Work<T> work) throws SQLException;
 
     /** Called before each handler starts. May wait briefly for the pool. */
     default void prepare() {}
@@ -24,10 +24,10 @@ sealed interface RenewalConnections permits RenewalConnections.Dedicated, Reserv
     /** Called periodically. Releases the connections that no running handler needs. */
     default void releaseIfIdle() {}
 
-    /** A pool that handlers do not exhaust. */
+    /** Borrows a connection for each renewal, from a pool that handlers do not use up. */
     record Dedicated(DataSource dataSource) implements RenewalConnections {
         @Override
-        public <T> T use(Duration patience, int seconds, Jdbc.Work<T> work) throws SQLException {
+        public <T> T use(Duration timeout, int seconds, Jdbc.Work<T> work) throws SQLException {
             return Jdbc.inOwnStatement(dataSource, connection -> NetworkTimeout.within(connection, seconds, work));
         }
     }

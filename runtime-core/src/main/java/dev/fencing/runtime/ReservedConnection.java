@@ -21,21 +21,20 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renewal connections from a pool that handlers use too. One connection is reserved while handlers run, so that they
- * cannot starve their own renewals. A renewal that finds it busy also asks the pool and takes whichever comes first.
+ * Renewal connections from a pool that handlers use too. One connection is reserved while handlers run, so that renewals continue when they have borrowed all others. If the reserved connection is busy, a renewal also asks the pool, and uses whichever connection is available first.
  */
 final class ReservedConnection implements RenewalConnections {
 
     private static final Logger LOGGER = System.getLogger(LeaseKeeper.class.getName());
     private static final Duration RESERVATION_TIMEOUT = Duration.ofSeconds(2);
 
-    /** A healthy renewal frees the reserved connection within this time. */
-    private static final Duration HANDOVER = Duration.ofMillis(20);
+    /** How long a renewal waits for the reserved connection before it asks the pool. A normal renewal takes less. */
+    private static final Duration RESERVED_WAIT = Duration.ofMillis(20);
 
     private final DataSource pool;
     private final ExecutorService workers;
 
-    // All guarded by this, which is never held during I/O.
+    // The following fields are guarded by this object's monitor, which is never held during I/O.
     private final Deque<OwnConnection> idle = new ArrayDeque<>();
     private int inUse;
     private int waiting;
@@ -90,8 +89,8 @@ final class ReservedConnection implements RenewalConnections {
     }
 
     @Override
-    public <T> T use(Duration patience, int seconds, Jdbc.Work<T> work) throws SQLException {
-        OwnConnection own = take(Deadline.after(patience));
+    public <T> T use(Duration timeout, int seconds, Jdbc.Work<T> work) throws SQLException {
+        OwnConnection own = take(Deadline.after(timeout));
         boolean isHealthy = false;
         try {
             T result = NetworkTimeout.within(own.connection(), seconds, work);
@@ -110,10 +109,10 @@ final class ReservedConnection implements RenewalConnections {
     }
 
     private boolean reserve() throws SQLException {
-        OwnConnection own = OwnConnection.toKeep(pool);
+        OwnConnection own = OwnConnection.borrowEagerly(pool);
         isMeasuring = !isPoolLargeEnough;
         try {
-            offer(own); // renewals use it while the probe occupies the rest of a small pool
+            offer(own); // renewals need it while measurePool occupies the rest of a small pool
             if (isMeasuring) {
                 measurePool();
             }
@@ -125,14 +124,15 @@ final class ReservedConnection implements RenewalConnections {
     }
 
     /**
-     * JDBC does not expose a pool's size. Two more connections must be available, one for a handler's transaction and
-     * one for the arbiter, or the reservation itself would block the handler.
+     * Tests whether the pool is large enough to reserve a connection, by borrowing two more; JDBC does not expose a
+     * pool's size. A handler needs one for its transaction and one for the arbiter, so in a smaller pool the
+     * reservation would block it.
      */
     private void measurePool() {
         Future<?> probe = workers.submit(() -> {
-            OwnConnection first = OwnConnection.toKeep(pool);
+            OwnConnection first = OwnConnection.borrowEagerly(pool);
             try (first) {
-                OwnConnection.toKeep(pool).close();
+                OwnConnection.borrowEagerly(pool).close();
             }
             return true;
         });
@@ -151,7 +151,7 @@ final class ReservedConnection implements RenewalConnections {
     }
 
     private synchronized OwnConnection take(Deadline deadline) throws SQLException {
-        Deadline askPool = Deadline.after(inUse > 0 ? HANDOVER : Duration.ZERO);
+        Deadline borrowAfter = Deadline.after(inUse > 0 ? RESERVED_WAIT : Duration.ZERO);
         AtomicReference<@Nullable SQLException> failure = new AtomicReference<>();
         Future<?> borrowing = null;
         waiting++;
@@ -164,11 +164,11 @@ final class ReservedConnection implements RenewalConnections {
                 if (deadline.hasPassed()) {
                     throw new SQLTimeoutException("no connection became available");
                 }
-                // Repeats if another renewal took the connection that was borrowed for this one.
-                if (askPool.hasPassed() && (borrowing == null || borrowing.isDone())) {
+                // Ask the pool again if another renewal has taken the connection that was borrowed for this one.
+                if (borrowAfter.hasPassed() && (borrowing == null || borrowing.isDone())) {
                     borrowing = workers.submit(() -> borrow(failure));
                 } else {
-                    wait(HANDOVER.toMillis());
+                    wait(RESERVED_WAIT.toMillis());
                 }
             }
             inUse++;
@@ -186,7 +186,7 @@ final class ReservedConnection implements RenewalConnections {
 
     private void borrow(AtomicReference<@Nullable SQLException> failure) {
         try {
-            offer(OwnConnection.toKeep(pool));
+            offer(OwnConnection.borrowEagerly(pool));
         } catch (SQLException e) {
             failure.set(e);
         } catch (RuntimeException e) {

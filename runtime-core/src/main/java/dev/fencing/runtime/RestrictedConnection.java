@@ -12,8 +12,9 @@ import java.sql.Statement;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The view of a connection that the body of a {@link FencedTransaction} gets: it cannot end the transaction or outlive
- * it. Statements, result sets and metadata are wrapped too, because each of them leads back to the connection.
+ * Wraps the connection that the body of a {@link FencedTransaction} gets, so that the body cannot commit, roll back, or
+ * use it after the transaction. Statements, result sets and metadata are wrapped too, because the real connection could
+ * be reached through them, as by {@code Statement.getConnection()}.
  */
 final class RestrictedConnection {
 
@@ -37,7 +38,8 @@ final class RestrictedConnection {
 
     /** Whether statements on the given connection run in this transaction. */
     boolean isReachedBy(Connection connection) throws SQLException {
-        // A framework's proxy unwraps to itself, but its metadata leads to the connection behind it.
+        // The argument may be a framework's proxy. Its unwrap() returns the proxy itself, but its metadata returns the
+        // real connection.
         return isThis(connection) || isThis(connection.getMetaData().getConnection());
     }
 
@@ -64,7 +66,7 @@ final class RestrictedConnection {
     private static boolean endsTransaction(Method method) {
         return switch (method.getName()) {
             case "commit", "setAutoCommit" -> true;
-            case "setTransactionIsolation" -> true; // H2 commits first
+            case "setTransactionIsolation" -> true; // on H2, changing the level commits
             case "rollback" -> method.getParameterCount() == 0;
             default -> false;
         };

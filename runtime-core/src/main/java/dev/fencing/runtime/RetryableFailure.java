@@ -6,8 +6,7 @@ import java.util.Set;
 
 /**
  * Recognises deadlocks, serialization failures and lock timeouts, and converts them to JDBC's
- * {@link SQLTransactionRollbackException}. The database has aborted the work, so they do not show whether the claim is
- * current.
+ * {@link SQLTransactionRollbackException}. The database has aborted the statement, so such a failure does not show whether the claim is current.
  *
  * <p>Sources: SQLSTATE class 40 (ISO 9075); PostgreSQL, "Appendix A. Error Codes" (40001, 40P01, 55P03); MariaDB,
  * "Error Codes" (1205, 1213, 1020); H2, class {@code ErrorCode} (40001, 50200, 90131); SQL Server, "Database engine
@@ -31,8 +30,8 @@ final class RetryableFailure {
 
     /** Converts a retryable failure and adds advice to its message. Returns any other failure unchanged. */
     static SQLException of(SQLException failure) {
-        boolean isTold = failure.getMessage() != null && failure.getMessage().startsWith(ADVICE);
-        if (isTold || !is(failure)) {
+        boolean hasAdvice = failure.getMessage() != null && failure.getMessage().startsWith(ADVICE);
+        if (hasAdvice || !is(failure)) {
             return failure;
         }
         return new SQLTransactionRollbackException(

@@ -15,7 +15,7 @@ record Route(
         @Nullable String catalog,
         @Nullable String schema) {
 
-    /** Takes a round trip on PostgreSQL. */
+    /** Returns the route of a connection. Reading the schema takes a round trip on PostgreSQL. */
     static Route of(Connection connection) throws SQLException {
         return of(connection, Optional.empty());
     }

@@ -12,8 +12,9 @@ import java.util.concurrent.TimeoutException;
 import javax.sql.DataSource;
 
 /**
- * Chooses the renewal connections of a claim. The keeper's threads have no tenant, so a pool that routes by a
- * thread-local value would send their renewals to another database than the claim's.
+ * Chooses the connections on which a claim is renewed. A multi-tenant {@code DataSource} picks its database by a
+ * thread-local value, which the keeper's threads do not have. A claim from a database that those threads do not reach
+ * therefore gets a {@link TenantConnection}.
  */
 final class Routes {
 
@@ -23,22 +24,22 @@ final class Routes {
     private final ExecutorService workers;
     private final RenewalConnections shared;
     private final Map<Route, TenantConnection> tenants = new ConcurrentHashMap<>();
-    private volatile Probe home;
+    private volatile Probe defaultRoute;
 
     /** @param shared serves the claims in the database that the pool reaches on the keeper's threads */
     Routes(DataSource pool, ExecutorService workers, RenewalConnections shared) {
         this.pool = pool;
         this.workers = workers;
         this.shared = shared;
-        // Probed now, because handlers may exhaust the pool later.
-        this.home = probe();
+        // Find out now which database the keeper's threads reach, because handlers may exhaust the pool later.
+        this.defaultRoute = probe();
     }
 
     RenewalConnections of(Claim claim) {
         return claim.token()
                 .state()
                 .route()
-                .filter(route -> !isHome(route))
+                .filter(route -> !isDefaultRoute(route))
                 .<RenewalConnections>map(
                         route -> tenants.computeIfAbsent(route, key -> new TenantConnection(pool, key)))
                 .orElse(shared);
@@ -49,16 +50,16 @@ final class Routes {
         tenants.values().forEach(TenantConnection::releaseIfIdle);
     }
 
-    private boolean isHome(Route route) {
+    private boolean isDefaultRoute(Route route) {
         try {
-            return home.leadsTo(route);
+            return defaultRoute.leadsTo(route);
         } catch (ExecutionException earlier) {
-            // The database may have been down at the first probe. A failure just after a claim means that the pool
-            // needs a tenant.
-            home = probe();
+            // Probe again, since the database may have been down the first time. It has just issued a claim, so a
+            // second failure means that the pool gives no connection to a thread without a tenant.
+            defaultRoute = probe();
         }
         try {
-            return home.leadsTo(route);
+            return defaultRoute.leadsTo(route);
         } catch (ExecutionException again) {
             return false;
         }
@@ -74,7 +75,10 @@ final class Routes {
 
     private record Probe(Future<Route> answer, Deadline deadline) {
 
-        /** True while the pool is too busy to tell, since a handler would then block on a connection of its own. */
+        /**
+         * Whether the keeper's threads reach this route. Also true if the probe is still waiting for a connection: the
+         * pool is then exhausted, and reserving a tenant connection would block the handler.
+         */
         boolean leadsTo(Route route) throws ExecutionException {
             try {
                 return route.equals(answer.get(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS));

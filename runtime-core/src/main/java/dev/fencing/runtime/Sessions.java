@@ -6,19 +6,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The part of a {@link Dialect} that marks, finds and ends the database sessions of a claim. The defaults are those of
- * a database without advisory locks.
+ * The part of a {@link Dialect} that marks, finds and ends the database sessions of a claim. A fenced transaction
+ * <em>marks</em> its session by taking advisory locks that name its claim. If its worker is paused, the worker that
+ * takes the job over finds the session by those locks and ends it. The default methods suit a database without advisory
+ * locks.
  */
 interface Sessions {
 
     /**
      * Presents the epoch to guards and marks the session's transaction, in one round trip.
      *
-     * @param lockWaitSeconds bounds the transaction's lock waits if another transaction of the job is still open
+     * @param lockWaitSeconds the lock timeout to set if another transaction of the job is still open, since its worker may be paused
      */
     Marked mark(Connection connection, ClaimMark claim, int lockWaitSeconds) throws SQLException;
 
-    /** Whether the transaction fails if it locks a row that has changed since its snapshot, as by a renewal. */
+    /** Whether the transaction fails if it locks a row that has changed since its snapshot, as the job's row does with each renewal. */
     boolean failsOnChangedRows(Connection connection, Marked transaction) throws SQLException;
 
     /** Returns the other sessions that carry this claim's mark, or that of an older claim of the job. */
@@ -27,8 +29,7 @@ interface Sessions {
     }
 
     /**
-     * Ends the {@link #markedSessions}, unless the claim has a valid lease. The statement that ends a session also
-     * finds it, so the caller may be paused at any point. Requires no transaction, and leaves an open one usable.
+     * Ends the {@link #markedSessions}, unless the claim has a valid lease. One statement both finds and ends a session, so a caller that is paused in between cannot end a session that has since been reused. It works with or without a transaction, and leaves an open one usable.
      *
      * @return the sessions that were ended
      * @throws SQLException also if the database user may not end them
@@ -46,43 +47,45 @@ interface Sessions {
     List<Long> blockingSessions(Connection connection, ClaimMark claim) throws SQLException;
 
     /**
-     * Shows for about 30 ms that the claim's holder is running. It is one statement in auto-commit mode, so the signal
-     * ends even if the holder is paused.
+     * Holds an advisory lock for about 30 ms, to show other workers that the claim's worker is not paused. It is one
+     * statement in auto-commit mode, so the lock is released even if the worker is paused meanwhile.
      */
     default void signal(Connection connection, ClaimMark claim) throws SQLException {}
 
-    /** Whether a {@link #signal} is being given now. Requires auto-commit mode. */
+    /** Whether a {@link #signal} of this claim is in progress. Requires auto-commit mode. */
     default boolean isSignalled(Connection connection, ClaimMark claim) throws SQLException {
         return false;
     }
 
     /**
-     * Makes the server end this session if its transaction is idle for so long. Only for the runtime's own short
+     * Makes the server end this session if its transaction is idle for this many seconds. Only for the runtime's own short
      * transactions, which are idle only if the process is paused.
      *
-     * @return what to run after the transaction
+     * @return the step that removes the limit after the transaction
      */
     default Jdbc.Cleanup limitIdleTime(Connection connection, int seconds) throws SQLException {
         return () -> {};
     }
 
-    /** Whether {@link Marked#hasCommitted} can answer. */
+    /** Whether the server can report if a past transaction has committed; see {@link Marked#hasCommitted}. */
     default boolean recordsOutcomes() {
         return false;
     }
 
-    /** A marked transaction. */
+    /** A fenced transaction whose session has been marked by {@link Sessions#mark}. */
     interface Marked {
 
         /**
          * Withdraws the epoch and the mark after the commit or rollback.
          *
-         * @param mayBeStale whether a successor may be ending this session. If it is, this call fails, so that the
-         *     pool's next borrower does not.
+         * @param mayBeStale whether a worker that is taking the job over may be about to end this session. The call then waits for that worker, so that the error occurs here and not at the pool's next borrower.
          */
         void remove(boolean mayBeStale) throws SQLException;
 
-        /** Asks the server through another connection. Empty if it does not know, or the transaction is still open. */
+        /**
+         * Asks the server, on another connection, whether this transaction has committed. Empty if the server does not
+         * know, or the transaction is still open.
+         */
         default Optional<Boolean> hasCommitted(Connection other) throws SQLException {
             return Optional.empty();
         }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Ends the sessions of a claim that a {@link Takeover} has given up, and reports those that it cannot end. */
+/** Ends the database sessions of an expired claim for a {@link Takeover}, and reports those that it cannot end. */
 final class StaleSessions {
 
     private static final Logger LOGGER = System.getLogger(Takeover.class.getName());
@@ -22,7 +22,10 @@ final class StaleSessions {
     private final FencingListener listener;
     private final boolean endsSessions;
 
-    /** Claims about which nothing could be done. Nobody waits for them again until the next report is due. */
+    /**
+     * The expired claims whose sessions could not be ended and have been reported. Takeovers skip them, instead of
+     * waiting for each again, until {@link #REPORT_INTERVAL} has passed or their sessions change.
+     */
     private final Map<ClaimMark, Reported> reported = new ConcurrentHashMap<>();
 
     StaleSessions(JobTable jobs, Dialect dialect, FencingListener listener, boolean endsSessions) {
@@ -36,7 +39,7 @@ final class StaleSessions {
         return endsSessions;
     }
 
-    /** Reports the sessions for which a transaction of this claim may have waited in vain. */
+    /** After a lock timeout in a fenced transaction of this claim, reports the sessions that may hold the lock. */
     void reportLockTimeout(Connection connection, ClaimMark claim) throws SQLException {
         report(
                 claim,
@@ -56,7 +59,10 @@ final class StaleSessions {
         return unreported;
     }
 
-    /** As {@link #end}, for a claim that will be found again. Returns whether its locks are being released. */
+    /**
+     * As {@link #end}, for an expired claim that is still in the job's row, where later takeovers will find it again.
+     * If its sessions cannot be ended, it is added to {@link #reported}. Returns whether they were ended.
+     */
     boolean endOrRemember(Connection connection, ClaimMark claim) throws SQLException {
         List<Long> marked = dialect.sessions().markedSessions(connection, claim);
         if (marked.isEmpty()) {
@@ -72,7 +78,10 @@ final class StaleSessions {
         return false;
     }
 
-    /** Returns false if a session is left. A failure is only reported, since it must not cost the caller its claim. */
+    /**
+     * Ends the claim's marked sessions, and returns false if that failed or is switched off. A failure is reported
+     * instead of thrown, because the caller would otherwise lose the job that it has just claimed.
+     */
     boolean end(Connection connection, ClaimMark claim) {
         List<Long> marked = List.of();
         try {
@@ -98,12 +107,12 @@ final class StaleSessions {
         listener.sessionEnded(new BlockingSession(jobs.name(), claim.job(), OptionalLong.of(session)));
     }
 
-    private void report(ClaimMark claim, List<OptionalLong> sessions, String why) {
+    private void report(ClaimMark claim, List<OptionalLong> sessions, String reason) {
         for (OptionalLong id : sessions) {
             BlockingSession session = new BlockingSession(jobs.name(), claim.job(), id);
             LOGGER.log(
                     Level.WARNING,
-                    "Database session " + session.name() + " may block job " + claim.job() + " of " + jobs + ": " + why
+                    "Database session " + session.name() + " may block job " + claim.job() + " of " + jobs + ": " + reason
                             + ". End that session or its worker.");
             listener.takeoverBlocked(session);
         }

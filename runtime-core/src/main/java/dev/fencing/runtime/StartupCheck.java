@@ -39,17 +39,17 @@ public final class StartupCheck {
     public static List<StartupFinding> run(DataSource writes, JobTable jobs, List<FencedRows> fenced)
             throws SQLException {
         List<StartupFinding> findings =
-                new ArrayList<>(Jdbc.inOwnStatement(writes, connection -> tables(connection, jobs, fenced)));
+                new ArrayList<>(Jdbc.inOwnStatement(writes, connection -> checkTables(connection, jobs, fenced)));
         // The test of update counts creates and uses a temporary table. It needs a single transaction, because
         // PgBouncer may run a second transaction in another session.
         findings.addAll(Jdbc.inOwnTransaction(
-                writes, connection -> counting(connection, Dialect.of(connection), !fenced.isEmpty())));
+                writes, connection -> checkUpdateCounts(connection, Dialect.of(connection), !fenced.isEmpty())));
         findings.addAll(
                 Jdbc.inOwnStatement(writes, connection -> forgetfulCommits(connection, Dialect.of(connection))));
         return List.copyOf(findings);
     }
 
-    private static List<StartupFinding> tables(Connection connection, JobTable jobs, List<FencedRows> fenced)
+    private static List<StartupFinding> checkTables(Connection connection, JobTable jobs, List<FencedRows> fenced)
             throws SQLException {
         Dialect dialect = Dialect.of(connection);
         List<StartupFinding> findings = new ArrayList<>(jobs(connection, dialect, jobs));
@@ -82,9 +82,9 @@ public final class StartupCheck {
             checkColumn(connection, jobs.name(), column, isEpoch).ifPresent(findings::add);
         }
         if (findings.isEmpty()) {
-            findings.addAll(keys(connection, dialect, jobs));
+            findings.addAll(checkKeys(connection, dialect, jobs));
         }
-        findings.addAll(triggers(connection, dialect, jobs.name()));
+        findings.addAll(checkTriggers(connection, dialect, jobs.name()));
         return findings;
     }
 
@@ -96,7 +96,7 @@ public final class StartupCheck {
         }
         List<StartupFinding> findings = new ArrayList<>();
         checkColumn(connection, rows.table(), rows.epochColumn(), true).ifPresent(findings::add);
-        findings.addAll(triggers(connection, dialect, rows.table()));
+        findings.addAll(checkTriggers(connection, dialect, rows.table()));
         return findings;
     }
 
@@ -123,18 +123,18 @@ public final class StartupCheck {
         }
     }
 
-    private static List<StartupFinding> triggers(Connection connection, Dialect dialect, String table)
+    private static List<StartupFinding> checkTriggers(Connection connection, Dialect dialect, String table)
             throws SQLException {
-        return ask(
+        return findingsOf(
                 connection,
                 dialect.swallowingTriggers(),
                 List.of(table),
                 row -> new StartupFinding.SwallowingTrigger(table, row.getString(1)));
     }
 
-    private static List<StartupFinding> keys(Connection connection, Dialect dialect, JobTable jobs)
+    private static List<StartupFinding> checkKeys(Connection connection, Dialect dialect, JobTable jobs)
             throws SQLException {
-        return ask(
+        return findingsOf(
                 connection,
                 Optional.of(dialect.mergingCollation()),
                 List.of(jobs.name(), jobs.idColumn()),
@@ -147,7 +147,7 @@ public final class StartupCheck {
                 .or(() -> checkColumn(connection, counter, dialect.counterColumn(), false));
         return missing.isPresent()
                 ? List.of(missing.get())
-                : ask(
+                : findingsOf(
                         connection,
                         dialect.unorderedCounter(),
                         List.of(counter),
@@ -155,7 +155,7 @@ public final class StartupCheck {
     }
 
     private static List<StartupFinding> forgetfulCommits(Connection connection, Dialect dialect) throws SQLException {
-        return ask(
+        return findingsOf(
                 connection,
                 dialect.forgetfulCommits(),
                 List.of(),
@@ -163,8 +163,8 @@ public final class StartupCheck {
     }
 
     /** Creates a finding for each row of a query, if the dialect has that query. */
-    private static List<StartupFinding> ask(
-            Connection connection, Optional<String> query, List<String> parameters, Row finding) throws SQLException {
+    private static List<StartupFinding> findingsOf(
+            Connection connection, Optional<String> query, List<String> parameters, FindingMapper finding) throws SQLException {
         List<StartupFinding> findings = new ArrayList<>();
         if (query.isPresent()) {
             try (PreparedStatement statement = connection.prepareStatement(query.get())) {
@@ -179,17 +179,21 @@ public final class StartupCheck {
         return findings;
     }
 
-    private interface Row {
+    private interface FindingMapper {
         StartupFinding read(ResultSet row) throws SQLException;
     }
 
-    /** Only tables with an epoch column get batches of inserts whose counts matter. */
-    private static List<StartupFinding> counting(Connection connection, Dialect dialect, boolean hasEpochTables)
+    /**
+     * Tests on a temporary table whether the driver counts matched rows and reports the counts of a batch. The counts
+     * of batched inserts matter only if the application has tables with an epoch column.
+     */
+    private static List<StartupFinding> checkUpdateCounts(Connection connection, Dialect dialect, boolean hasEpochTables)
             throws SQLException {
         try {
             Jdbc.execute(connection, dialect.createTemporaryTable());
         } catch (SQLException refused) {
-            // Safe to skip: a write checks a count of 0 against its row, and throws if a batch has no counts.
+            // The test is safe to skip: at run time, a fenced write that counts 0 reads its row to find out why, and a
+            // batch without counts throws.
             LOGGER.log(
                     Level.INFO,
                     "The driver's update counts were not tested, because no temporary table could be created: "

@@ -21,19 +21,24 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Finds tables whose engine cannot roll back, such as MyISAM. A protected one is a finding. A fenced transaction can
- * write any table, so the others are logged.
+ * Finds tables whose engine cannot roll back, such as MyISAM. Such a table is a startup finding if Fencing protects it. Any other is logged, since a fenced transaction can write every table.
  */
 final class StorageEngines {
 
     private static final Logger LOGGER = System.getLogger(StartupCheck.class.getName());
 
-    /** The build writes a module's declarations here, one per line: kind, schema and table, separated by tabs. */
+    /**
+     * The resource in which the build lists a module's declared tables. Each line begins with kind, schema and table,
+     * separated by tabs.
+     */
     private static final String TABLE_INDEX = "META-INF/fencing/tables";
 
     private StorageEngines() {}
 
-    /** A table is protected if it is listed, declared on the class path, or has guards that this user can see. */
+    /**
+     * Returns a finding for each protected table that cannot roll back. A table is protected if it is in {@code
+     * listed}, is declared on the class path, or has guards that this database user can see.
+     */
     static List<StartupFinding> check(Connection connection, String query, List<String> listed) throws SQLException {
         Map<String, Set<String>> protectedBySchema = new TreeMap<>();
         String database = Objects.requireNonNullElse(connection.getCatalog(), "");

@@ -21,7 +21,7 @@ record StoredEpochs(long rows, long refusing, long own, long newest) {
         return read(connection, dialect, target, target.lockingRead(), bindings);
     }
 
-    /** Reads the rows as the transaction sees them. */
+    /** Reads the rows without a lock, so the result may come from the transaction's snapshot. */
     static StoredEpochs readUnlocked(Connection connection, Dialect dialect, FencedRows target, Bindings bindings)
             throws SQLException {
         return read(connection, dialect, target, target.plainRead(), bindings);

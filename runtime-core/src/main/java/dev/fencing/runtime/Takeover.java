@@ -14,21 +14,25 @@ import org.jspecify.annotations.Nullable;
 /**
  * Frees the locks of a paused worker by ending the sessions of its expired claim.
  *
- * <p>Normally the job is claimed first, after which those sessions cannot commit anyway. If the holder has locked the
- * job's row, that is impossible, and the expired lease proves nothing, since the lock also blocks its renewals. A
- * running holder then gives {@linkplain Sessions#signal signals} instead, and only a silent one is ended.
+ * <p>Normally the job is claimed first, after which those sessions cannot commit anyway. If the old holder has locked the job's row, the job cannot be claimed. The expired lease then does not prove a pause, since the lock also blocks that holder's renewals. A holder that is running sends {@linkplain Sessions#signal signals} instead, and its sessions are ended only if it sends none for a second.
  */
 final class Takeover {
 
-    /** A running holder gives about twenty signals in this time. */
-    private static final Duration SILENCE = Duration.ofSeconds(1);
+    /**
+     * How long a worker must send no signal before its sessions are ended. A running one sends about twenty in this
+     * time.
+     */
+    private static final Duration SIGNAL_TIMEOUT = Duration.ofSeconds(1);
 
-    /** So that a pause of this process, or a slow network, is not taken for the holder's silence. */
+    /**
+     * The least number of checks for a signal, so that a pause of this process or a slow network does not make a
+     * running worker look paused.
+     */
     private static final int MIN_PROBES = 30;
 
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(10);
     private static final Duration ROLLBACK_WAIT = Duration.ofSeconds(1);
-    private static final Duration QUIET_TIME = Duration.ofMillis(250);
+    private static final Duration RECHECK_INTERVAL = Duration.ofMillis(250);
     private static final int IDLE_SECONDS = 1;
     private static final Duration RESCUE_IDLE_LIMIT = Duration.ofSeconds(5);
     private static final int BATCH = 100;
@@ -38,8 +42,8 @@ final class Takeover {
     private final Dialect dialect;
     private final ExpiredClaims expired;
     private final StaleSessions sessions;
-    private final AtomicBoolean isRelieving = new AtomicBoolean();
-    private volatile @Nullable Quiet quiet;
+    private final AtomicBoolean isUnblocking = new AtomicBoolean();
+    private volatile @Nullable NoneExpired noneExpired;
 
     Takeover(DataSource dataSource, JobTable jobs, Dialect dialect, FencingListener listener, boolean endsSessions) {
         this.dataSource = dataSource;
@@ -57,8 +61,12 @@ final class Takeover {
         return expired;
     }
 
-    /** Call on the claim's connection, before its commit if it has one, so that a pause cannot leave stale sessions. */
-    void replaced(Connection connection, ClaimRequest request, ClaimedJob claimed) throws SQLException {
+    /**
+     * Ends the sessions of the expired claim that a new claim has replaced, if any. Call it on the new claim's
+     * connection, before the commit if there is one, so that a pause of this worker cannot leave the job claimed with
+     * those sessions still open.
+     */
+    void endReplacedClaim(Connection connection, ClaimRequest request, ClaimedJob claimed) throws SQLException {
         if (claimed.replacedEpoch().isEmpty()) {
             return;
         }
@@ -70,7 +78,10 @@ final class Takeover {
         sessions.end(connection, stale);
     }
 
-    /** After a claim by id found nothing: whether the job is free, once a paused holder's lock has been removed. */
+    /**
+     * Called when a claim by id has failed. If the job is due or its lease has expired, tries to remove a paused
+     * worker's lock from its row, and returns true, so that the caller claims again.
+     */
     boolean makeClaimable(JobId job) throws SQLException {
         Optional<ClaimMark> free = Jdbc.inOwnStatement(dataSource, connection -> expired.claimable(connection, job));
         if (free.isPresent()) {
@@ -79,9 +90,12 @@ final class Takeover {
         return free.isPresent();
     }
 
-    /** Unlocks the expired jobs that claims skip. Returns whether there were any. */
+    /**
+     * Finds expired jobs that claims skip because their rows are locked, and ends the sessions of their paused workers.
+     * Returns whether there were such jobs.
+     */
     boolean sweep(JobFilter filter) throws SQLException {
-        // Claims take the oldest that they can lock, so the locked ones gather at the front.
+        // Claims take the oldest expired jobs that are not locked, so the locked ones remain at the start of this list.
         List<ClaimMark> locked = Jdbc.inOwnStatement(dataSource, connection -> {
             List<ClaimMark> found = new ArrayList<>();
             for (ClaimMark claim : expired.oldest(connection, filter, BATCH)) {
@@ -98,40 +112,47 @@ final class Takeover {
         return !locked.isEmpty();
     }
 
-    /** Makes the expired jobs pending. The claims that follow are no takeovers, so the sessions are ended here. */
+    /**
+     * Makes the expired jobs pending and ends the sessions of their old claims. The next claim of such a job would not
+     * end them, because it sees only a pending job.
+     */
     long rescue() throws SQLException {
         long count = rescueUnlocked();
         return sweep(JobFilter.NONE) ? count + rescueUnlocked() : count;
     }
 
     /**
-     * For a running job that may be waiting for a paused holder of another job. If all workers wait like this, none is
-     * left to claim that job, so its sessions are ended here. The job itself is left as it is.
+     * If the transaction of the claim {@code waiting} is waiting for a lock, ends the sessions of other jobs' expired
+     * claims, whose paused workers may hold that lock. A takeover would do so too, but if all workers wait like this,
+     * none is left to make one. The rows of those jobs are not changed.
      */
-    void relieve(RenewalConnections source, Connections connections, ClaimMark waiting) throws SQLException {
-        Quiet last = quiet;
+    void unblockHandler(RenewalConnections source, Connections connections, ClaimMark waiting) throws SQLException {
+        NoneExpired last = noneExpired;
         if (last != null && last.source().equals(source) && !last.until().hasPassed()) {
             return;
         }
         List<ClaimMark> locked = connections.use(connection -> {
             List<ClaimMark> claims = expired.oldest(connection, JobFilter.NONE, BATCH);
             if (claims.isEmpty()) {
-                quiet = new Quiet(source, Deadline.after(QUIET_TIME));
+                noneExpired = new NoneExpired(source, Deadline.after(RECHECK_INTERVAL));
             }
             return claims.isEmpty() || !dialect.sessions().isWaiting(connection, waiting)
                     ? List.of()
                     : endUnlocked(connection, sessions.unreported(connection, claims), waiting);
         });
-        if (!locked.isEmpty() && isRelieving.compareAndSet(false, true)) {
+        if (!locked.isEmpty() && isUnblocking.compareAndSet(false, true)) {
             try {
                 unlock(connections, locked);
             } finally {
-                isRelieving.set(false);
+                isUnblocking.set(false);
             }
         }
     }
 
-    /** Ends the fenced transactions of other jobs, and returns the claims that must be watched for signals first. */
+    /**
+     * Ends the sessions of the expired claims whose job rows are not locked. Returns the claims whose rows are locked:
+     * their workers may be running, so they must be watched for signals first.
+     */
     private List<ClaimMark> endUnlocked(Connection connection, List<ClaimMark> claims, ClaimMark waiting)
             throws SQLException {
         List<ClaimMark> locked = new ArrayList<>();
@@ -143,7 +164,7 @@ final class Takeover {
             if (expired.isBlocked(connection, claim)) {
                 locked.add(claim);
             } else {
-                endSilent(connection, claim);
+                endSessions(connection, claim);
             }
         }
         return locked;
@@ -168,24 +189,29 @@ final class Takeover {
     private void unlock(Connections connections, List<ClaimMark> claims) throws SQLException {
         List<ClaimMark> unreported = connections.use(connection -> sessions.unreported(connection, claims));
         List<ClaimMark> ended = new ArrayList<>();
-        for (ClaimMark claim : stillBlocked(connections, unreported, SILENCE)) {
-            if (connections.use(connection -> endSilent(connection, claim))) {
+        for (ClaimMark claim : stillBlocked(connections, unreported, SIGNAL_TIMEOUT)) {
+            if (connections.use(connection -> endSessions(connection, claim))) {
                 ended.add(claim);
             }
         }
         stillBlocked(connections, ended, ROLLBACK_WAIT);
     }
 
-    /** The limit keeps a pause of this process from stopping other successors. */
-    private boolean endSilent(Connection connection, ClaimMark claim) throws SQLException {
+    /**
+     * Ends the sessions of an expired claim. Meanwhile this session has an idle timeout, so that if this process is
+     * paused too, its locks do not block other workers that try the same takeover.
+     */
+    private boolean endSessions(Connection connection, ClaimMark claim) throws SQLException {
         Jdbc.Cleanup limit = dialect.sessions().limitIdleTime(connection, IDLE_SECONDS);
-        Jdbc.Cleanup restore = () -> Discard.unless(connection, limit);
+        Jdbc.Cleanup restore = () -> Discard.ifResetFails(connection, limit);
         try (restore) {
             return sessions.endOrRemember(connection, claim);
         }
     }
 
-    /** Returns the claims whose rows stay locked for the whole time, without a renewal or a signal. */
+    /**
+     * Watches the claims for this time, and returns those whose job rows stayed locked without a renewal or a signal.
+     */
     private List<ClaimMark> stillBlocked(Connections connections, List<ClaimMark> claims, Duration time)
             throws SQLException {
         Deadline end = Deadline.after(time);
@@ -198,19 +224,19 @@ final class Takeover {
                 }
             }
             List<ClaimMark> suspects = blocked;
-            blocked = connections.use(connection -> silent(connection, suspects));
+            blocked = connections.use(connection -> withoutSignal(connection, suspects));
         }
         return blocked;
     }
 
-    private List<ClaimMark> silent(Connection connection, List<ClaimMark> claims) throws SQLException {
-        List<ClaimMark> silent = new ArrayList<>();
+    private List<ClaimMark> withoutSignal(Connection connection, List<ClaimMark> claims) throws SQLException {
+        List<ClaimMark> withoutSignal = new ArrayList<>();
         for (ClaimMark claim : claims) {
             if (expired.isBlocked(connection, claim) && !dialect.sessions().isSignalled(connection, claim)) {
-                silent.add(claim);
+                withoutSignal.add(claim);
             }
         }
-        return silent;
+        return withoutSignal;
     }
 
     private <T> T borrow(Jdbc.Work<T> work) throws SQLException {
@@ -222,6 +248,9 @@ final class Takeover {
         <T> T use(Jdbc.Work<T> work) throws SQLException;
     }
 
-    /** The database behind these connections had no expired claim, so other waiting jobs need not ask yet. */
-    private record Quiet(RenewalConnections source, Deadline until) {}
+    /**
+     * Records that the database of these connections had no expired claim. Until the deadline, other running jobs skip
+     * the same query.
+     */
+    private record NoneExpired(RenewalConnections source, Deadline until) {}
 }

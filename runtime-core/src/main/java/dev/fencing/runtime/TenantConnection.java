@@ -13,8 +13,9 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The renewal connection of a database that only handlers' threads can reach. A handler borrows it when it starts, and
- * the renewals of that database share it until their last handler ends.
+ * The renewal connection for one tenant's database, which a routing {@code DataSource} reaches only from that tenant's
+ * threads. The first handler borrows it when it starts, and the renewals of all the tenant's jobs share it until the
+ * last handler ends.
  */
 final class TenantConnection implements RenewalConnections {
 
@@ -25,12 +26,12 @@ final class TenantConnection implements RenewalConnections {
     private final Route route;
     private final AtomicInteger handlers = new AtomicInteger();
 
-    /** Guards the connection and is held while it is in use. Fair, so that no job's renewals starve another's. */
+    /** Held while the connection is borrowed, used or returned. Fair, so that no job's renewals starve another's. */
     private final ReentrantLock lock = new ReentrantLock(true);
 
     private volatile @Nullable OwnConnection own;
-    private volatile @Nullable Deadline spareExpected;
-    private volatile String whyAbsent = "it has not been borrowed yet";
+    private volatile @Nullable Deadline spareDeadline;
+    private volatile String absenceReason = "it has not been borrowed yet";
 
     TenantConnection(DataSource pool, Route route) {
         this.pool = pool;
@@ -42,16 +43,17 @@ final class TenantConnection implements RenewalConnections {
         handlers.incrementAndGet();
         try {
             if (reserve()) {
-                // If the pool has no other connection for the handler, releaseIfIdle gives this one back.
-                spareExpected = Deadline.after(SPARE_TIMEOUT);
+                // Test that the pool has a second connection, for the handler. If this blocks past the deadline,
+                // releaseIfIdle returns the reserved connection to the pool.
+                spareDeadline = Deadline.after(SPARE_TIMEOUT);
                 try {
-                    OwnConnection.toKeep(pool).close();
+                    OwnConnection.borrowEagerly(pool).close();
                 } finally {
-                    spareExpected = null;
+                    spareDeadline = null;
                 }
             }
         } catch (SQLException | RuntimeException e) {
-            whyAbsent = "the pool failed: " + e.getMessage();
+            absenceReason = "the pool failed: " + e.getMessage();
         }
     }
 
@@ -67,7 +69,7 @@ final class TenantConnection implements RenewalConnections {
             return; // the next periodic call tries again
         }
         try {
-            Deadline spare = spareExpected;
+            Deadline spare = spareDeadline;
             if (handlers.get() == 0) {
                 release("it has not been borrowed yet");
             } else if (spare != null && spare.hasPassed()) {
@@ -82,8 +84,8 @@ final class TenantConnection implements RenewalConnections {
     }
 
     @Override
-    public <T> T use(Duration patience, int seconds, Jdbc.Work<T> work) throws SQLException {
-        acquire(patience);
+    public <T> T use(Duration timeout, int seconds, Jdbc.Work<T> work) throws SQLException {
+        acquire(timeout);
         try {
             OwnConnection current = own;
             if (current != null) {
@@ -95,10 +97,11 @@ final class TenantConnection implements RenewalConnections {
                 releaseIfIdle();
             }
         }
-        // The pool may not route at all, and only have been down when the handler started.
-        return new Dedicated(pool).use(patience, seconds, connection -> {
+        // No connection is reserved. Try the pool: it may not route by tenant at all, and only have been unavailable
+        // when the handler started.
+        return new Dedicated(pool).use(timeout, seconds, connection -> {
             if (!Route.of(connection).equals(route)) {
-                throw new SQLException("no connection to " + route + " is reserved, because " + whyAbsent);
+                throw new SQLException("no connection to " + route + " is reserved, because " + absenceReason);
             }
             return work.run(connection);
         });
@@ -122,14 +125,14 @@ final class TenantConnection implements RenewalConnections {
             if (own != null) {
                 return false;
             }
-            OwnConnection borrowed = OwnConnection.toKeep(pool);
+            OwnConnection borrowed = OwnConnection.borrowEagerly(pool);
             own = borrowed;
-            boolean isRight = false;
+            boolean isSameRoute = false;
             try {
-                isRight = Route.of(borrowed.connection()).equals(route);
-                return isRight;
+                isSameRoute = Route.of(borrowed.connection()).equals(route);
+                return isSameRoute;
             } finally {
-                if (!isRight) {
+                if (!isSameRoute) {
                     release("the handler's thread is not routed to the claim's tenant");
                 }
             }
@@ -138,9 +141,9 @@ final class TenantConnection implements RenewalConnections {
         }
     }
 
-    private void acquire(Duration patience) throws SQLException {
+    private void acquire(Duration timeout) throws SQLException {
         try {
-            if (!lock.tryLock(patience.toNanos(), TimeUnit.NANOSECONDS)) {
+            if (!lock.tryLock(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
                 throw new SQLTimeoutException("the connection to " + route + " did not become available");
             }
         } catch (InterruptedException e) {
@@ -152,7 +155,7 @@ final class TenantConnection implements RenewalConnections {
     private void release(String reason) {
         OwnConnection released = own;
         own = null;
-        whyAbsent = reason;
+        absenceReason = reason;
         if (released != null) {
             released.closeQuietly();
         }

@@ -30,8 +30,11 @@ public final class TransactionFence {
         COMMITTED
     }
 
-    /** Only a renewal causes a restart, and renewals are a third of a lease apart. */
-    private static final int MOST_RESTARTS = 3;
+    /**
+     * A transaction restarts only if a renewal happens just as it begins. Renewals are a third of a lease apart, so a
+     * few restarts are enough.
+     */
+    private static final int MAX_RESTARTS = 3;
 
     private final Arbiter arbiter;
     private final FencingToken token;
@@ -52,7 +55,7 @@ public final class TransactionFence {
     }
 
     /**
-     * Presents the epoch to guards, marks the session so that a successor can end it, runs the work, and checks and
+     * Presents the epoch to guards, marks the session so that a worker that takes the job over can end it, runs the work, and checks and
      * locks the claim.
      *
      * @throws ExecutionCancelledException if the claim was lost
@@ -66,14 +69,15 @@ public final class TransactionFence {
         Jdbc.requireTransaction(transaction);
         connection = transaction;
         FencedTransaction fenced = new FencedTransaction(token, transaction);
-        Runnable snapshot = () -> {};
+        Runnable allowRenewals = () -> {};
         try {
             int lockWait = NetworkTimeout.seconds(token.state().lease());
             marked = arbiter.dialect().sessions().mark(transaction, ClaimMark.of(arbiter.jobs(), token), lockWait);
-            // A successor that came before the mark will not look for it again, so no lock may be taken after one.
+            // Check the claim after marking the session. A worker that took the job over before the mark will not look
+            // for this session again, so nobody would free the locks that the work takes.
             execution.ifPresent(Execution::throwIfCancelled);
             if (arbiter.dialect().sessions().failsOnChangedRows(transaction, marked)) {
-                snapshot = keepRowUnchanged(transaction);
+                allowRenewals = keepRowUnchanged(transaction);
             }
             T result = fenced.<T, X>runAndCheck(
                     arbiter,
@@ -86,17 +90,17 @@ public final class TransactionFence {
         } catch (SQLException e) {
             throw RetryableFailure.of(e);
         } finally {
-            snapshot.run();
+            allowRenewals.run();
         }
     }
 
     /**
-     * Returns true if {@link #run} has failed before the work began, because a renewal overtook its snapshot. Begin
+     * Returns true if {@link #run} has failed before the work began, because a renewal changed the job's row after the transaction's snapshot. Begin
      * another transaction then, and call {@code run} again.
      */
     @CheckReturnValue
     public boolean restart() {
-        if (!hasOutdatedSnapshot || restarts++ == MOST_RESTARTS) {
+        if (!hasOutdatedSnapshot || restarts++ == MAX_RESTARTS) {
             return false;
         }
         hasOutdatedSnapshot = false;
@@ -109,7 +113,8 @@ public final class TransactionFence {
     /** Call just before the commit. Takes a round trip only if the lease has run out. Roll back if it throws. */
     public void beforeCommit() throws SQLException {
         if (token.state().mayHaveExpired()) {
-            // If the session was ended during a pause, the outcome is known only as long as no commit is sent.
+            // Test the connection first. If the session was ended during a pause, a failure here is certainly a
+            // rollback, whereas a failed commit has an unknown outcome.
             Jdbc.execute(Objects.requireNonNull(connection), "SELECT 1");
         }
         stage = Stage.COMMITTING;
@@ -124,7 +129,7 @@ public final class TransactionFence {
     }
 
     /**
-     * Withdraws the epoch and the mark. It may precede {@link #afterCommit}.
+     * Removes the epoch and the advisory locks that {@link #run} set on the session. It may be called before {@link #afterCommit}.
      *
      * @throws SQLException if the connection must not be used again; see {@link Discard}
      */
@@ -140,9 +145,9 @@ public final class TransactionFence {
     }
 
     /**
-     * Establishes what a failure means, on another connection if necessary.
+     * Finds out whether the transaction has committed despite a failure, on another connection if necessary.
      *
-     * @return true if the transaction has committed all the same; false if it has rolled back and the caller should
+     * @return true if the transaction has committed; false if it has rolled back and the caller should
      *     rethrow the failure
      * @throws ExecutionCancelledException if it has rolled back and the claim is lost
      * @throws SQLTransactionRollbackException if it has rolled back because the connection broke during the commit
@@ -182,8 +187,9 @@ public final class TransactionFence {
     }
 
     /**
-     * A renewal would fail the claim check. A keeper does not renew a locked row, and signals to rivals instead.
-     * Renewals by the application are refused until the returned step runs.
+     * Prevents renewals during a transaction above READ COMMITTED, whose claim check would fail if the job's row
+     * changed. In an execution, this locks the row; the keeper then sends {@linkplain Sessions#signal signals} instead
+     * of renewing. {@link Arbiter#renew} throws until the returned step is run.
      */
     private Runnable keepRowUnchanged(Connection transaction) throws SQLException {
         if (execution.isPresent()) {
@@ -194,9 +200,9 @@ public final class TransactionFence {
                 throw e;
             }
         }
-        AtomicInteger snapshots = token.state().snapshots();
-        snapshots.incrementAndGet();
-        return snapshots::decrementAndGet;
+        AtomicInteger snapshotTransactions = token.state().snapshotTransactions();
+        snapshotTransactions.incrementAndGet();
+        return snapshotTransactions::decrementAndGet;
     }
 
     private FencedOutException cancel(FencedOutException refused) {

@@ -20,7 +20,7 @@ final class UpdateCountInterpreter {
     private final Bindings bindings;
     private final long expected;
 
-    /** @param expected the expected update count */
+    /** Creates an interpreter for one execution of a statement, whose update count should be {@code expected}. */
     UpdateCountInterpreter(
             Connection connection, Dialect dialect, FencedStatement statement, Bindings bindings, long expected) {
         this.connection = connection;
@@ -44,7 +44,7 @@ final class UpdateCountInterpreter {
     }
 
     /**
-     * Reads the row before and after the write, because it may already have the token's epoch. The first read needs no
+     * Runs an upsert on MySQL or MariaDB, and finds its outcome from the row's epoch. The row is read before the write as well as after it, because it may already have the token's epoch. The first read needs no
      * lock, since only this claim can have stored that epoch, and locking a missing row would block other inserts. A
      * newer epoch in that read may still be rolled back, so the write itself checks for one.
      */
@@ -63,8 +63,9 @@ final class UpdateCountInterpreter {
     }
 
     /**
-     * MySQL, unlike MariaDB, fires triggers for an upsert that leaves the row unchanged. A guard then raises an error
-     * for a write that the predicate has already rejected.
+     * Converts a guard's error to a fenced-out result if the row rejects the token's epoch. MySQL, unlike MariaDB,
+     * fires triggers for an upsert that leaves the row unchanged, so a guard raises an error for a write that the epoch
+     * predicate has already rejected.
      */
     private WriteOutcome interpretGuardError(FencedRows row, SQLException refused) throws SQLException {
         if (REFUSED_BY_GUARD.equals(refused.getSQLState())) {
@@ -96,7 +97,10 @@ final class UpdateCountInterpreter {
         return anyCount || count == expected ? applied(count) : partial(count);
     }
 
-    /** The transaction must roll back in any case. One more read shows whether the claim is lost too. */
+    /**
+     * Returns the outcome for an unexpected update count, after which the caller must roll back. The rows are read to
+     * find out whether a newer claim has written any of them.
+     */
     private WriteOutcome partial(long count) throws SQLException {
         FencedRows target = statement.rows().get(0);
         long newest = read(target).newest();
@@ -104,7 +108,7 @@ final class UpdateCountInterpreter {
         return new WriteOutcome.Partial(token(), bindings.describe(target), count, expected, newer);
     }
 
-    /** The write was applied if and only if the row now has the token's epoch. */
+    /** Returns the outcome of an upsert, which was applied if and only if the row now has the token's epoch. */
     private WriteOutcome checkStoredEpoch() throws SQLException {
         FencedRows row = statement.rows().get(0);
         StoredEpochs stored = read(row);
@@ -128,7 +132,8 @@ final class UpdateCountInterpreter {
             return fencedOut(target, stored);
         }
         if (statement.kind() == FencedStatement.Kind.INSERT) {
-            // The job's row may have an older epoch than the token, as after a restore from a backup.
+            // For an insert, the target is the job's row, and only the token's own epoch there means success. An older
+            // one, as after a restore from a backup, is fenced out too.
             WriteOutcome refused = stored.rows() > 0 ? fencedOut(target, stored) : missing(target);
             return stored.own() > 0 ? applied(0) : refused;
         }
@@ -138,7 +143,10 @@ final class UpdateCountInterpreter {
                 : byJobRow;
     }
 
-    /** Returns fenced out if the statement checks the job's row and that has a newer epoch; otherwise a missing row. */
+    /**
+     * For an upsert that also checks its claim, returns fenced out if the job's row has a newer epoch. In every other
+     * case, returns that the target row is missing.
+     */
     private WriteOutcome checkJobRow(FencedRows target) throws SQLException {
         if (statement.rows().size() < 2) {
             return missing(target);

@@ -1,6 +1,9 @@
 package dev.fencing.runtime;
 
-/** Which jobs write a set of rows. That decides whose epochs can be compared in them. */
+/**
+ * Says which jobs write a set of rows. Epochs from different counters cannot be compared, so this decides which tokens
+ * the rows accept.
+ */
 sealed interface Writers {
 
     /** Not declared: several jobs may write the rows, each with its own counter. */
@@ -19,7 +22,7 @@ sealed interface Writers {
         }
     }
 
-    /** The jobs that share this counter. */
+    /** The rows are written by jobs that all take their epochs from this shared counter. */
     record Sharing(String counterName) implements Writers {
         @Override
         public boolean areOrderedBy(EpochCounter counter) {

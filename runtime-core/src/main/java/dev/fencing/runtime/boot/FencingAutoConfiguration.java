@@ -42,7 +42,7 @@ import org.springframework.transaction.PlatformTransactionManager;
  * {@code fencing.runtime.enabled} is true. It is off otherwise, because an application that configures the runtime
  * itself may have no lease table.
  *
- * <p>The arbiter and keeper are matched by name, so that leases never end up in an application's own job table.
+ * <p>The arbiter and keeper beans are looked up by name, not by type. An application's own {@code Arbiter} bean is therefore never used, and leases do not end up in its job table.
  */
 @AutoConfiguration
 @ConditionalOnClass(name = RuntimeCondition.SPRING_JDBC)
@@ -111,7 +111,10 @@ public final class FencingAutoConfiguration {
         return FencedJobs.of(leases, transactions, properties.workerName(), properties.lease());
     }
 
-    /** For a context that {@code SpringApplication} has not created, and that lacks {@link FencingInitializer}. */
+    /**
+     * Registers the post-processor if {@link FencingInitializer} has not, as in a context that was not created by
+     * {@code SpringApplication}.
+     */
     @Bean
     @ConditionalOnMissingBean
     static FencedJobPostProcessor fencingJobMethods(
@@ -131,7 +134,7 @@ public final class FencingAutoConfiguration {
         return new IsolationPostProcessor();
     }
 
-    /** Claims and renewals must not join the caller's transaction. */
+    /** Unwraps a transaction-aware proxy, because claims and renewals must not join the caller's transaction. */
     static DataSource pool(DataSource dataSource) {
         return dataSource instanceof TransactionAwareDataSourceProxy proxy
                 ? Objects.requireNonNull(proxy.getTargetDataSource())
@@ -140,7 +143,8 @@ public final class FencingAutoConfiguration {
 
     private static void check(DataSource dataSource, FencingProperties properties, boolean isTest) throws SQLException {
         String problems = StartupCheck.run(dataSource, properties.table(), properties.rows()).stream()
-                // Named leases and fenced transactions use no batch counts.
+                // Batch update counts matter only for tables with an epoch column. Named leases and fenced transactions
+                // do not use them.
                 .filter(finding -> !(finding instanceof StartupFinding.UnreportedBatchCounts
                         && properties.epochTables().isEmpty()))
                 // Test databases are often started without durable commits.

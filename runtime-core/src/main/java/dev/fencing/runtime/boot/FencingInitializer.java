@@ -12,8 +12,9 @@ import org.springframework.context.annotation.ContextAnnotationAutowireCandidate
 import org.springframework.core.env.Environment;
 
 /**
- * Registers what must also work where the auto-configuration is off, excluded, or left out by a test slice. Otherwise a
- * {@code @FencedJob} method would run unfenced there.
+ * Registers the {@link FencedJobPostProcessor} in every Boot application, even if the auto-configuration is off,
+ * excluded, or left out by a test slice. Otherwise a {@code @FencedJob} method would run unfenced there. It also
+ * registers the support for test fixtures and the {@link MissingRuntimeResolver}.
  */
 final class FencingInitializer implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
@@ -25,7 +26,7 @@ final class FencingInitializer implements ApplicationContextInitializer<Configur
     public void initialize(ConfigurableApplicationContext context) {
         if (context.getBeanFactory() instanceof DefaultListableBeanFactory beans) {
             register(beans, FencedJobPostProcessor.class);
-            // Tests may add properties in later initializers.
+            // Read the property only after all initializers have run, because a test may set it in a later one.
             context.addBeanFactoryPostProcessor(unused -> {
                 if (allowsFixtures(context.getEnvironment())) {
                     register(beans, FixtureWritesPostProcessor.class);

@@ -13,7 +13,10 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.convert.DurationUnit;
 
-/** The settings in docs/spring.md. The prefix keeps them apart from the Maven plugin's system properties. */
+/**
+ * The application properties that docs/spring.md describes. The prefix {@code fencing.runtime} keeps them apart from
+ * the Maven plugin's {@code fencing.*} system properties.
+ */
 @ConfigurationProperties(prefix = "fencing.runtime", ignoreUnknownFields = false)
 record FencingProperties(
         boolean enabled,

@@ -8,7 +8,10 @@ import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
-/** A bean of the auto-configuration is needed, but the auto-configuration has not run. */
+/**
+ * Thrown when a bean such as {@code FencedJobs} is needed but {@link FencingAutoConfiguration} has not run. The message
+ * says why, and what to change.
+ */
 final class MissingRuntimeException extends NoSuchBeanDefinitionException {
 
     private static final long serialVersionUID = 1L;
@@ -45,7 +48,9 @@ final class MissingRuntimeException extends NoSuchBeanDefinitionException {
         return description + " " + remedy;
     }
 
-    /** Precedes Boot's analyzer for missing beans. */
+    /**
+     * Prints the cause and the remedy when startup fails. It must run before Boot's general analyzer for missing beans.
+     */
     @Order(Ordered.HIGHEST_PRECEDENCE)
     static final class Analyzer extends AbstractFailureAnalyzer<MissingRuntimeException> {
 

@@ -9,8 +9,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.ContextAnnotationAutowireCandidateResolver;
 
 /**
- * Spring's resolver, except that a missing bean of the runtime fails with its cause. A failure analyzer alone would not
- * do: tests report the exception, and their own fields are injected after startup.
+ * Spring's autowiring resolver, extended to throw {@link MissingRuntimeException} if a required {@code FencedJobs} or
+ * {@code FencedTransactions} bean is missing. A Boot failure analyzer alone is not enough: a failed test shows only the
+ * exception, and a test's own fields are injected after startup.
  */
 final class MissingRuntimeResolver extends ContextAnnotationAutowireCandidateResolver {
 
@@ -33,7 +34,7 @@ final class MissingRuntimeResolver extends ContextAnnotationAutowireCandidateRes
         return value;
     }
 
-    /** The inherited method needs a constructor without parameters. */
+    /** Overridden because Spring's implementation needs a constructor without parameters. */
     @Override
     public MissingRuntimeResolver cloneIfNecessary() {
         return new MissingRuntimeResolver(context);

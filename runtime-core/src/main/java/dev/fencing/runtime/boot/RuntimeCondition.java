@@ -19,7 +19,10 @@ final class RuntimeCondition extends SpringBootCondition implements Configuratio
     static final String PROPERTY = "fencing.runtime.enabled";
     static final String SPRING_JDBC = "org.springframework.jdbc.core.JdbcTemplate";
 
-    /** Beans from {@code @Bean} and {@code @Import} are not yet registered while configuration classes are parsed. */
+    /**
+     * Evaluates the condition when beans are registered. In the earlier phase, when configuration classes are parsed,
+     * the beans from {@code @Bean} and {@code @Import} are not yet known.
+     */
     @Override
     public ConfigurationPhase getConfigurationPhase() {
         return ConfigurationPhase.REGISTER_BEAN;
@@ -49,7 +52,8 @@ final class RuntimeCondition extends SpringBootCondition implements Configuratio
         try {
             return Stream.ofNullable(beans.getType(name, false));
         } catch (BeansException e) {
-            // The definition may be incomplete at this stage. A job that is missed here still stops startup.
+            // The bean's type may not be known yet. If it has a @FencedJob method, FencedJobPostProcessor stops startup
+            // later, so the job cannot run unfenced.
             return Stream.empty();
         }
     }

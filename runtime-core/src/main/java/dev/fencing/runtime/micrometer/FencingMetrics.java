@@ -36,7 +36,7 @@ public final class FencingMetrics implements FencingListener, MeterBinder {
     private final LongAdder pauses = new LongAdder();
     private final LongAdder endedSessions = new LongAdder();
 
-    // Both guarded by this.
+    // The next two fields are guarded by this object's monitor.
     private final Map<Tags, LongAdder> blocked = new HashMap<>(Map.of(OTHER, new LongAdder()));
     private final List<MeterRegistry> registries = new ArrayList<>();
 

@@ -17,10 +17,13 @@ import org.springframework.asm.SpringAsmInfo;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ConcurrentReferenceHashMap;
 
-/** Finds an annotation in class files. Reflection omits it if it is not retained, or if its jar is absent. */
+/**
+ * Finds an annotation by reading class files. Reflection does not see an annotation that lacks runtime retention, or
+ * whose jar is absent.
+ */
 final class ClassFileAnnotation {
 
-    /** Stands for the class itself among the annotated members. */
+    /** The entry that means that the class itself is annotated, in a set of annotated methods. */
     static final String CLASS = "";
 
     private final String descriptor;

@@ -5,7 +5,10 @@ import java.sql.SQLException;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.transaction.support.TransactionSynchronization;
 
-/** Tells a fence when Spring commits, so that a callback's failure is not taken for a failure of the commit. */
+/**
+ * Tells a {@link TransactionFence} when Spring commits, so that an exception from one of the application's transaction
+ * callbacks is not mistaken for a failure of the commit.
+ */
 final class CommitProgress implements TransactionSynchronization, PriorityOrdered {
 
     private final TransactionFence fence;
@@ -23,7 +26,10 @@ final class CommitProgress implements TransactionSynchronization, PriorityOrdere
         return isCommitted;
     }
 
-    /** Register it after the work, so that it follows the application's before-commit callbacks. */
+    /**
+     * Returns a callback that calls {@link TransactionFence#beforeCommit}. Register it after the work, so that it runs
+     * after the application's before-commit callbacks.
+     */
     TransactionSynchronization lastBeforeCommit() {
         return new TransactionSynchronization() {
             @Override
@@ -37,7 +43,7 @@ final class CommitProgress implements TransactionSynchronization, PriorityOrdere
         };
     }
 
-    /** First, because a callback that throws keeps Spring from calling the later ones. */
+    /** Runs before the application's callbacks, because Spring skips the remaining ones if one of them throws. */
     @Override
     public int getOrder() {
         return HIGHEST_PRECEDENCE;

@@ -75,18 +75,21 @@ public final class FencedJobPostProcessor implements BeanPostProcessor, SmartIni
                 throw invalid(method, problem.get());
             }
         }
-        JobProxy proxy = explained(annotated.iterator().next(), () -> JobProxy.of(bean));
+        JobProxy proxy = namingMethodOnFailure(annotated.iterator().next(), () -> JobProxy.of(bean));
         Map<Method, JobMethod> methods = new HashMap<>();
         for (Method method : annotated) {
             methods.put(
                     method,
-                    explained(method, () -> JobMethod.of(method, this::resolve, proxy.transaction(method, type))));
+                    namingMethodOnFailure(method, () -> JobMethod.of(method, this::resolve, proxy.transaction(method, type))));
         }
         proxy.add(new JobInterceptor(type, methods, jobs::obtain, this::joinsTestTransaction));
         return proxy.bean();
     }
 
-    /** Finds the beans that no post-processor has seen, and makes a missing {@code FencedJobs} fail now. */
+    /**
+     * Stops startup if a bean with a {@code @FencedJob} method has bypassed this post-processor, or if there is such a
+     * bean but no {@code FencedJobs} bean.
+     */
     @Override
     public void afterSingletonsInstantiated() {
         for (String name : beans.getSingletonNames()) {
@@ -106,14 +109,18 @@ public final class FencedJobPostProcessor implements BeanPostProcessor, SmartIni
     }
 
     /**
-     * Must not load {@link JobProxy}, because an application without jobs may lack spring-tx. A scoped proxy delegates
-     * to a bean that has the advice.
+     * Whether the bean has a {@code @FencedJob} method to intercept. A scoped proxy has none, because it delegates to a
+     * bean that is intercepted itself. This method must not load {@link JobProxy}, which needs spring-tx: an
+     * application without jobs may lack that.
      */
     private static boolean isJob(Object bean) {
         return !(bean instanceof ScopedObject) && appliesTo(typeOf(bean)) && !TestFrameworks.isMock(bean);
     }
 
-    /** A repository has its annotations on the proxy's interface, and other beans on the target. */
+    /**
+     * Returns the class in which to look for {@code @FencedJob}. For most proxies that is the target's class, but a
+     * Spring Data repository has its annotations on the proxy's interface.
+     */
     private static Class<?> typeOf(Object bean) {
         Class<?> target = AopProxyUtils.ultimateTargetClass(bean);
         return ClassUtils.getUserClass(appliesTo(target) ? target : bean.getClass());
@@ -139,7 +146,10 @@ public final class FencedJobPostProcessor implements BeanPostProcessor, SmartIni
         return methods;
     }
 
-    /** Without a placeholder configurer, the bean factory leaves an unknown property in the text. */
+    /**
+     * Resolves <code>${…}</code> placeholders, and throws for an unknown property. The bean factory alone leaves it in
+     * the text if the application has no placeholder configurer.
+     */
     private String resolve(String text) {
         return context.getEnvironment()
                 .resolveRequiredPlaceholders(Objects.requireNonNullElse(beans.resolveEmbeddedValue(text), ""));
@@ -150,12 +160,12 @@ public final class FencedJobPostProcessor implements BeanPostProcessor, SmartIni
                 && TestFrameworks.isInTestTransaction();
     }
 
-    private static <T> T explained(Method method, Supplier<T> step) {
+    private static <T> T namingMethodOnFailure(Method method, Supplier<T> step) {
         try {
             return step.get();
         } catch (IllegalArgumentException | ExpressionException e) {
             IllegalStateException failure = invalid(method, String.valueOf(e.getMessage()));
-            // Not the cause, so that the root of the stack trace names the method.
+            // Added as suppressed, not as the cause, so that the root cause in the stack trace names the job's method.
             failure.addSuppressed(e);
             throw failure;
         }

@@ -83,7 +83,8 @@ public final class FencedJobs {
         return this.<X>executeIfFree(
                 name,
                 execution -> transactions.<X>runInTransaction(execution, transaction -> {
-                    // Otherwise a takeover just after the commit would report committed work as fenced out.
+                    // Free the name in the same commit as the work. If that took a second transaction, a takeover in
+                    // between would make committed work look fenced out.
                     transaction.completeOnCommit();
                     action.run(transaction);
                 }));
@@ -107,8 +108,8 @@ public final class FencedJobs {
     }
 
     /**
-     * Runs the task in the open transaction of a test. The claim is checked on another connection, because the
-     * transaction outlasts the run. It will be rolled back, so the run starts no minimum interval.
+     * Runs the task in the open transaction of a {@code @Transactional} test. That transaction outlasts the run, so the
+     * claim is checked on another connection. The test will roll the work back, so the minimum interval is not applied.
      */
     <X extends Exception> boolean joinTestTransaction(String name, Task<X> task) throws X {
         return withMinInterval(Duration.ZERO)

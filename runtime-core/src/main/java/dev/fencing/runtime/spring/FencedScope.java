@@ -8,7 +8,10 @@ import org.springframework.core.PriorityOrdered;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Marks the current Spring transaction as fenced, and keeps its thread from leaving it before the commit. */
+/**
+ * Marks the current Spring transaction as fenced, and refuses to let it be suspended before the commit, as by {@code
+ * REQUIRES_NEW}. Writes during a suspension would commit without a claim check.
+ */
 final class FencedScope implements TransactionSynchronization, PriorityOrdered {
 
     private final FencedTransaction transaction;
@@ -45,13 +48,16 @@ final class FencedScope implements TransactionSynchronization, PriorityOrdered {
         return connection.getTransactionIsolation();
     }
 
-    /** First, so that no resource has been unbound when the suspension is refused. */
+    /** Runs before other synchronizations, so that none has unbound its resource when {@link #suspend} throws. */
     @Override
     public int getOrder() {
         return HIGHEST_PRECEDENCE;
     }
 
-    /** A transaction that begins from here on presents no epoch, so guards refuse its writes to fenced tables. */
+    /**
+     * Allows new transactions from now on, as in after-commit listeners. They present no epoch, so guards refuse their
+     * writes to fenced tables.
+     */
     @Override
     public void afterCommit() {
         isCommitted = true;

@@ -131,7 +131,10 @@ public final class FencedTransactions {
         }
     }
 
-    /** Marks the test's transaction for rollback if the task fails or the claim is lost. */
+    /**
+     * Runs the task in a test's open transaction, then completes the job. If the task fails or the claim is lost, that
+     * transaction is marked for rollback.
+     */
     <X extends Exception> void joinTestTransaction(Execution execution, FencedJobs.Task<X> task)
             throws SQLException, X {
         TransactionStatus status = transaction.manager().getTransaction(TransactionDefinition.withDefaults());

@@ -25,7 +25,7 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
  */
 public final class FixtureWritesPostProcessor implements BeanPostProcessor, Ordered {
 
-    /** The classes through which the runtime calls job code, with or without Spring's transactions. */
+    /** The classes through which the runtime calls job code. A thread is in a job if one of them is on its stack. */
     private static final Set<String> JOB_RUNNERS =
             Set.of(LeaseKeeper.class.getName(), FencedTransaction.class.getName(), JobThread.class.getName());
 
@@ -44,7 +44,7 @@ public final class FixtureWritesPostProcessor implements BeanPostProcessor, Orde
         }
     }
 
-    /** Early, so that it gets the pool before another post-processor wraps it. */
+    /** Runs first, so that it gets the pool before another post-processor wraps it. */
     @Override
     public int getOrder() {
         return HIGHEST_PRECEDENCE;
@@ -56,7 +56,8 @@ public final class FixtureWritesPostProcessor implements BeanPostProcessor, Orde
     }
 
     private static DataSource declaring(DataSource dataSource) {
-        // Such a wrapper may fetch its connection lazily, or return one that is in a transaction.
+        // Intercept the pool inside a DelegatingDataSource. The wrapper itself may fetch its connection lazily, or
+        // return one that is in a transaction.
         if (dataSource instanceof DelegatingDataSource wrapper && wrapper.getTargetDataSource() != null) {
             wrapper.setTargetDataSource(declaring(wrapper.getTargetDataSource()));
             return wrapper;
@@ -90,11 +91,14 @@ public final class FixtureWritesPostProcessor implements BeanPostProcessor, Orde
                 .walk(frames -> frames.anyMatch(frame -> JOB_RUNNERS.contains(frame.getClassName())));
     }
 
-    /** Every borrower sets the flag for the session, so none has to clear it. */
+    /**
+     * Sets or clears the session's flag by which guards recognise a non-job writer. This runs whenever a connection is
+     * borrowed, so nothing has to be reset when it is returned.
+     */
     private static void declare(Connection connection, boolean isFixture) throws SQLException {
         switch (connection.getMetaData().getDatabaseProductName()) {
             case "PostgreSQL" -> {
-                // A rollback would undo a setting that is made in a transaction.
+                // Use auto-commit mode, because a rollback would undo a SET that is made in a transaction.
                 boolean autoCommit = connection.getAutoCommit();
                 connection.setAutoCommit(true);
                 execute(connection, isFixture ? "SET fencing.non_job = 'on'" : "SET fencing.non_job = ''");

@@ -13,8 +13,9 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Clears a session variable that guards read. That must follow the commit, which includes Hibernate's last flush, and
- * precede both the application's after-commit callbacks and the connection's return to its pool.
+ * Clears a session variable that guards read, such as the epoch, when a Spring transaction ends. That must happen after
+ * the commit, which includes Hibernate's last flush, but before the application's after-commit callbacks and before the
+ * connection returns to its pool.
  */
 final class GuardSetting implements TransactionSynchronization, PriorityOrdered {
 
@@ -30,16 +31,16 @@ final class GuardSetting implements TransactionSynchronization, PriorityOrdered 
     }
 
     static void clearAtEnd(PlatformTransactionManager manager, Connection connection, Reset reset) throws SQLException {
-        // On PostgreSQL the setting ends with the transaction.
+        // PostgreSQL needs no reset, because its setting ends with the transaction.
         releaseAtEnd(manager, connection, outlastsTransaction(connection) ? reset : () -> {});
     }
 
-    /** As {@link #clearAtEnd}, for a step that PostgreSQL needs too. */
+    /** As {@link #clearAtEnd}, but runs the reset on every database, including PostgreSQL. */
     static void releaseAtEnd(PlatformTransactionManager manager, Connection connection, Reset reset)
             throws SQLException {
         GuardSetting setting = new GuardSetting(connection, reset);
         TransactionSynchronizationManager.registerSynchronization(setting);
-        if (!seesRelease(manager, setting) && outlastsTransaction(connection)) {
+        if (!clearsBeforeRelease(manager, setting) && outlastsTransaction(connection)) {
             TransactionSynchronizationManager.registerSynchronization(new BeforeCommit(manager, setting));
         }
     }
@@ -48,7 +49,7 @@ final class GuardSetting implements TransactionSynchronization, PriorityOrdered 
         return !connection.getMetaData().getDatabaseProductName().equals("PostgreSQL");
     }
 
-    private static boolean seesRelease(PlatformTransactionManager manager, GuardSetting setting) {
+    private static boolean clearsBeforeRelease(PlatformTransactionManager manager, GuardSetting setting) {
         return manager instanceof ResourceTransactionManager resources
                 && PersistenceContexts.beforeRelease(resources.getResourceFactory(), setting::clear);
     }
@@ -66,7 +67,8 @@ final class GuardSetting implements TransactionSynchronization, PriorityOrdered 
     @Override
     public void afterCompletion(int status) {
         if (status == STATUS_UNKNOWN) {
-            // The transaction may be open, and Spring would commit it by turning auto-commit back on.
+            // The commit or rollback has failed, so the transaction may still be open. Roll it back, or Spring would
+            // commit it by turning auto-commit back on.
             runOrDiscard(() -> {
                 if (!connection.isClosed() && !connection.getAutoCommit()) {
                     connection.rollback();
@@ -83,9 +85,12 @@ final class GuardSetting implements TransactionSynchronization, PriorityOrdered 
         }
     }
 
-    /** Never throws, because that would hide the outcome of the transaction. */
+    /**
+     * Runs a step, and discards the connection if it fails. An exception would hide the outcome of the transaction, so
+     * none is thrown.
+     */
     private void runOrDiscard(Reset step) {
-        // On an interrupted virtual thread, the statement would close the socket.
+        // Clear the interrupt flag meanwhile: on an interrupted virtual thread, the statement would close the socket.
         boolean wasInterrupted = Thread.interrupted();
         try {
             step.run();
@@ -100,7 +105,10 @@ final class GuardSetting implements TransactionSynchronization, PriorityOrdered 
         }
     }
 
-    /** For a manager or JPA provider that may release the connection during the commit without notice. */
+    /**
+     * Flushes and clears the variable just before the commit. Used if the transaction manager or JPA provider may
+     * return the connection to its pool during the commit, and has no callback for that.
+     */
     private record BeforeCommit(PlatformTransactionManager manager, GuardSetting setting)
             implements TransactionSynchronization {
 

@@ -33,7 +33,7 @@ public final class IsolationPostProcessor implements BeanPostProcessor {
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
         check(bean);
-        // The interceptor of a Spring Data repository is not a bean.
+        // A Spring Data repository's transaction interceptor is not a bean, so look among the proxy's advisors too.
         if (bean instanceof Advised proxy) {
             for (Advisor advisor : proxy.getAdvisors()) {
                 check(advisor.getAdvice());
@@ -51,7 +51,10 @@ public final class IsolationPostProcessor implements BeanPostProcessor {
         }
     }
 
-    /** An interceptor asks its source at the start of every call. */
+    /**
+     * Checks the isolation level whenever Spring's transaction interceptor looks up a method's {@code @Transactional}
+     * attributes, which it does at the start of every call.
+     */
     private record Checked(TransactionAttributeSource source) implements TransactionAttributeSource {
 
         @Override

@@ -64,7 +64,7 @@ final class JobInterceptor implements MethodInterceptor {
                     ? jobs.<Exception>joinTestTransaction(name, execution -> call.run())
                     : jobs.<Exception>runIfFree(name, transaction -> call.run());
         } catch (DataAccessException translated) {
-            // The method declares its SQLException, so its callers expect it unchanged.
+            // If the job's method threw an SQLException, its callers expect that exception, not Spring's translation.
             throw call.sqlFailure != null ? call.sqlFailure : translated;
         }
     }

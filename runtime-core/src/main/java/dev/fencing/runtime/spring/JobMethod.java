@@ -27,7 +27,7 @@ record JobMethod(
         IfTaken ifTaken,
         TransactionDefinition transaction) {
 
-    /** The constants of {@code FencedJob.IfTaken}. */
+    /** A copy of the constants of {@code FencedJob.IfTaken}, since the runtime does not depend on the annotations. */
     enum IfTaken {
         SKIP,
         THROW,
@@ -60,7 +60,11 @@ record JobMethod(
         }
     }
 
-    /** @throws IllegalArgumentException with the remedy, if a setting is invalid */
+    /**
+     * Reads the settings from the method's {@code @FencedJob}, and resolves their property placeholders.
+     *
+     * @throws IllegalArgumentException if a setting is invalid; the message says what to change
+     */
     static JobMethod of(Method method, UnaryOperator<String> placeholders, TransactionDefinition transaction) {
         MergedAnnotation<?> annotation = MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
                 .get(JobMethods.ANNOTATION);
@@ -75,7 +79,10 @@ record JobMethod(
                 transaction);
     }
 
-    /** Applies the settings. The method's {@code @Transactional} only joins, so Spring would ignore its attributes. */
+    /**
+     * Returns a runner with this method's settings. They include the timeout and isolation level of its {@code
+     * @Transactional}, which Spring would ignore, because the method only joins the fenced transaction.
+     */
     FencedJobs configure(FencedJobs defaults) {
         FencedJobs jobs = defaults.withTimeout(transaction.getTimeout());
         jobs = Stream.of(Isolation.values())

@@ -54,7 +54,8 @@ final class JobMethods {
         try {
             ReflectionUtils.doWithMethods(type, methods::add, ReflectionUtils.USER_DECLARED_METHODS);
         } catch (IllegalStateException unloadable) {
-            // The signatures of a library's class may name an optional dependency.
+            // Reflection fails if a method's signature names a missing class, such as a library's optional dependency.
+            // That matters only if the class has a @FencedJob method.
             if (!IN_CLASS_FILES.inHierarchy(type).isEmpty()) {
                 throw unloadable;
             }

@@ -18,13 +18,17 @@ import org.springframework.expression.spel.standard.SpelExpressionParser;
 import org.springframework.expression.spel.support.SimpleEvaluationContext;
 
 /**
- * The name of a {@code @FencedJob}: text, and expressions over the method's arguments.
+ * The name of a {@code @FencedJob}: text, and SpEL expressions over the method's arguments, as in <code>invoice-#{#id}</code>.
  *
  * @param variables the index of the parameter that each variable refers to
  */
 record JobName(List<Expression> parts, Map<String, Integer> variables) {
 
-    /** @throws IllegalArgumentException if the name is blank or refers to an unknown parameter */
+    /**
+     * Parses the name of a method's job.
+     *
+     * @throws IllegalArgumentException if the name is blank or refers to an unknown parameter
+     */
     static JobName parse(String template, Method method) {
         if (template.isBlank()) {
             throw new IllegalArgumentException("The name is blank. Give the job a name.");
@@ -49,7 +53,7 @@ record JobName(List<Expression> parts, Map<String, Integer> variables) {
         return new JobName(parts, Map.copyOf(variables));
     }
 
-    /** Arguments are only read as values: an expression in one stays text. */
+    /** Returns the job's name for one call. An argument that itself contains SpEL syntax is not evaluated. */
     String evaluate(@Nullable Object[] arguments) {
         EvaluationContext context = SimpleEvaluationContext.forReadOnlyDataBinding()
                 .withInstanceMethods()
@@ -58,7 +62,8 @@ record JobName(List<Expression> parts, Map<String, Integer> variables) {
         StringBuilder name = new StringBuilder();
         for (Expression part : parts) {
             String text = part.getValue(context, String.class);
-            // Otherwise unrelated calls would share a name, and skip each other.
+            // If null were accepted, unrelated calls would share a job name, and one would be skipped while the other
+            // runs.
             if (text == null) {
                 throw new IllegalArgumentException(
                         "The job has no name, because #{" + part.getExpressionString() + "} is null.");

@@ -14,15 +14,18 @@ import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
 
 /**
- * The proxy of a bean with {@code @FencedJob} methods. The job's advice goes directly outside Spring's transaction
- * advice, and so inside {@code @Async}, retries and scheduler locks.
+ * The proxy of a bean with {@code @FencedJob} methods. The {@link JobInterceptor} runs directly before Spring's transaction advice, and so after the advice for {@code @Async}, retries and scheduler locks.
  *
- * @param bean what callers get
- * @param advised the layer of that proxy which receives the advice
+ * @param bean the proxy that callers use
+ * @param advised the proxy to which the interceptor is added: the same, or an inner one if proxies are nested
  */
 record JobProxy(Object bean, Advised advised) {
 
-    /** @throws IllegalArgumentException with the remedy, if the bean cannot be proxied */
+    /**
+     * Returns the bean's existing proxy, or creates one.
+     *
+     * @throws IllegalArgumentException if the bean cannot be proxied; the message says what to change
+     */
     static JobProxy of(Object bean) {
         if (bean instanceof Advised outer) {
             Advised layer = outer;
@@ -79,7 +82,10 @@ record JobProxy(Object bean, Advised advised) {
         advised.addAdvice(position, interceptor);
     }
 
-    /** ShedLock has the same default order as the transaction advice, and takes its lock in a new transaction. */
+    /**
+     * Whether the advice must run before the job's transaction begins. {@code @Async} switches threads. ShedLock takes
+     * its lock in a new transaction, and has the same default order as the transaction advice, so it may come after it.
+     */
     private static boolean mustBeOutside(Advisor advisor) {
         return advisor.getAdvice() instanceof AsyncExecutionInterceptor
                 || advisor.getAdvice().getClass().getName().startsWith("net.javacrumbs.shedlock.");

@@ -29,7 +29,7 @@ final class JobSignature {
             Callable.class,
             Runnable.class);
 
-    /** The container calls methods with these annotations on the bean itself. */
+    /** Spring calls methods with these annotations directly on the bean, bypassing its proxy. */
     private static final List<String> CONTAINER_CALLBACKS = List.of(
             "jakarta.annotation.PostConstruct",
             "jakarta.annotation.PreDestroy",

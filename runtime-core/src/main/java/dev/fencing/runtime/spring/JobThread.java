@@ -9,10 +9,16 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Marks a thread as running a job, and hides from the job what the thread loaded before the claim. */
+/**
+ * Marks a thread as running a job. Meanwhile it unbinds the thread's open entity managers, so that the job does not see
+ * entities that were loaded before the claim and may be outdated.
+ */
 final class JobThread {
 
-    /** Not a transaction resource, because it must also cover the listeners that run after the commit. */
+    /**
+     * The execution that this thread is running. It is not stored as a resource of Spring's transaction, because it
+     * must stay set for the listeners that run after the commit.
+     */
     private static final ThreadLocal<Execution> JOB = new ThreadLocal<>();
 
     private JobThread() {}
@@ -36,12 +42,16 @@ final class JobThread {
         }
     }
 
-    /** A transaction manager reuses a bound entity manager, such as that of open-session-in-view. */
+    /**
+     * Unbinds the thread's entity managers, such as that of open-session-in-view, which the job's transaction would
+     * otherwise reuse. Returns the step that binds them again.
+     */
     private static Runnable hideOpenSessions() {
         if (PersistenceContexts.bound().isEmpty()) {
             return () -> {};
         }
-        // In a SUPPORTS scope, synchronizations own some of the resources and expect to unbind them themselves.
+        // In a method with propagation SUPPORTS, transaction synchronizations own some of the entity managers and
+        // expect to unbind them themselves, so suspend those first.
         Runnable resume = suspendSynchronizations();
         Map<Object, Object> sessions = new HashMap<>(PersistenceContexts.bound());
         sessions.keySet().forEach(TransactionSynchronizationManager::unbindResource);

@@ -13,7 +13,7 @@ import org.hibernate.metamodel.mapping.SelectableMapping;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads a Hibernate entity whose table has an epoch column: locks the row, checks its epoch and stores the claim's.
+ * Loads a Hibernate entity whose table has an epoch column: locks the row, checks that no newer claim has written it, and stores this claim's epoch in it.
  * Older claims cannot overwrite what the transaction then writes through the entity. Thread-safe.
  *
  * @param <T> the entity
@@ -73,7 +73,8 @@ public final class LockedLoad<T> {
         }
         entityManager.flush();
         Optional<T> entity = Optional.ofNullable(entityManager.find(type, id));
-        // The persistence context, a cache or InnoDB's snapshot may hold values from before the lock.
+        // Reload the entity: the persistence context, a cache or InnoDB's snapshot may hold values from before the row
+        // was locked.
         entity.ifPresent(found -> entityManager.refresh(found, LockModeType.PESSIMISTIC_WRITE));
         return entity;
     }

@@ -6,12 +6,15 @@ import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Declares each writable transaction a non-job write while a {@code @NonJobWriter} method runs on the thread. */
+/**
+ * While a {@code @NonJobWriter} method runs on the thread, sets the flag for non-job writes in each transaction that is
+ * not read-only, so that guards accept its writes.
+ */
 final class NonJobScope implements TransactionExecutionListener {
 
     private static final ThreadLocal<NonJobScope> ACTIVE = new ThreadLocal<>();
 
-    /** Marks a transaction that is declared already. */
+    /** Registered in a transaction once its flag is set, so that the flag is not set twice. */
     private static final TransactionSynchronization DECLARED = new TransactionSynchronization() {};
 
     private final FencedTransactions transactions;

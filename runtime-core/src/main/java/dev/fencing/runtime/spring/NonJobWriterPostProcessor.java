@@ -18,8 +18,9 @@ import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Declares the transactions of {@code @NonJobWriter} beans to the guards: the one that is open when a method is called,
- * and those that begin during the call. Nothing is declared on a job's thread. Boot's auto-configuration registers it.
+ * Makes guards accept the writes of {@code @NonJobWriter} beans, in the transaction that is open when a method is
+ * called and in those that begin during the call. It does nothing on a thread that is running a job. Boot's
+ * auto-configuration registers it.
  */
 public final class NonJobWriterPostProcessor implements BeanPostProcessor, Ordered {
 
@@ -27,8 +28,8 @@ public final class NonJobWriterPostProcessor implements BeanPostProcessor, Order
     private final Map<Class<?>, NonJobMethods> methods = new ConcurrentHashMap<>();
 
     /**
-     * The supplier is called on first use, because post-processors are created before other beans. If it returns null,
-     * nothing is declared.
+     * Creates the post-processor. The supplier is called on first use, because post-processors are created before other
+     * beans. If it returns null, the beans' methods run unchanged.
      */
     public NonJobWriterPostProcessor(Supplier<@Nullable FencedTransactions> transactions) {
         this.transactions = SingletonSupplier.of(() -> Optional.ofNullable(transactions.get()));
@@ -46,7 +47,8 @@ public final class NonJobWriterPostProcessor implements BeanPostProcessor, Order
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
-        // A repository has its annotations on the proxy's interface, and other beans on the target.
+        // Most proxied beans have the annotation on the target's class, but a Spring Data repository has it on the
+        // proxy's interface.
         NonJobMethods onTarget = methods.computeIfAbsent(AopUtils.getTargetClass(bean), NonJobMethods::of);
         NonJobMethods declared =
                 onTarget.isEmpty() ? methods.computeIfAbsent(bean.getClass(), NonJobMethods::of) : onTarget;

@@ -11,7 +11,7 @@ import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
-/** The entity managers that are bound to this thread. The nested classes load only if their library is present. */
+/** The entity managers that are bound to this thread. JPA and Hibernate are optional, so only the nested classes use them, and each is loaded only if its library is present. */
 final class PersistenceContexts {
 
     private static final boolean HAS_JPA = isPresent("jakarta.persistence.EntityManager")
@@ -27,7 +27,10 @@ final class PersistenceContexts {
         return resources;
     }
 
-    /** Makes reads go to the database: a local cache misses what the job's last run wrote on another instance. */
+    /**
+     * Makes the thread's entity managers bypass the second-level cache, which may lack what the job's last run wrote on
+     * another instance of the application.
+     */
     static void bypassCaches() {
         bound().values().forEach(holder -> Jpa.bypassCaches(holder));
     }

@@ -10,14 +10,18 @@ import org.springframework.util.ReflectionUtils;
 final class Proxies {
 
     /**
-     * After Spring's auto-proxy creator, whose proxy is reused. Before the post-processors of listener annotations such
-     * as {@code @KafkaListener}, which keep the object that they are given and would bypass a later proxy.
+     * The order of Fencing's post-processors. They run after Spring's auto-proxy creator, whose proxy they reuse. They
+     * run before the post-processors of annotations such as {@code @KafkaListener}, which keep the object that they are
+     * given and would bypass a later proxy.
      */
     static final int ORDER = Ordered.LOWEST_PRECEDENCE - 100;
 
     private Proxies() {}
 
-    /** A final method would run on the proxy, whose fields are null. */
+    /**
+     * Whether a subclass proxy works for this class. Any final instance method rules it out, because that method would
+     * run on the proxy object, whose fields are null.
+     */
     static boolean canSubclass(Class<?> type) {
         return Proxy.isProxyClass(type)
                 || (!Modifier.isFinal(type.getModifiers())

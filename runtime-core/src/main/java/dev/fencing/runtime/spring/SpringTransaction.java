@@ -57,7 +57,7 @@ record SpringTransaction(
             if (progress.fence().restart()) {
                 return attempt(progress, work);
             }
-            // After the commit, the failure is a callback's own.
+            // If the commit has succeeded, the exception comes from an after-commit callback, and is rethrown.
             if (progress.isCommitted() || !progress.fence().resolve(failure)) {
                 throw failure;
             }
@@ -82,7 +82,8 @@ record SpringTransaction(
             result.add(progress.fence().<T, X>run(connection, transaction -> {
                 TransactionSynchronizationManager.registerSynchronization(new FencedScope(transaction, connection));
                 T value = work.run(transaction);
-                // A flush may wait for row locks. After the claim check, that would hold up renewals and takeovers.
+                // Flush before the claim check locks the job's row. A flush may wait for other row locks, and holding
+                // the job's row meanwhile would delay renewals and takeovers.
                 status.flush();
                 return value;
             }));
@@ -95,7 +96,7 @@ record SpringTransaction(
     }
 
     void rollBack(TransactionStatus status, Throwable failure) {
-        // On an interrupted virtual thread, the rollback would close the socket.
+        // Clear the interrupt flag meanwhile: on an interrupted virtual thread, the rollback would close the socket.
         boolean wasInterrupted = Thread.interrupted();
         try {
             manager.rollback(status);
@@ -108,7 +109,10 @@ record SpringTransaction(
         }
     }
 
-    /** A stale worker often fails on a version or a unique key first, and must not take that for a reason to retry. */
+    /**
+     * After a database error, checks the claim in an empty fenced transaction, and throws if it is lost. A stale worker
+     * often hits an optimistic lock or a unique key before its claim check, and must not retry because of that.
+     */
     private void throwIfSuperseded(Execution execution, DataAccessException failure) {
         try {
             JobThread.run(execution, () -> attempt(new CommitProgress(execution.newFence()), transaction -> true));

@@ -7,7 +7,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** Asks test frameworks, if they are present, without depending on them. */
+/** Detects test runners, test transactions and mocks by name and reflection, without a dependency on them. */
 final class TestFrameworks {
 
     private static final List<String> RUNNERS =
@@ -15,7 +15,10 @@ final class TestFrameworks {
 
     private TestFrameworks() {}
 
-    /** Whether a test runner has called the current method. Its jar alone may also be on a production class path. */
+    /**
+     * Whether a test runner is on the call stack. Finding its jar would not be enough, since that may also be on a
+     * production class path.
+     */
     static boolean isCalledByTest() {
         return StackWalker.getInstance()
                 .walk(frames -> frames.anyMatch(frame -> RUNNERS.stream().anyMatch(frame.getClassName()::startsWith)));

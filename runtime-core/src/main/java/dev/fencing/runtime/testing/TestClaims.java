@@ -55,7 +55,8 @@ public final class TestClaims {
      */
     public Claim supersede(FencingToken token) throws SQLException {
         long start = System.nanoTime();
-        // Repeated, because the holder's keeper may renew between the expiry and the claim.
+        // Shorten the lease to 1 ms, then claim the job. Repeat if the holder's keeper has renewed the lease in
+        // between.
         while (System.nanoTime() - start < TAKEOVER_TIMEOUT.toNanos()
                 && arbiter.renew(token, Duration.ofMillis(1)).isAccepted()) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
