@@ -112,7 +112,8 @@ public final class Arbiter {
     /**
      * Returns an arbiter whose {@link #claimDue} and {@link #completeAndClaimNext} take only jobs with one of these
      * values in a column, such as a queue or job type. Several filters must all match. Other methods are not affected,
-     * and one keeper can run the claims of all filters. Keep the result: it remembers where in the queue its next claim starts to look.
+     * and one keeper can run the claims of all filters. Keep the result: it remembers where in the queue its next claim
+     * starts to look.
      *
      * @throws IllegalArgumentException if the column is not a plain identifier, or no value is given
      */
@@ -262,7 +263,8 @@ public final class Arbiter {
 
     /**
      * Sets every job with an expired lease back to pending. This is optional, since claims also take such jobs, but
-     * keeps the status column accurate for monitoring. Like a claim, it ends the database sessions of workers that are paused in a fenced transaction of such a job.
+     * keeps the status column accurate for monitoring. Like a claim, it ends the database sessions of workers that are
+     * paused in a fenced transaction of such a job.
      *
      * @return the number of jobs changed
      */

@@ -36,7 +36,8 @@ public final class BoundRead {
     }
 
     /**
-     * Reads at most one row; see {@link #list(Connection, RowMapper)}. If no row matches, another worker can still insert one.
+     * Reads at most one row; see {@link #list(Connection, RowMapper)}. If no row matches, another worker can still
+     * insert one.
      *
      * @throws IllegalStateException if several rows match
      */

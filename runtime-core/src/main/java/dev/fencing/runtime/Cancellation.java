@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Cancels an execution: keeps the first reason, runs the cleanup callbacks once, and interrupts the handler.
  *
- * <p>The callbacks run before the interrupt, because they abort calls that ignore interrupts, such as a JDBC query. They may block on an unresponsive
- * database themselves, so they run on a separate thread and delay the interrupt by at most a second.
+ * <p>The callbacks run before the interrupt, because they abort calls that ignore interrupts, such as a JDBC query.
+ * They may block on an unresponsive database themselves, so they run on a separate thread and delay the interrupt by at
+ * most a second.
  */
 final class Cancellation {
 

@@ -10,9 +10,11 @@ import java.util.concurrent.atomic.AtomicReference;
 /**
  * Remembers the due time at which this process's next claim starts to scan the queue.
  *
- * <p>The index of pending jobs begins with dead entries, left by jobs that were claimed earlier. PostgreSQL removes them only when it
- * vacuums, and not while an older transaction is open, so each scan from the beginning would read them all. If a claim gets as many jobs as it asked for, the next one therefore starts at their earliest due time. The whole queue is scanned when a claim finds too few jobs, and
- * at least once a second, so that expired jobs, and new jobs that are due before the cursor, do not wait for long.
+ * <p>The index of pending jobs begins with dead entries, left by jobs that were claimed earlier. PostgreSQL removes
+ * them only when it vacuums, and not while an older transaction is open, so each scan from the beginning would read
+ * them all. If a claim gets as many jobs as it asked for, the next one therefore starts at their earliest due time. The
+ * whole queue is scanned when a claim finds too few jobs, and at least once a second, so that expired jobs, and new
+ * jobs that are due before the cursor, do not wait for long.
  */
 final class ClaimScanCursor {
 

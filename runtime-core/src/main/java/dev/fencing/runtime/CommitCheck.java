@@ -18,7 +18,8 @@ record CommitCheck(Arbiter arbiter, Claim claim, Renewal renewal, RenewalConnect
     private static final Duration WAIT_IF_OPEN = Duration.ofMillis(5);
 
     /**
-     * Returns normally if the transaction has committed, or is still open because it surrounds the call of {@link LeaseKeeper#run}.
+     * Returns normally if the transaction has committed, or is still open because it surrounds the call of
+     * {@link LeaseKeeper#run}.
      *
      * @throws IllegalStateException if it rolled back and the job is still claimed
      * @throws FencedOutException if it rolled back and the claim is lost

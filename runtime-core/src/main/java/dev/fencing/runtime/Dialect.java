@@ -33,7 +33,10 @@ sealed interface Dialect permits PostgreSql, MariaDb, H2 {
     /** Returns the SQL expression for the current time plus a number of microseconds, which is its one parameter. */
     String later();
 
-    /** Returns {@link #now()} in a form that is evaluated once per statement, so that a comparison such as <code>run_at &lt;= now</code> can use an index. */
+    /**
+     * Returns {@link #now()} in a form that is evaluated once per statement, so that a comparison such as <code>
+     * run_at &lt;= now</code> can use an index.
+     */
     String scanTime();
 
     /** Replaces {@code {now}} by {@link #scanTime()} and {@code {later}} by {@link #later()}. */
@@ -142,7 +145,10 @@ sealed interface Dialect permits PostgreSql, MariaDb, H2 {
     /** Returns the statement that undoes {@link #presentEpoch()}. */
     String withdrawEpoch();
 
-    /** As {@link #presentEpoch()}, but the value lasts only until the transaction ends. Empty if the database has only session variables. */
+    /**
+     * As {@link #presentEpoch()}, but the value lasts only until the transaction ends. Empty if the database has only
+     * session variables.
+     */
     default Optional<String> presentEpochLocally() {
         return Optional.empty();
     }

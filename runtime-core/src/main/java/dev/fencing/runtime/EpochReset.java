@@ -57,7 +57,8 @@ public final class EpochReset {
     /**
      * Returns a copy that adds this number, instead of a billion, to the greatest epoch found.
      *
-     * @param epochs more than the counter can have advanced in the transactions that were lost, including earlier resets; at least 1
+     * @param epochs more than the counter can have advanced in the transactions that were lost, including earlier
+     *     resets; at least 1
      */
     public EpochReset gap(long epochs) {
         if (epochs < 1) {
@@ -132,7 +133,8 @@ public final class EpochReset {
 
     /**
      * Resets all counters of the job table, as needed after a failover. With a shared counter this is
-     * {@link #runShared()}. Otherwise it updates every job. The new epoch is then also greater than those in the fenced rows, but the rows are not changed: a job that is enqueued later starts at epoch 0, and they would refuse it.
+     * {@link #runShared()}. Otherwise it updates every job. The new epoch is then also greater than those in the fenced
+     * rows, but the rows are not changed: a job that is enqueued later starts at epoch 0, and they would refuse it.
      *
      * @return the new epoch; the next claim of any existing job gets a greater one
      */

@@ -130,7 +130,8 @@ public final class Execution {
     /**
      * For framework integrations: runs the work in the caller's transaction, then checks the claim and locks it until
      * that transaction ends. The caller presents the epoch to any guards, commits if this method returns, and <b>must
-     * roll back if it throws</b>. Unlike with {@link #newFence}, the session is not marked, so a worker that takes the job over cannot end it to free its locks.
+     * roll back if it throws</b>. Unlike with {@link #newFence}, the session is not marked, so a worker that takes the
+     * job over cannot end it to free its locks.
      *
      * @throws ExecutionCancelledException if the claim was lost
      * @throws IllegalStateException if the connection is in auto-commit mode
@@ -183,7 +184,8 @@ public final class Execution {
     /**
      * Checks that the claim is current and locks it until the caller's transaction ends, which fences that
      * transaction's inserts. Call it last, because the lock blocks background renewals. If this transaction has already
-     * delayed a renewal, the lease is renewed in it. On PostgreSQL above READ COMMITTED, call it first instead: it gets a serialization failure if a renewal has changed the job's row since the transaction's snapshot.
+     * delayed a renewal, the lease is renewed in it. On PostgreSQL above READ COMMITTED, call it first instead: it gets
+     * a serialization failure if a renewal has changed the job's row since the transaction's snapshot.
      *
      * @throws FencedOutException if the claim was lost
      */

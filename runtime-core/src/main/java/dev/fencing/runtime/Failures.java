@@ -24,7 +24,8 @@ final class Failures {
     static boolean mayHaveTakenEffect(Throwable failure) {
         return sqlCauses(failure)
                 .map(SQLException::getSQLState)
-                .anyMatch(state -> state == null || UNKNOWN_OUTCOME_STATES.stream().anyMatch(state::startsWith));
+                .anyMatch(state ->
+                        state == null || UNKNOWN_OUTCOME_STATES.stream().anyMatch(state::startsWith));
     }
 
     /** Whether a lock wait timed out: 55P03 on PostgreSQL, 1205 on MySQL and MariaDB, 50200 on H2. */

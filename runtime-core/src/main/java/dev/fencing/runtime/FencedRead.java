@@ -49,10 +49,12 @@ public final class FencedRead {
 
     /**
      * Returns a read whose write follows in a later transaction. A second statement stores the claim's epoch in the
-     * rows, and must be committed. From then on the rows refuse older claims, and if a newer claim writes them in between, this claim's write is fenced out. A sequence column is set to 0, so number the writes from 1.
+     * rows, and must be committed. From then on the rows refuse older claims, and if a newer claim writes them in
+     * between, this claim's write is fenced out. A sequence column is set to 0, so number the writes from 1.
      *
      * @param columns an SQL select list; never user input
-     * @throws IllegalArgumentException if the rows allow only one write per claim: they are not reentrant and have no sequence column
+     * @throws IllegalArgumentException if the rows allow only one write per claim: they are not reentrant and have no
+     *     sequence column
      */
     public static FencedRead stamping(String columns, FencedRows rows) {
         if (!rows.isReentrant() && rows.sequenceColumn().isEmpty()) {

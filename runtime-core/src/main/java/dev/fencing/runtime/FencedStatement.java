@@ -93,8 +93,9 @@ public final class FencedStatement {
     }
 
     /**
-     * Creates an upsert of one row that also checks the claim, in the job table's database. The statement takes its values from {@code SELECT
-     * … WHERE EXISTS (SELECT 1 FROM jobs WHERE id = :job AND lease_epoch = :epoch FOR SHARE)}.
+     * Creates an upsert of one row that also checks the claim, in the job table's database. The statement takes its
+     * values from {@code SELECT … WHERE EXISTS (SELECT 1 FROM jobs WHERE id = :job AND lease_epoch = :epoch FOR
+     * SHARE)}.
      */
     public static FencedStatement upsert(String sql, FencedRows row, JobTable arbiter) {
         return new FencedStatement(Kind.UPSERT, sql, List.of(row, FencedRows.ofArbiter(arbiter)));

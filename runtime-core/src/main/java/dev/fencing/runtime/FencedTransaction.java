@@ -20,14 +20,15 @@ import org.jspecify.annotations.Nullable;
  * });
  * }</pre>
  *
- * <p>The claim is checked last, under the lock of the job's row. Renewals therefore continue during the work, and no other worker can take the job over between the check and the commit. While the transaction is open, ending the job on another connection
- * throws {@link IllegalStateException}.
+ * <p>The claim is checked last, under the lock of the job's row. Renewals therefore continue during the work, and no
+ * other worker can take the job over between the check and the commit. While the transaction is open, ending the job on
+ * another connection throws {@link IllegalStateException}.
  *
- * <p>If the worker is paused past its lease, the worker that takes the job over ends the transaction's database session to free its locks.
- * Every exception but {@link OutcomeUnknownException} means that the transaction did not commit.
+ * <p>If the worker is paused past its lease, the worker that takes the job over ends the transaction's database session
+ * to free its locks. Every exception but {@link OutcomeUnknownException} means that the transaction did not commit.
  *
- * <p>Workers that hold different jobs do not fence each other out, even if they write the same row. Read a value that you will write back with
- * {@code SELECT … FOR UPDATE}. Not thread-safe.
+ * <p>Workers that hold different jobs do not fence each other out, even if they write the same row. Read a value that
+ * you will write back with {@code SELECT … FOR UPDATE}. Not thread-safe.
  */
 public final class FencedTransaction {
 

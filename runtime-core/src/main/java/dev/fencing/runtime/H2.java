@@ -11,7 +11,8 @@ import java.util.Optional;
  * H2, from version 2.2.
  *
  * <p>{@code FINAL TABLE} returns the rows after an update (manual, "Data Change Delta Table"). The clock does not
- * advance within a transaction ("CURRENT_TIMESTAMP"); claims and renewals see the right time because each runs in a new transaction. A shared counter is a row, because altering a sequence is DDL and commits.
+ * advance within a transaction ("CURRENT_TIMESTAMP"); claims and renewals see the right time because each runs in a new
+ * transaction. A shared counter is a row, because altering a sequence is DDL and commits.
  *
  * <p>SKIP LOCKED does not work in the subquery of an update, so the due jobs are locked first. Rows are locked as they
  * are read. Without an index on the sort order, a claim therefore briefly locks more rows than it takes, and concurrent
@@ -155,8 +156,8 @@ final class H2 implements Dialect, Sessions {
     }
 
     /**
-     * Only presents the epoch to guards. H2 has no advisory locks with which to mark the session, and its {@code
-     * LOCK_TIMEOUT} already limits every lock wait.
+     * Only presents the epoch to guards. H2 has no advisory locks with which to mark the session, and its
+     * {@code LOCK_TIMEOUT} already limits every lock wait.
      */
     @Override
     public Marked mark(Connection connection, ClaimMark claim, int lockWaitSeconds) throws SQLException {

@@ -95,8 +95,8 @@ final class Jdbc {
     }
 
     /**
-     * Runs a query whose columns are a job's id and epoch, optionally followed by the other components of {@link
-     * ClaimedJob} in their order.
+     * Runs a query whose columns are a job's id and epoch, optionally followed by the other components of
+     * {@link ClaimedJob} in their order.
      */
     static List<ClaimedJob> claimed(Connection connection, String sql, Object... parameters) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
@@ -151,7 +151,10 @@ final class Jdbc {
         }
     }
 
-    /** As {@link #inOwnTransaction(DataSource, Work)}. The server rolls it back if it is idle for {@code idleLimit}, as when this process is paused. */
+    /**
+     * As {@link #inOwnTransaction(DataSource, Work)}. The server rolls it back if it is idle for {@code idleLimit}, as
+     * when this process is paused.
+     */
     static <T> T inShortTransaction(DataSource dataSource, Dialect dialect, Duration idleLimit, Work<T> work)
             throws SQLException {
         try (OwnConnection own = OwnConnection.forTransaction(dataSource)) {

@@ -22,8 +22,8 @@ public record JobId(Object value) {
     }
 
     /**
-     * Converts any whole number that fits to a {@link Long}. Drivers return BigInteger, BigDecimal or Short for {@code
-     * BIGINT UNSIGNED}, {@code NUMERIC(19)} and {@code SMALLINT} keys.
+     * Converts any whole number that fits to a {@link Long}. Drivers return BigInteger, BigDecimal or Short for
+     * {@code BIGINT UNSIGNED}, {@code NUMERIC(19)} and {@code SMALLINT} keys.
      */
     private static Object wholeAsLong(Object value) {
         if (value instanceof BigDecimal number && number.stripTrailingZeros().scale() <= 0) {

@@ -30,7 +30,8 @@ import javax.sql.DataSource;
  *
  * <p>A lease is renewed every third of its length, on a daemon thread that no other renewal waits for, with a network
  * timeout. After this process has been paused past a lease, the handler continues only once the database has confirmed
- * the claim. Pauses are measured with {@link System#nanoTime}, which advances while a process is stopped but not while a machine sleeps. Fencing does not depend on it, and holds in both cases.
+ * the claim. Pauses are measured with {@link System#nanoTime}, which advances while a process is stopped but not while
+ * a machine sleeps. Fencing does not depend on it, and holds in both cases.
  *
  * <p>Thread-safe; one keeper serves a whole process.
  */

@@ -70,7 +70,9 @@ final class LockThenClaim {
         if (locked.isEmpty()) {
             return List.of();
         }
-        return jobs.sharedCounter().isPresent() ? claimWithSharedCounter(connection, locked) : claimWithJobCounter(connection, locked);
+        return jobs.sharedCounter().isPresent()
+                ? claimWithSharedCounter(connection, locked)
+                : claimWithJobCounter(connection, locked);
     }
 
     private boolean isCompleted(Connection connection, FencingToken done) throws SQLException {
@@ -98,11 +100,14 @@ final class LockThenClaim {
         String ids = locked.stream().map(row -> "?").collect(Collectors.joining(", "));
         List<Object> parameters = new ArrayList<>(List.of(request.worker(), request.leaseMicros()));
         locked.forEach(row -> parameters.add(dialect.bindable(row.job().value())));
-        requireAll(locked.size(), Jdbc.update(connection, sql(CLAIM_WITH_JOB_COUNTER, 0).formatted(ids), parameters.toArray()));
+        requireAll(
+                locked.size(),
+                Jdbc.update(connection, sql(CLAIM_WITH_JOB_COUNTER, 0).formatted(ids), parameters.toArray()));
         return locked.stream().map(row -> row.withEpoch(row.epoch() + 1)).toList();
     }
 
-    private List<ClaimedJob> claimWithSharedCounter(Connection connection, List<ClaimedJob> locked) throws SQLException {
+    private List<ClaimedJob> claimWithSharedCounter(Connection connection, List<ClaimedJob> locked)
+            throws SQLException {
         long epoch = CounterRow.reserve(connection, jobs, locked.size()) - locked.size();
         List<ClaimedJob> claimed = new ArrayList<>();
         for (ClaimedJob row : locked) {
@@ -113,8 +118,8 @@ final class LockThenClaim {
                         new SQLException("job " + row.job() + " received epoch " + epoch + " after " + row.epoch()));
             }
             Object job = dialect.bindable(row.job().value());
-            long rows =
-                    Jdbc.update(connection, sql(CLAIM_WITH_SHARED_COUNTER, 0), request.worker(), request.leaseMicros(), epoch, job);
+            long rows = Jdbc.update(
+                    connection, sql(CLAIM_WITH_SHARED_COUNTER, 0), request.worker(), request.leaseMicros(), epoch, job);
             requireAll(1, rows);
             claimed.add(row.withEpoch(epoch));
         }

@@ -47,8 +47,8 @@ record LostSession(Arbiter arbiter, FencingToken token, Sessions.Marked marked, 
      * the only question is whether the claim is lost too.
      */
     Outcome beforeCommit() {
-        return onOtherConnection(connection ->
-                        Optional.of(Outcome.of(false, awaitFinalState(connection).state())))
+        return onOtherConnection(connection -> Optional.of(
+                        Outcome.of(false, awaitFinalState(connection).state())))
                 .orElse(new Outcome(false, Optional.empty()));
     }
 

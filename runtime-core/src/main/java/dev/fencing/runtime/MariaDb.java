@@ -16,9 +16,10 @@ import java.util.UUID;
  * MariaDB, from version 10.6, and MySQL, from version 8.0.
  *
  * <p>{@code CURRENT_TIMESTAMP(6)} is the time at which the statement began (MariaDB, "NOW"). {@code SYSDATE} is more
- * recent, but a comparison with it cannot use an index. {@code LAST_INSERT_ID(expression)} returns the new epoch with the update
- * count ("LAST_INSERT_ID"), so a claim by id takes one round trip. There is no UPDATE … RETURNING, so claiming several
- * jobs needs SKIP LOCKED in a short transaction. A shared counter is a row, because MySQL has no sequences.
+ * recent, but a comparison with it cannot use an index. {@code LAST_INSERT_ID(expression)} returns the new epoch with
+ * the update count ("LAST_INSERT_ID"), so a claim by id takes one round trip. There is no UPDATE … RETURNING, so
+ * claiming several jobs needs SKIP LOCKED in a short transaction. A shared counter is a row, because MySQL has no
+ * sequences.
  */
 final class MariaDb implements Dialect {
 

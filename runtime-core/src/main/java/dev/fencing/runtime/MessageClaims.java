@@ -5,7 +5,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Issues fencing tokens for messages from a broker. The broker's receipt for a delivery does not show which of two deliveries is newer, so each message gets a row in a job table. Its id is a key that is the same in every delivery.
+ * Issues fencing tokens for messages from a broker. The broker's receipt for a delivery does not show which of two
+ * deliveries is newer, so each message gets a row in a job table. Its id is a key that is the same in every delivery.
  *
  * <pre>{@code
  * MessageClaims claims = MessageClaims.of(Arbiter.of(dataSource, JobTable.of("message_claims")));

@@ -112,7 +112,9 @@ public final class NamedLeases {
     }
 
     /**
-     * Returns whether the last run under this name has succeeded, and no other has begun. If {@link #runIfFree} has just returned false, true means that the work is done and its minimum interval has not passed, and false that another run may be in progress and may still fail.
+     * Returns whether the last run under this name has succeeded, and no other has begun. If {@link #runIfFree} has
+     * just returned false, true means that the work is done and its minimum interval has not passed, and false that
+     * another run may be in progress and may still fail.
      */
     @CheckReturnValue
     public boolean isDone(String name) throws SQLException {

@@ -5,7 +5,10 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.time.Duration;
 
-/** Limits how long a connection waits for the server. A query timeout is not enough, because it works only if the server still answers. */
+/**
+ * Limits how long a connection waits for the server. A query timeout is not enough, because it works only if the server
+ * still answers.
+ */
 final class NetworkTimeout {
 
     /** Added to the network timeout so that the query timeout fires first, which keeps the connection usable. */

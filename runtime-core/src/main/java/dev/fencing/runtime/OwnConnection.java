@@ -7,8 +7,8 @@ import java.sql.SQLException;
 import javax.sql.DataSource;
 
 /**
- * A connection that the runtime has borrowed from a pool and commits itself, unlike one that a caller passes in. Closing it rolls back what was not committed and returns
- * the connection in the state in which it was borrowed.
+ * A connection that the runtime has borrowed from a pool and commits itself, unlike one that a caller passes in.
+ * Closing it rolls back what was not committed and returns the connection in the state in which it was borrowed.
  */
 final class OwnConnection implements AutoCloseable {
 
@@ -43,7 +43,10 @@ final class OwnConnection implements AutoCloseable {
         return borrow(dataSource, true);
     }
 
-    /** As {@link #withAutoCommit}, but takes a real connection from the pool at once, even through a proxy such as Spring's {@code LazyConnectionDataSourceProxy}. */
+    /**
+     * As {@link #withAutoCommit}, but takes a real connection from the pool at once, even through a proxy such as
+     * Spring's {@code LazyConnectionDataSourceProxy}.
+     */
     static OwnConnection borrowEagerly(DataSource dataSource) throws SQLException {
         OwnConnection own = withAutoCommit(dataSource);
         try {

@@ -15,7 +15,9 @@ import java.util.Optional;
  *
  * <p>Only {@code clock_timestamp()} advances within a transaction (manual, 9.9.5 "Current Date/Time"). A locking
  * subquery with a LIMIT may be evaluated again and lock more rows than its limit, so the rows are selected in a
- * materialized CTE (7.8.3 "Common Table Expression Materialization"). A comparison with a volatile function cannot use an index (38.7 "Function Volatility Categories"), so {@code clock_timestamp()} is wrapped in a scalar subquery, which is evaluated once.
+ * materialized CTE (7.8.3 "Common Table Expression Materialization"). A comparison with a volatile function cannot use
+ * an index (38.7 "Function Volatility Categories"), so {@code clock_timestamp()} is wrapped in a scalar subquery, which
+ * is evaluated once.
  */
 final class PostgreSql implements Dialect {
 
@@ -240,7 +242,8 @@ final class PostgreSql implements Dialect {
     }
 
     /**
-     * Finds BEFORE row triggers that can return NULL, BEFORE UPDATE triggers that can return OLD, and INSTEAD rules. Returning OLD is not reported for a trigger that also fires on DELETE, where it is the normal result.
+     * Finds BEFORE row triggers that can return NULL, BEFORE UPDATE triggers that can return OLD, and INSTEAD rules.
+     * Returning OLD is not reported for a trigger that also fires on DELETE, where it is the normal result.
      */
     @Override
     public Optional<String> swallowingTriggers() {

@@ -66,7 +66,8 @@ public final class PresentedEpoch implements AutoCloseable {
             return new PresentedEpoch(() -> set(connection, locally.get(), ""));
         }
         set(connection, dialect.presentEpoch(), token.epoch());
-        return new PresentedEpoch(() -> Discard.ifResetFails(connection, () -> withdrawFromSession(connection, dialect)));
+        return new PresentedEpoch(
+                () -> Discard.ifResetFails(connection, () -> withdrawFromSession(connection, dialect)));
     }
 
     /**

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * prevent the next.
  *
  * <p>A renewal does not wait for the lock of the job's row, which the handler's own transaction may hold for longer
- * than the lease. The handler then continues, and the renewal is tried again. Meanwhile {@link #signal} shows that this worker is running, so that a {@link Takeover} does not end that transaction.
+ * than the lease. The handler then continues, and the renewal is tried again. Meanwhile {@link #signal} shows that this
+ * worker is running, so that a {@link Takeover} does not end that transaction.
  */
 final class Renewal {
 

@@ -21,7 +21,9 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renewal connections from a pool that handlers use too. One connection is reserved while handlers run, so that renewals continue when they have borrowed all others. If the reserved connection is busy, a renewal also asks the pool, and uses whichever connection is available first.
+ * Renewal connections from a pool that handlers use too. One connection is reserved while handlers run, so that
+ * renewals continue when they have borrowed all others. If the reserved connection is busy, a renewal also asks the
+ * pool, and uses whichever connection is available first.
  */
 final class ReservedConnection implements RenewalConnections {
 

@@ -6,7 +6,8 @@ import java.util.Set;
 
 /**
  * Recognises deadlocks, serialization failures and lock timeouts, and converts them to JDBC's
- * {@link SQLTransactionRollbackException}. The database has aborted the statement, so such a failure does not show whether the claim is current.
+ * {@link SQLTransactionRollbackException}. The database has aborted the statement, so such a failure does not show
+ * whether the claim is current.
  *
  * <p>Sources: SQLSTATE class 40 (ISO 9075); PostgreSQL, "Appendix A. Error Codes" (40001, 40P01, 55P03); MariaDB,
  * "Error Codes" (1205, 1213, 1020); H2, class {@code ErrorCode} (40001, 50200, 90131); SQL Server, "Database engine

@@ -16,11 +16,15 @@ interface Sessions {
     /**
      * Presents the epoch to guards and marks the session's transaction, in one round trip.
      *
-     * @param lockWaitSeconds the lock timeout to set if another transaction of the job is still open, since its worker may be paused
+     * @param lockWaitSeconds the lock timeout to set if another transaction of the job is still open, since its worker
+     *     may be paused
      */
     Marked mark(Connection connection, ClaimMark claim, int lockWaitSeconds) throws SQLException;
 
-    /** Whether the transaction fails if it locks a row that has changed since its snapshot, as the job's row does with each renewal. */
+    /**
+     * Whether the transaction fails if it locks a row that has changed since its snapshot, as the job's row does with
+     * each renewal.
+     */
     boolean failsOnChangedRows(Connection connection, Marked transaction) throws SQLException;
 
     /** Returns the other sessions that carry this claim's mark, or that of an older claim of the job. */
@@ -29,7 +33,9 @@ interface Sessions {
     }
 
     /**
-     * Ends the {@link #markedSessions}, unless the claim has a valid lease. One statement both finds and ends a session, so a caller that is paused in between cannot end a session that has since been reused. It works with or without a transaction, and leaves an open one usable.
+     * Ends the {@link #markedSessions}, unless the claim has a valid lease. One statement both finds and ends a
+     * session, so a caller that is paused in between cannot end a session that has since been reused. It works with or
+     * without a transaction, and leaves an open one usable.
      *
      * @return the sessions that were ended
      * @throws SQLException also if the database user may not end them
@@ -58,8 +64,8 @@ interface Sessions {
     }
 
     /**
-     * Makes the server end this session if its transaction is idle for this many seconds. Only for the runtime's own short
-     * transactions, which are idle only if the process is paused.
+     * Makes the server end this session if its transaction is idle for this many seconds. Only for the runtime's own
+     * short transactions, which are idle only if the process is paused.
      *
      * @return the step that removes the limit after the transaction
      */
@@ -78,7 +84,8 @@ interface Sessions {
         /**
          * Withdraws the epoch and the mark after the commit or rollback.
          *
-         * @param mayBeStale whether a worker that is taking the job over may be about to end this session. The call then waits for that worker, so that the error occurs here and not at the pool's next borrower.
+         * @param mayBeStale whether a worker that is taking the job over may be about to end this session. The call
+         *     then waits for that worker, so that the error occurs here and not at the pool's next borrower.
          */
         void remove(boolean mayBeStale) throws SQLException;
 

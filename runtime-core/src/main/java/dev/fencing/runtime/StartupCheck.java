@@ -164,7 +164,8 @@ public final class StartupCheck {
 
     /** Creates a finding for each row of a query, if the dialect has that query. */
     private static List<StartupFinding> findingsOf(
-            Connection connection, Optional<String> query, List<String> parameters, FindingMapper finding) throws SQLException {
+            Connection connection, Optional<String> query, List<String> parameters, FindingMapper finding)
+            throws SQLException {
         List<StartupFinding> findings = new ArrayList<>();
         if (query.isPresent()) {
             try (PreparedStatement statement = connection.prepareStatement(query.get())) {
@@ -187,8 +188,8 @@ public final class StartupCheck {
      * Tests on a temporary table whether the driver counts matched rows and reports the counts of a batch. The counts
      * of batched inserts matter only if the application has tables with an epoch column.
      */
-    private static List<StartupFinding> checkUpdateCounts(Connection connection, Dialect dialect, boolean hasEpochTables)
-            throws SQLException {
+    private static List<StartupFinding> checkUpdateCounts(
+            Connection connection, Dialect dialect, boolean hasEpochTables) throws SQLException {
         try {
             Jdbc.execute(connection, dialect.createTemporaryTable());
         } catch (SQLException refused) {

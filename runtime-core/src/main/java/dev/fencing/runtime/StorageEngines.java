@@ -21,7 +21,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Finds tables whose engine cannot roll back, such as MyISAM. Such a table is a startup finding if Fencing protects it. Any other is logged, since a fenced transaction can write every table.
+ * Finds tables whose engine cannot roll back, such as MyISAM. Such a table is a startup finding if Fencing protects it.
+ * Any other is logged, since a fenced transaction can write every table.
  */
 final class StorageEngines {
 
@@ -36,8 +37,8 @@ final class StorageEngines {
     private StorageEngines() {}
 
     /**
-     * Returns a finding for each protected table that cannot roll back. A table is protected if it is in {@code
-     * listed}, is declared on the class path, or has guards that this database user can see.
+     * Returns a finding for each protected table that cannot roll back. A table is protected if it is in
+     * {@code listed}, is declared on the class path, or has guards that this database user can see.
      */
     static List<StartupFinding> check(Connection connection, String query, List<String> listed) throws SQLException {
         Map<String, Set<String>> protectedBySchema = new TreeMap<>();

@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Frees the locks of a paused worker by ending the sessions of its expired claim.
  *
- * <p>Normally the job is claimed first, after which those sessions cannot commit anyway. If the old holder has locked the job's row, the job cannot be claimed. The expired lease then does not prove a pause, since the lock also blocks that holder's renewals. A holder that is running sends {@linkplain Sessions#signal signals} instead, and its sessions are ended only if it sends none for a second.
+ * <p>Normally the job is claimed first, after which those sessions cannot commit anyway. If the old holder has locked
+ * the job's row, the job cannot be claimed. The expired lease then does not prove a pause, since the lock also blocks
+ * that holder's renewals. A holder that is running sends {@linkplain Sessions#signal signals} instead, and its sessions
+ * are ended only if it sends none for a second.
  */
 final class Takeover {
 

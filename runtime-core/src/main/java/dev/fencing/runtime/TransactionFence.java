@@ -55,8 +55,8 @@ public final class TransactionFence {
     }
 
     /**
-     * Presents the epoch to guards, marks the session so that a worker that takes the job over can end it, runs the work, and checks and
-     * locks the claim.
+     * Presents the epoch to guards, marks the session so that a worker that takes the job over can end it, runs the
+     * work, and checks and locks the claim.
      *
      * @throws ExecutionCancelledException if the claim was lost
      * @throws IllegalStateException if the connection is in auto-commit mode, or this fence has been used
@@ -95,8 +95,8 @@ public final class TransactionFence {
     }
 
     /**
-     * Returns true if {@link #run} has failed before the work began, because a renewal changed the job's row after the transaction's snapshot. Begin
-     * another transaction then, and call {@code run} again.
+     * Returns true if {@link #run} has failed before the work began, because a renewal changed the job's row after the
+     * transaction's snapshot. Begin another transaction then, and call {@code run} again.
      */
     @CheckReturnValue
     public boolean restart() {
@@ -129,7 +129,8 @@ public final class TransactionFence {
     }
 
     /**
-     * Removes the epoch and the advisory locks that {@link #run} set on the session. It may be called before {@link #afterCommit}.
+     * Removes the epoch and the advisory locks that {@link #run} set on the session. It may be called before
+     * {@link #afterCommit}.
      *
      * @throws SQLException if the connection must not be used again; see {@link Discard}
      */
@@ -147,8 +148,8 @@ public final class TransactionFence {
     /**
      * Finds out whether the transaction has committed despite a failure, on another connection if necessary.
      *
-     * @return true if the transaction has committed; false if it has rolled back and the caller should
-     *     rethrow the failure
+     * @return true if the transaction has committed; false if it has rolled back and the caller should rethrow the
+     *     failure
      * @throws ExecutionCancelledException if it has rolled back and the claim is lost
      * @throws SQLTransactionRollbackException if it has rolled back because the connection broke during the commit
      * @throws OutcomeUnknownException if it may have committed

@@ -44,9 +44,10 @@ final class UpdateCountInterpreter {
     }
 
     /**
-     * Runs an upsert on MySQL or MariaDB, and finds its outcome from the row's epoch. The row is read before the write as well as after it, because it may already have the token's epoch. The first read needs no
-     * lock, since only this claim can have stored that epoch, and locking a missing row would block other inserts. A
-     * newer epoch in that read may still be rolled back, so the write itself checks for one.
+     * Runs an upsert on MySQL or MariaDB, and finds its outcome from the row's epoch. The row is read before the write
+     * as well as after it, because it may already have the token's epoch. The first read needs no lock, since only this
+     * claim can have stored that epoch, and locking a missing row would block other inserts. A newer epoch in that read
+     * may still be rolled back, so the write itself checks for one.
      */
     private WriteOutcome runWithAmbiguousCount() throws SQLException {
         FencedRows row = statement.rows().get(0);

@@ -106,7 +106,7 @@ class AcknowledgementTest {
     @ParameterizedTest
     @EnumSource
     @Timeout(30)
-    void aRefusedRenewalWaitsForTheRowNoLongerThanALease(TestDatabase database) throws Exception {
+    void aStaleRenewalWaitsAtMostOneLeaseForALockedRow(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(7);
         FencingToken stale = service.claimAndLapse(7).token();
@@ -161,7 +161,7 @@ class AcknowledgementTest {
 
     @ParameterizedTest
     @EnumSource
-    void manyAreCompletedInOneBatch(TestDatabase database) throws Exception {
+    void severalJobsAreCompletedInOneBatch(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(1, 2, 3);
         FencingToken stale = service.claimAndLapse(1).token();
@@ -214,22 +214,22 @@ class AcknowledgementTest {
         assertThat(service.text("SELECT status FROM jobs WHERE id = 2")).isEqualTo("pending");
     }
 
-    /** Each worker completes its job while others are claiming their next one. */
+    /** Each worker completes its job while the others are claiming their next jobs. */
     @ParameterizedTest
     @EnumSource
-    void manyWorkersTakeOneJobAfterTheOther(TestDatabase database) throws Exception {
+    void concurrentCompleteAndClaimNextRunsEachJobOnce(TestDatabase database) throws Exception {
         JobService service = JobService.on(database).pooled();
         service.enqueue(LongStream.rangeClosed(1, 400).toArray());
         Arbiter arbiter = service.arbiter();
 
-        List<JobId> run = ClaimTest.together(8, () -> {
+        List<JobId> run = ClaimTest.inParallel(8, () -> {
             List<JobId> mine = new ArrayList<>();
-            Optional<Claim> next = ClaimTest.untilAnswered(() -> arbiter.claimDue(1, "w", MINUTE)).stream()
+            Optional<Claim> next = ClaimTest.retryIfAborted(() -> arbiter.claimDue(1, "w", MINUTE)).stream()
                     .findFirst();
             while (next.isPresent()) {
                 FencingToken token = next.get().token();
                 mine.add(token.jobId());
-                next = ClaimTest.untilAnswered(() -> arbiter.completeAndClaimNext(token, "w", MINUTE));
+                next = ClaimTest.retryIfAborted(() -> arbiter.completeAndClaimNext(token, "w", MINUTE));
             }
             return mine;
         });
@@ -261,7 +261,7 @@ class AcknowledgementTest {
 
     @ParameterizedTest
     @EnumSource(names = {"MARIADB", "MYSQL_DRIVER"})
-    void renewalsWithinOneTickAreNotLostWhereChangedRowsAreCounted(TestDatabase database) throws Exception {
+    void twoRenewalsInOneClockTickSucceedIfTheDriverCountsChangedRows(TestDatabase database) throws Exception {
         JobService service = JobService.on(database, "&useAffectedRows=true");
         service.execute("ALTER TABLE jobs MODIFY lease_expires_at TIMESTAMP NULL");
         service.enqueue(7);

@@ -71,7 +71,7 @@ class CallerTransactionTest {
 
     @ParameterizedTest
     @EnumSource
-    void aTransactionMaySurroundTheRun(TestDatabase database) throws Exception {
+    void theCallersTransactionMayCommitAfterTheRunReturns(TestDatabase database) throws Exception {
         JobService service = JobService.withJobAndItem(database);
         try (LeaseKeeper keeper = LeaseKeeper.of(service.arbiter())) {
             try (Connection connection = service.transaction(Connection.TRANSACTION_READ_COMMITTED)) {
@@ -140,7 +140,8 @@ class CallerTransactionTest {
                                 .set("quantity", 9)
                                 .execute(connection);
                     } finally {
-                        // A slow answer makes the thread park on the socket, which is when an interrupt closes it.
+                        // An interrupt closes the socket only while the virtual thread waits on it, so run a slow
+                        // query.
                         Jdbc.execute(connection, database.isMariaDb() ? "SELECT SLEEP(0.05)" : "SELECT pg_sleep(0.05)");
                         connection.rollback();
                     }

@@ -19,9 +19,9 @@ class CancellationTest {
 
     @Test
     @Timeout(30)
-    void theInterruptWaitsForACleanupWithATimeout() throws Exception {
+    void aCleanupThatHangsDoesNotPreventTheInterrupt() throws Exception {
         JobService service = JobService.on(TestDatabase.H2);
-        Claim stale = lost(service);
+        Claim stale = supersededClaim(service);
         CountDownLatch never = new CountDownLatch(1);
         try (LeaseKeeper keeper = LeaseKeeper.of(service.arbiter())) {
             assertThatThrownBy(() -> keeper.run(stale, execution -> {
@@ -41,7 +41,7 @@ class CancellationTest {
     @Timeout(30)
     void aFailingCleanupPreventsNeitherOtherCleanupsNorTheInterrupt() throws Exception {
         JobService service = JobService.on(TestDatabase.H2);
-        Claim stale = lost(service);
+        Claim stale = supersededClaim(service);
         List<String> cleaned = Collections.synchronizedList(new ArrayList<>());
         try (LeaseKeeper keeper = LeaseKeeper.of(service.arbiter())) {
             assertThatThrownBy(() -> keeper.run(stale, execution -> {
@@ -72,9 +72,9 @@ class CancellationTest {
         service.set(service.claim(7).token(), 5).orThrow();
         try (LeaseKeeper keeper = LeaseKeeper.of(service.arbiter())) {
             assertThatThrownBy(() -> keeper.run(stale, execution -> {
-                        Throwable met = catchThrowable(
+                        Throwable thrown = catchThrowable(
                                 () -> all.bind(execution).set("n", 1).expect(2).execute(service.dataSource));
-                        assertThat(execution.cancellation()).containsSame((FencedOutException) met);
+                        assertThat(execution.cancellation()).containsSame((FencedOutException) thrown);
                         return "went on";
                     }))
                     .isInstanceOf(FencedOutException.class);
@@ -90,7 +90,7 @@ class CancellationTest {
         JobService service = JobService.on(database);
         service.enqueue(6);
         Claim own = service.claim(6);
-        FencingToken lost = lost(service).token();
+        FencingToken lost = supersededClaim(service).token();
         List<String> cancelled = new ArrayList<>();
         try (LeaseKeeper keeper = LeaseKeeper.of(service.arbiter())) {
             assertThatThrownBy(() -> keeper.run(own, execution -> {
@@ -106,7 +106,7 @@ class CancellationTest {
     }
 
     /** Returns a claim that has been taken over. Its keeper finds out at the first renewal. */
-    private static Claim lost(JobService service) throws Exception {
+    private static Claim supersededClaim(JobService service) throws Exception {
         service.enqueue(7);
         Claim stale =
                 service.arbiter().claim(JobId.of(7), "a", Duration.ofSeconds(3)).orElseThrow();

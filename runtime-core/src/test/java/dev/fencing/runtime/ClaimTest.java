@@ -103,7 +103,7 @@ class ClaimTest {
         JobService service = JobService.on(database);
         service.enqueue(7);
         Arbiter arbiter = service.arbiter();
-        List<Long> epochs = together(16, () -> {
+        List<Long> epochs = inParallel(16, () -> {
             List<Long> mine = new ArrayList<>();
             for (int i = 0; i < 12; i++) {
                 Optional<Claim> claim = arbiter.claim(JobId.of(7), "w", MINUTE);
@@ -123,15 +123,15 @@ class ClaimTest {
 
     @ParameterizedTest
     @EnumSource
-    void concurrentClaimsOfDueJobsNeverShareOne(TestDatabase database) throws Exception {
+    void concurrentClaimsOfDueJobsNeverGetTheSameJob(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(LongStream.rangeClosed(1, 300).toArray());
         Arbiter arbiter = service.arbiter();
-        List<JobId> claimed = together(8, () -> {
+        List<JobId> claimed = inParallel(8, () -> {
             List<JobId> mine = new ArrayList<>();
             int idle = 0;
             while (idle < 3) {
-                List<Claim> claims = untilAnswered(() -> arbiter.claimDue(7, "w", MINUTE));
+                List<Claim> claims = retryIfAborted(() -> arbiter.claimDue(7, "w", MINUTE));
                 assertThat(claims).hasSizeLessThanOrEqualTo(7);
                 idle = claims.isEmpty() ? idle + 1 : 0;
                 claims.forEach(claim -> mine.add(claim.jobId()));
@@ -144,7 +144,9 @@ class ClaimTest {
         assertThat(epochs).containsExactly(1L);
     }
 
-    /** On PostgreSQL, claims usually skip the beginning of a busy queue. No job may be missed because of that. */
+    /**
+     * On PostgreSQL, a claim usually scans only from the {@link ClaimScanCursor} on. It must still find earlier jobs.
+     */
     @ParameterizedTest
     @EnumSource
     void jobsInsertedAheadOfABusyQueueAreClaimedWithinASecond(TestDatabase database) throws Exception {
@@ -196,7 +198,7 @@ class ClaimTest {
         assertThat(service.text("SELECT state FROM named_jobs")).isEqualTo("over");
     }
 
-    /** Drivers return these keys as other number types. */
+    /** For these column types, drivers return BigDecimal, BigInteger or Short instead of Long. */
     @ParameterizedTest
     @CsvSource({
         "POSTGRESQL, ALTER id TYPE NUMERIC(19)",
@@ -260,19 +262,19 @@ class ClaimTest {
     }
 
     /** Retries if the database aborts the claim, as MariaDB occasionally does. Nothing was claimed in that case. */
-    static <T> T untilAnswered(Callable<T> question) throws Exception {
-        for (int victims = 0; victims < 10; victims++) {
+    static <T> T retryIfAborted(Callable<T> claim) throws Exception {
+        for (int attempt = 0; attempt < 10; attempt++) {
             try {
-                return question.call();
-            } catch (SQLTransactionRollbackException nobodyKnows) {
+                return claim.call();
+            } catch (SQLTransactionRollbackException aborted) {
                 Thread.onSpinWait();
             }
         }
-        return question.call();
+        return claim.call();
     }
 
     /** Runs the task on many threads at once, and combines their results. */
-    static <T> List<T> together(int threads, Callable<List<T>> work) throws Exception {
+    static <T> List<T> inParallel(int threads, Callable<List<T>> work) throws Exception {
         ExecutorService pool = Executors.newFixedThreadPool(threads);
         try {
             List<T> all = new ArrayList<>();

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Leases on MariaDB and MySQL keep their length when the session's time zone changes its offset. */
+/** Leases on MariaDB and MySQL keep their length when the session's time zone starts or ends daylight saving time. */
 class ClockChangeTest {
 
     private static final Duration LEASE = Duration.ofSeconds(30);
@@ -81,7 +81,7 @@ class ClockChangeTest {
         Jdbc.inOwnStatement(session, connection -> Jdbc.update(connection, "SET timestamp = " + epochSecond));
     }
 
-    /** A new server has no time zones. */
+    /** Defines the zone Europe/Berlin, because a new server's time zone tables are empty. */
     private static void loadBerlin(JobService service) throws SQLException {
         service.execute("REPLACE INTO mysql.time_zone VALUES (1, 'N')");
         service.execute("REPLACE INTO mysql.time_zone_name VALUES ('Europe/Berlin', 1)");

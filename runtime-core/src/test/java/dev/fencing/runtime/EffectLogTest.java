@@ -17,20 +17,20 @@ class EffectLogTest {
 
     @ParameterizedTest
     @EnumSource
-    void aSuccessorIsEnqueuedOnce(TestDatabase database) throws Exception {
+    void aFollowUpJobIsEnqueuedOnce(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         Arbiter arbiter = service.arbiter();
         EffectLog effects = service.effects(arbiter);
         service.enqueue(7);
         FencingToken first = service.claimAndLapse(7).token();
-        enqueueSuccessor(service, arbiter, effects, first);
-        enqueueSuccessor(service, arbiter, effects, first);
+        enqueueFollowUp(service, arbiter, effects, first);
+        enqueueFollowUp(service, arbiter, effects, first);
         FencingToken second = service.claim(7).token();
-        enqueueSuccessor(service, arbiter, effects, second);
+        enqueueFollowUp(service, arbiter, effects, second);
 
         assertThat(service.numbers("SELECT id FROM jobs ORDER BY id")).containsExactly(7L, 8L);
         assertThat(service.number("SELECT epoch FROM fencing_effect")).isEqualTo(1);
-        assertThatThrownBy(() -> enqueueSuccessor(service, arbiter, effects, first))
+        assertThatThrownBy(() -> enqueueFollowUp(service, arbiter, effects, first))
                 .isInstanceOf(FencedOutException.class);
     }
 
@@ -89,11 +89,11 @@ class EffectLogTest {
                         return execution.token();
                     }));
             assertThatThrownBy(() -> keeper.run(stale, execution -> {
-                        Throwable met = catchThrowable(() -> service.inTransaction(connection -> {
+                        Throwable thrown = catchThrowable(() -> service.inTransaction(connection -> {
                             effects.once(connection, execution, "ship", () -> done.add("7 shipped"));
                             return execution.token();
                         }));
-                        assertThat(execution.cancellation()).containsSame((FencedOutException) met);
+                        assertThat(execution.cancellation()).containsSame((FencedOutException) thrown);
                         return "went on";
                     }))
                     .isInstanceOf(FencedOutException.class);
@@ -102,7 +102,7 @@ class EffectLogTest {
         assertThat(service.numbers("SELECT job_id FROM fencing_effect")).containsExactly(6L);
     }
 
-    /** MariaDB's usual collations treat these names as equal, which would lose one of the two effects. */
+    /** MariaDB's usual collations treat "mail-a" and "mail-A" as equal, which would lose one of the two effects. */
     @ParameterizedTest
     @EnumSource
     void stepNamesThatDifferInCaseAreDistinctOrRejected(TestDatabase database) throws Exception {
@@ -124,7 +124,7 @@ class EffectLogTest {
         assertThat(second).isTrue();
     }
 
-    private static void enqueueSuccessor(JobService service, Arbiter arbiter, EffectLog effects, FencingToken token)
+    private static void enqueueFollowUp(JobService service, Arbiter arbiter, EffectLog effects, FencingToken token)
             throws SQLException {
         FencingToken unused = service.inTransaction(connection -> {
             effects.once(connection, token, "successor", () -> arbiter.enqueue(connection, JobId.of(8), Duration.ZERO));

@@ -76,7 +76,7 @@ class EpochResetTest {
 
     @ParameterizedTest
     @EnumSource
-    void aFailedResetLeavesBothSidesAsTheyWere(TestDatabase database) throws Exception {
+    void aFailedResetChangesNeitherTheCounterNorTheRows(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(7);
         service.stock("A", 10);

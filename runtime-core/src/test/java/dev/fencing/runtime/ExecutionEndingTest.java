@@ -18,106 +18,106 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** How an execution completes, fails or releases its job, and what applies until that transaction commits. */
+/** How an execution completes, fails or releases its job, also in a transaction that commits late or rolls back. */
 class ExecutionEndingTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final Duration SHORT = Duration.ofMillis(500);
 
     /** One of the ways to end an execution. */
-    private enum Word {
+    private enum Ending {
         COMPLETE("done") {
             @Override
-            void say(Execution execution) throws SQLException {
+            void apply(Execution execution) throws SQLException {
                 execution.complete();
             }
 
             @Override
-            void say(Execution execution, Connection connection) throws SQLException {
+            void apply(Execution execution, Connection connection) throws SQLException {
                 execution.complete(connection);
             }
         },
         FAIL("failed") {
             @Override
-            void say(Execution execution) throws SQLException {
+            void apply(Execution execution) throws SQLException {
                 execution.fail();
             }
 
             @Override
-            void say(Execution execution, Connection connection) throws SQLException {
+            void apply(Execution execution, Connection connection) throws SQLException {
                 execution.fail(connection);
             }
         },
         RETRY_LATER("pending") {
             @Override
-            void say(Execution execution) throws SQLException {
+            void apply(Execution execution) throws SQLException {
                 execution.retryLater(MINUTE);
             }
 
             @Override
-            void say(Execution execution, Connection connection) throws SQLException {
+            void apply(Execution execution, Connection connection) throws SQLException {
                 execution.retryLater(connection, MINUTE);
             }
         },
         RELEASE("pending") {
             @Override
-            void say(Execution execution) throws SQLException {
+            void apply(Execution execution) throws SQLException {
                 execution.release();
             }
 
             @Override
-            void say(Execution execution, Connection connection) throws SQLException {
+            void apply(Execution execution, Connection connection) throws SQLException {
                 execution.release(connection);
             }
         };
 
         final String status;
 
-        Word(String status) {
+        Ending(String status) {
             this.status = status;
         }
 
-        abstract void say(Execution execution) throws SQLException;
+        abstract void apply(Execution execution) throws SQLException;
 
-        abstract void say(Execution execution, Connection connection) throws SQLException;
+        abstract void apply(Execution execution, Connection connection) throws SQLException;
     }
 
-    static Stream<Arguments> everyWord() {
+    static Stream<Arguments> everyEnding() {
         return Stream.of(TestDatabase.values())
-                .flatMap(database -> Stream.of(Word.values()).map(word -> Arguments.of(database, word)));
+                .flatMap(database -> Stream.of(Ending.values()).map(ending -> Arguments.of(database, ending)));
     }
 
     @ParameterizedTest
-    @MethodSource("everyWord")
-    void theHandlerSetsTheJobsStatus(TestDatabase database, Word word) throws Exception {
+    @MethodSource("everyEnding")
+    void theHandlerSetsTheJobsStatus(TestDatabase database, Ending ending) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(1, 2);
         try (LeaseKeeper keeper = LeaseKeeper.of(service.arbiter())) {
             keeper.run(service.claim(1), execution -> {
-                word.say(execution);
-                return word;
+                ending.apply(execution);
+                return ending;
             });
             keeper.run(
                     service.claim(2),
                     execution -> service.inTransaction(connection -> {
-                        word.say(execution, connection);
-                        return word;
+                        ending.apply(execution, connection);
+                        return ending;
                     }));
         }
-        assertThat(service.text("SELECT status FROM jobs WHERE id = 1")).isEqualTo(word.status);
-        assertThat(service.text("SELECT status FROM jobs WHERE id = 2")).isEqualTo(word.status);
+        assertThat(service.text("SELECT status FROM jobs WHERE id = 1")).isEqualTo(ending.status);
+        assertThat(service.text("SELECT status FROM jobs WHERE id = 2")).isEqualTo(ending.status);
     }
 
     @ParameterizedTest
-    @MethodSource("everyWord")
-    void aSupersededExecutionCannotEndItsJob(TestDatabase database, Word word) throws Exception {
+    @MethodSource("everyEnding")
+    void aSupersededExecutionCannotEndItsJob(TestDatabase database, Ending ending) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(7);
         Claim stale = service.claimAndLapse(7);
         FencingToken current = service.claim(7).token();
         try (LeaseKeeper keeper = LeaseKeeper.of(service.arbiter())) {
             assertThatThrownBy(() -> keeper.run(stale, execution -> {
-                        Throwable refused = catchThrowable(() -> word.say(execution));
+                        Throwable refused = catchThrowable(() -> ending.apply(execution));
                         assertThat(refused).isInstanceOf(FencedOutException.class);
                         assertThat(execution.cancellation()).containsSame((FencedOutException) refused);
                         return "went on";
@@ -218,7 +218,10 @@ class ExecutionEndingTest {
         assertThat(service.text("SELECT status FROM jobs")).isEqualTo("done");
     }
 
-    /** The row lock protects the claim. It also blocks renewals, which must not cancel the execution. */
+    /**
+     * The uncommitted completion locks the job's row, so nobody can take the job over. The lock also blocks renewals,
+     * which must not cancel the execution.
+     */
     @ParameterizedTest
     @EnumSource
     @Timeout(30)

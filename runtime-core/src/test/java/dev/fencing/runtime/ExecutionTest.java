@@ -19,7 +19,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Every cause cancels an execution in the same way, and a cancellation is permanent. */
+/** A fenced-out write, a refused renewal and a lapsed lease all cancel an execution in the same way, permanently. */
 class ExecutionTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -109,18 +109,18 @@ class ExecutionTest {
         service.stock("A", 10);
         Claim stale = service.claimAndLapse(7);
         service.set(service.claim(7).token(), 5).orThrow();
-        List<Throwable> met = new ArrayList<>();
+        List<Throwable> failures = new ArrayList<>();
         AtomicBoolean cleaned = new AtomicBoolean();
         Throwable thrown;
         try (LeaseKeeper keeper = LeaseKeeper.of(arbiter)) {
             thrown = catchThrowable(() -> keeper.run(stale, execution -> {
                 execution.onCancel(() -> cleaned.set(true));
-                met.add(catchThrowable(() -> swallow(set(execution, 99).execute(service.dataSource))));
+                failures.add(catchThrowable(() -> swallow(set(execution, 99).execute(service.dataSource))));
                 assertThat(Thread.currentThread().isInterrupted()).isTrue();
-                met.add(catchThrowable(() -> swallow(set(execution, 99).execute(service.dataSource))));
-                met.add(catchThrowable(execution::throwIfCancelled));
-                met.add(catchThrowable(execution::complete));
-                met.add(catchThrowable(() -> service.inTransaction(connection -> {
+                failures.add(catchThrowable(() -> swallow(set(execution, 99).execute(service.dataSource))));
+                failures.add(catchThrowable(execution::throwIfCancelled));
+                failures.add(catchThrowable(execution::complete));
+                failures.add(catchThrowable(() -> service.inTransaction(connection -> {
                     execution.retryLater(connection, MINUTE);
                     return execution;
                 })));
@@ -132,7 +132,7 @@ class ExecutionTest {
                 .isInstanceOfSatisfying(
                         FencedOutException.class,
                         e -> assertThat(e.storedEpoch()).hasValue(2));
-        assertThat(met).hasSize(5).allMatch(each -> each == thrown);
+        assertThat(failures).hasSize(5).allMatch(each -> each == thrown);
         assertThat(cleaned).isTrue();
         assertThat(Thread.currentThread().isInterrupted()).isFalse();
         assertThat(events).containsExactly("fenced out by 2", "cancelled: FencedOutException");
@@ -154,19 +154,19 @@ class ExecutionTest {
         Claim stale = arbiter.claim(JobId.of(7), "a", Duration.ofSeconds(3)).orElseThrow();
         service.lapse(7);
         FencingToken current = service.claim(7).token();
-        List<Throwable> met = new ArrayList<>();
+        List<Throwable> failures = new ArrayList<>();
         Throwable thrown;
         try (LeaseKeeper keeper = LeaseKeeper.of(arbiter)) {
             thrown = catchThrowable(() -> keeper.run(stale, execution -> {
-                met.add(catchThrowable(() -> Thread.sleep(20_000)));
-                met.add(catchThrowable(execution::complete));
+                failures.add(catchThrowable(() -> Thread.sleep(20_000)));
+                failures.add(catchThrowable(execution::complete));
                 throw new IllegalStateException("sleep was broken off");
             }));
         }
         assertThat(thrown).isInstanceOf(FencedOutException.class).hasMessageContaining("was taken over by epoch 2");
         assertThat(thrown.getSuppressed()).hasSize(1);
-        assertThat(met.get(0)).isInstanceOf(InterruptedException.class);
-        assertThat(met.get(1)).isSameAs(thrown);
+        assertThat(failures.get(0)).isInstanceOf(InterruptedException.class);
+        assertThat(failures.get(1)).isSameAs(thrown);
         assertThat(Thread.currentThread().isInterrupted()).isFalse();
         assertThat(events).containsExactly("claimed", "refused", "cancelled: FencedOutException");
         assertThat(service.arbiter().complete(current).isAccepted()).isTrue();
@@ -221,13 +221,13 @@ class ExecutionTest {
     }
 
     @Test
-    void aKeeperReportsLateRenewals() throws Exception {
+    void aRenewalThatIsSlowerThanTheLeaseCancelsTheExecution() throws Exception {
         JobService service = JobService.on(TestDatabase.H2);
-        Stall stall = new Stall(service.dataSource);
-        Arbiter arbiter = Arbiter.of(stall, JobTable.of("jobs")).withListener(recorder);
+        SlowDataSource slow = new SlowDataSource(service.dataSource);
+        Arbiter arbiter = Arbiter.of(slow, JobTable.of("jobs")).withListener(recorder);
         service.enqueue(7);
         Claim claim = arbiter.claim(JobId.of(7), "a", SHORT).orElseThrow();
-        stall.delay = Duration.ofMillis(600);
+        slow.delay = Duration.ofMillis(600);
         try (LeaseKeeper keeper = LeaseKeeper.of(arbiter)) {
             Throwable thrown = catchThrowable(() -> keeper.run(claim, execution -> {
                 Thread.sleep(2_000);
@@ -243,22 +243,22 @@ class ExecutionTest {
     @Test
     void aLapseDuringADatabaseOutageIsNotReportedAsFencedOut() throws Exception {
         JobService service = JobService.on(TestDatabase.H2);
-        Stall stall = new Stall(service.dataSource);
-        Arbiter arbiter = Arbiter.of(stall, JobTable.of("jobs")).withListener(recorder);
+        SlowDataSource slow = new SlowDataSource(service.dataSource);
+        Arbiter arbiter = Arbiter.of(slow, JobTable.of("jobs")).withListener(recorder);
         service.enqueue(7);
         Claim claim = arbiter.claim(JobId.of(7), "a", SHORT).orElseThrow();
-        stall.isAway = true;
-        List<Throwable> met = new ArrayList<>();
+        slow.isDown = true;
+        List<Throwable> failures = new ArrayList<>();
         try (LeaseKeeper keeper = LeaseKeeper.of(arbiter)) {
             assertThatThrownBy(() -> keeper.run(claim, execution -> {
-                        met.add(catchThrowable(() -> Thread.sleep(10_000)));
+                        failures.add(catchThrowable(() -> Thread.sleep(10_000)));
                         return "went on";
                     }))
                     .isInstanceOf(LeaseLapsedException.class)
                     .hasMessageContaining("renewal failed: the database is away")
                     .hasRootCauseMessage("the database is away");
         }
-        assertThat(met.get(0)).isInstanceOf(InterruptedException.class);
+        assertThat(failures.get(0)).isInstanceOf(InterruptedException.class);
         assertThat(events).containsExactly("claimed", "cancelled: LeaseLapsedException");
     }
 
@@ -290,18 +290,18 @@ class ExecutionTest {
     }
 
     /** A database that answers late, or not at all. */
-    private static final class Stall implements DataSource {
-        private final DataSource behind;
+    private static final class SlowDataSource implements DataSource {
+        private final DataSource delegate;
         volatile Duration delay = Duration.ZERO;
-        volatile boolean isAway;
+        volatile boolean isDown;
 
-        Stall(DataSource behind) {
-            this.behind = behind;
+        SlowDataSource(DataSource delegate) {
+            this.delegate = delegate;
         }
 
         @Override
         public Connection getConnection() throws SQLException {
-            if (isAway) {
+            if (isDown) {
                 throw new SQLException("the database is away");
             }
             try {
@@ -309,7 +309,7 @@ class ExecutionTest {
             } catch (InterruptedException e) {
                 throw new SQLException("interrupted", e);
             }
-            return behind.getConnection();
+            return delegate.getConnection();
         }
 
         @Override
@@ -319,22 +319,22 @@ class ExecutionTest {
 
         @Override
         public PrintWriter getLogWriter() throws SQLException {
-            return behind.getLogWriter();
+            return delegate.getLogWriter();
         }
 
         @Override
         public void setLogWriter(PrintWriter out) throws SQLException {
-            behind.setLogWriter(out);
+            delegate.setLogWriter(out);
         }
 
         @Override
         public void setLoginTimeout(int seconds) throws SQLException {
-            behind.setLoginTimeout(seconds);
+            delegate.setLoginTimeout(seconds);
         }
 
         @Override
         public int getLoginTimeout() throws SQLException {
-            return behind.getLoginTimeout();
+            return delegate.getLoginTimeout();
         }
 
         @Override
@@ -344,12 +344,12 @@ class ExecutionTest {
 
         @Override
         public <T> T unwrap(Class<T> type) throws SQLException {
-            return behind.unwrap(type);
+            return delegate.unwrap(type);
         }
 
         @Override
         public boolean isWrapperFor(Class<?> type) throws SQLException {
-            return behind.isWrapperFor(type);
+            return delegate.isWrapperFor(type);
         }
     }
 }

@@ -83,7 +83,7 @@ class FencedBatchTest {
         assertThat(service.number("SELECT COUNT(*) FROM inventory")).isZero();
     }
 
-    /** With the driver settings of StartupCheckTest, a batch has exact outcomes or throws. It never guesses. */
+    /** If the driver is set to rewrite batches, a batch either has exact outcomes or throws. It never guesses. */
     @ParameterizedTest
     @CsvSource({"MARIADB, &useBulkStmts=true, true", "MYSQL_DRIVER, &rewriteBatchedStatements=true, false"})
     void aBatchThatTheDriverRewritesIsExactOrAnError(TestDatabase database, String option, boolean isError)

@@ -12,17 +12,17 @@ class FencedInsertTest {
 
     @ParameterizedTest
     @EnumSource
-    void upsertsInsertThenUpdateThenFence(TestDatabase database) throws Exception {
-        upsertsInsertThenUpdateThenFence(JobService.on(database));
+    void anUpsertInsertsThenUpdatesThenRejectsAStaleClaim(TestDatabase database) throws Exception {
+        anUpsertInsertsThenUpdatesThenRejectsAStaleClaim(JobService.on(database));
     }
 
     @ParameterizedTest
     @EnumSource(names = {"MARIADB", "MYSQL_DRIVER"})
     void upsertOutcomesAreCorrectIfTheDriverCountsChangedRows(TestDatabase database) throws Exception {
-        upsertsInsertThenUpdateThenFence(JobService.on(database, "&useAffectedRows=true"));
+        anUpsertInsertsThenUpdatesThenRejectsAStaleClaim(JobService.on(database, "&useAffectedRows=true"));
     }
 
-    private static void upsertsInsertThenUpdateThenFence(JobService service) throws Exception {
+    private static void anUpsertInsertsThenUpdatesThenRejectsAStaleClaim(JobService service) throws Exception {
         FencedStatement upsert = JobService.upsert(service.database);
         service.enqueue(7);
         FencingToken first = service.claimAndLapse(7).token();
@@ -38,7 +38,7 @@ class FencedInsertTest {
         assertThat(service.number("SELECT quantity FROM inventory")).isEqualTo(2);
     }
 
-    /** As on MySQL, whose triggers fire for a row that an upsert leaves unchanged. */
+    /** The trigger stands in for a guard on MySQL, which also fires for a row that an upsert leaves unchanged. */
     @ParameterizedTest
     @EnumSource(names = {"MARIADB", "MYSQL_DRIVER"})
     void anUpsertThatAGuardRefusesIsFencedOutIfItsEpochIsOld(TestDatabase database) throws Exception {

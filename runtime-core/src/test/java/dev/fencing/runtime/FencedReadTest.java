@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** No write fits between a fenced read and the write that is computed from it. */
+/** No other write can come between a fenced read and the write that is computed from its result. */
 class FencedReadTest {
 
     private static final FencedRead LOCK = FencedRead.locking("quantity", JobService.STOCK);
@@ -22,7 +22,7 @@ class FencedReadTest {
 
     @ParameterizedTest
     @EnumSource
-    void aLockingReadSeesPastTheSnapshotAndHoldsTheRow(TestDatabase database) throws Exception {
+    void aLockingReadReturnsTheLatestValueAndLocksTheRow(TestDatabase database) throws Exception {
         JobService service = JobService.withJobAndItem(database);
         FencingToken stale = service.claimAndLapse(7).token();
         FencingToken current = service.claim(7).token();

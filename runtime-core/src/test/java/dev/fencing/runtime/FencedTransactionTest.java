@@ -35,7 +35,7 @@ class FencedTransactionTest {
                                     catchThrowable(() -> execution.runInTransaction(service.dataSource, tx -> {
                                         Jdbc.execute(
                                                 tx.connection(),
-                                                "SELECT * FROM jobs"); // InnoDB's snapshot now shows this claim
+                                                "SELECT * FROM jobs"); // takes InnoDB's snapshot before the takeover
                                         increment(tx, "A");
                                         Jdbc.update(tx.connection(), "DELETE FROM inventory WHERE sku = 'B'");
                                         Jdbc.update(
@@ -146,7 +146,7 @@ class FencedTransactionTest {
     }
 
     @Test
-    void aCompletionThatASavepointUndidDoesNotReplaceTheCheck() throws Exception {
+    void theClaimIsStillCheckedIfASavepointUndoesTheCompletion() throws Exception {
         JobService service = JobService.withJobAndItem(TestDatabase.POSTGRESQL);
         Arbiter arbiter = service.arbiter();
         assertThatThrownBy(() -> arbiter.inTransaction(

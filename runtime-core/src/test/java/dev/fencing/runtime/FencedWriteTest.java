@@ -118,7 +118,7 @@ class FencedWriteTest {
 
     @ParameterizedTest
     @EnumSource
-    void writesOfOneClaimAreNumbered(TestDatabase database) throws Exception {
+    void aRepeatedOrOlderSequenceNumberIsFencedOut(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(7);
         service.stock("A", 10);
@@ -217,13 +217,13 @@ class FencedWriteTest {
         FencedStatement all = FencedStatement.bulk(
                 "UPDATE inventory SET quantity = 0, writer_epoch = :epoch WHERE quantity > 0 AND writer_epoch < :epoch",
                 FencedRows.of("inventory").ofOneJob().where("quantity > 0"));
-        FencedStatement stands = FencedStatement.assertion(JobService.STOCK);
+        FencedStatement assertion = FencedStatement.assertion(JobService.STOCK);
         try (Connection connection = service.dataSource.getConnection()) {
             connection.setAutoCommit(true);
             assertThatThrownBy(() -> all.bind(token).expect(2).execute(connection))
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("is in auto-commit mode");
-            assertThatThrownBy(() -> stands.bind(token).set("sku", "A").execute(connection))
+            assertThatThrownBy(() -> assertion.bind(token).set("sku", "A").execute(connection))
                     .isInstanceOf(IllegalStateException.class);
             assertThatThrownBy(() -> JobService.SET
                             .batch(token)
@@ -237,20 +237,24 @@ class FencedWriteTest {
     @ParameterizedTest
     @EnumSource
     void anAssertionChecksTheEpochAndLocksTheRow(TestDatabase database) throws Exception {
-        FencedStatement stands = FencedStatement.assertion(JobService.STOCK);
+        FencedStatement assertion = FencedStatement.assertion(JobService.STOCK);
         JobService service = JobService.on(database);
         service.enqueue(7);
         service.stock("A", 10);
         FencingToken stale = service.claimAndLapse(7).token();
         FencingToken current = service.claim(7).token();
         try (Connection connection = service.transaction(Connection.TRANSACTION_READ_COMMITTED)) {
-            assertThat(stands.bind(stale).set("sku", "A").execute(connection).isApplied())
+            assertThat(assertion.bind(stale).set("sku", "A").execute(connection).isApplied())
                     .isTrue();
             connection.commit();
             service.set(current, 5).orThrow();
-            assertThat(stands.bind(stale).set("sku", "A").execute(connection))
+            assertThat(assertion.bind(stale).set("sku", "A").execute(connection))
                     .isInstanceOf(WriteOutcome.FencedOut.class);
-            assertThat(stands.bind(current).set("sku", "A").execute(connection).isApplied())
+            assertThat(assertion
+                            .bind(current)
+                            .set("sku", "A")
+                            .execute(connection)
+                            .isApplied())
                     .isTrue();
             connection.rollback();
         }
@@ -259,8 +263,8 @@ class FencedWriteTest {
     /** InnoDB's plain reads use the snapshot of the transaction's first read; a locking read does not. */
     @ParameterizedTest
     @EnumSource(names = {"MARIADB", "MYSQL_DRIVER"})
-    void theAssertionSeesPastASnapshot(TestDatabase database) throws Exception {
-        FencedStatement stands = FencedStatement.assertion(JobService.STOCK);
+    void anAssertionSeesAnEpochNewerThanItsSnapshot(TestDatabase database) throws Exception {
+        FencedStatement assertion = FencedStatement.assertion(JobService.STOCK);
         JobService service = JobService.on(database);
         service.enqueue(7);
         service.stock("A", 10);
@@ -268,7 +272,7 @@ class FencedWriteTest {
         try (Connection connection = service.transaction(Connection.TRANSACTION_REPEATABLE_READ)) {
             Jdbc.execute(connection, "SELECT * FROM inventory");
             service.set(service.claim(7).token(), 5).orThrow();
-            assertThat(stands.bind(stale).set("sku", "A").execute(connection))
+            assertThat(assertion.bind(stale).set("sku", "A").execute(connection))
                     .isInstanceOf(WriteOutcome.FencedOut.class);
             connection.rollback();
         }

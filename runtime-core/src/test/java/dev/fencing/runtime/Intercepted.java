@@ -58,7 +58,7 @@ final class Intercepted {
     }
 
     interface Interceptor {
-        /** Makes the call, which {@code sql} names by its statement or its method. */
+        /** Runs around one JDBC call. {@code sql} is the statement's text, or a method name such as "commit". */
         @Nullable
         Object around(Connection connection, String sql, Call call) throws Exception;
     }

@@ -30,7 +30,7 @@ class IsolationTest {
             Connection.TRANSACTION_REPEATABLE_READ,
             Connection.TRANSACTION_SERIALIZABLE);
 
-    /** The operations on a fenced row, which must all have the same outcome. */
+    /** The ways to write or check a fenced row. A stale claim must be rejected in each. */
     private enum Write {
         UPDATE {
             @Override
@@ -111,28 +111,28 @@ class IsolationTest {
         service.stock("A", 10);
         FencingToken stale = service.claimAndLapse(7).token();
         FencingToken current = service.claim(7).token();
-        boolean gaveUp;
+        boolean wasAborted;
         try (Connection newer = service.transaction(level);
                 Connection older = service.transaction(level)) {
-            see(older);
+            takeSnapshot(older);
             write(newer, current, 5).orThrow();
             CompletableFuture<WriteOutcome> late =
                     CompletableFuture.supplyAsync(() -> unchecked(() -> write.run(database, older, stale)));
             waitUntilBlocked(late);
             newer.commit();
-            gaveUp = isFencedOutOrGivenUp(late);
+            wasAborted = assertFencedOutOrAborted(late);
             older.rollback();
         }
         assertThat(service.number("SELECT quantity FROM inventory")).isEqualTo(5);
-        boolean mayGiveUp = level > Connection.TRANSACTION_READ_COMMITTED;
-        assertThat(gaveUp && !mayGiveUp).as("gave up below REPEATABLE READ").isFalse();
+        boolean mayAbort = level > Connection.TRANSACTION_READ_COMMITTED;
+        assertThat(wasAborted && !mayAbort).as("gave up below REPEATABLE READ").isFalse();
         if (database == TestDatabase.POSTGRESQL) {
-            assertThat(gaveUp).isEqualTo(mayGiveUp);
+            assertThat(wasAborted).isEqualTo(mayAbort);
         }
         assertThat(service.set(stale, 99)).isInstanceOf(WriteOutcome.FencedOut.class);
     }
 
-    private static boolean isFencedOutOrGivenUp(CompletableFuture<WriteOutcome> late) throws Exception {
+    private static boolean assertFencedOutOrAborted(CompletableFuture<WriteOutcome> late) throws Exception {
         try {
             assertThat(late.get(20, TimeUnit.SECONDS))
                     .isInstanceOfSatisfying(
@@ -149,23 +149,22 @@ class IsolationTest {
         }
     }
 
-    /** The older transaction's snapshot, if it has one, precedes the newer claim. */
+    /** The stale worker's transaction takes its snapshot before the job is claimed again, and must still be refused. */
     @ParameterizedTest
     @MethodSource("everyLevel")
-    void anInsertAndAnAcknowledgementSeeANewerClaimPastTheirSnapshot(TestDatabase database, int level)
-            throws Exception {
+    void aStaleInsertOrCompletionIsRefusedDespiteAnOldSnapshot(TestDatabase database, int level) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(7);
         FencingToken stale = service.claimAndLapse(7).token();
         FencedStatement insert = JobService.insert(database);
         try (Connection older = service.transaction(level)) {
-            see(older);
+            takeSnapshot(older);
             assertThat(service.claim(7).token().epoch()).isEqualTo(2);
-            assertThat(isFencedOutOrGivenUp(CompletableFuture.supplyAsync(() ->
+            assertThat(assertFencedOutOrAborted(CompletableFuture.supplyAsync(() ->
                             unchecked(() -> insert.bind(stale).set("sku", "A").execute(older)))))
                     .isIn(false, level > Connection.TRANSACTION_READ_COMMITTED);
             older.rollback();
-            see(older);
+            takeSnapshot(older);
             try {
                 assertThat(service.arbiter().complete(older, stale))
                         .isEqualTo(new Acknowledgement.Superseded(stale, 2));
@@ -178,10 +177,10 @@ class IsolationTest {
         assertThat(service.text("SELECT status FROM jobs")).isEqualTo("claimed");
     }
 
-    /** Claims in a session whose transactions run at that level by default. */
+    /** The isolation level is set as the session's default, so that the arbiter's own transactions use it. */
     @ParameterizedTest
     @MethodSource("everyLevel")
-    void oneOfManyClaimsGetsTheJob(TestDatabase database, int level) throws Exception {
+    void atMostOneOfManyConcurrentClaimsGetsTheJob(TestDatabase database, int level) throws Exception {
         JobService service = JobService.on(database, defaultIsolation(database, level));
         service.enqueue(7);
         List<CompletableFuture<List<Claim>>> claims = new ArrayList<>();
@@ -279,11 +278,11 @@ class IsolationTest {
     }
 
     /** Takes the transaction's snapshot, if its isolation level has one. */
-    private static void see(Connection connection) throws SQLException {
+    private static void takeSnapshot(Connection connection) throws SQLException {
         Jdbc.execute(connection, "SELECT quantity FROM inventory WHERE sku = 'B'");
     }
 
-    /** The newer write is not committed, so the older one must still be waiting. */
+    /** Asserts that the stale write is still waiting, as it must be until the newer write commits. */
     private static void waitUntilBlocked(CompletableFuture<?> late) throws Exception {
         Thread.sleep(150);
         assertThat(late).isNotDone();
@@ -301,16 +300,16 @@ class IsolationTest {
         return JobService.SET.bind(token).set("quantity", 1).set("sku", sku).execute(connection);
     }
 
-    private static <T> T unchecked(Question<T> question) {
+    private static <T> T unchecked(SqlCall<T> call) {
         try {
-            return question.ask();
+            return call.run();
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    private interface Question<T> {
-        T ask() throws SQLException;
+    private interface SqlCall<T> {
+        T run() throws SQLException;
     }
 
     private static WriteOutcome writeOrRollBack(Connection connection, FencingToken token, String sku) {

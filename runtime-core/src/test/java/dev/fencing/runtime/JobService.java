@@ -47,7 +47,11 @@ final class JobService {
         return on(database, "");
     }
 
-    /** @param options what to add to the JDBC URL */
+    /**
+     * Creates the tables in a new schema.
+     *
+     * @param options what to add to the JDBC URL
+     */
     static JobService on(TestDatabase database, String options) throws SQLException {
         String schema = TestDatabase.freshSchema();
         return on(database, schema, database.open(schema, options));
@@ -68,7 +72,7 @@ final class JobService {
         return service;
     }
 
-    /** The runtime's tables as the jar's DDL creates them, and the inventory. */
+    /** Creates the runtime's tables from the DDL in its jar, and the inventory table. */
     static JobService withShippedTables(TestDatabase database) throws SQLException, IOException {
         JobService service = on(database);
         service.execute("DROP TABLE jobs");
@@ -88,7 +92,7 @@ final class JobService {
         return service;
     }
 
-    /** Job 7 is due, and item A has quantity 10. */
+    /** Creates the tables with a due job 7, and an item A with quantity 10. */
     static JobService withJobAndItem(TestDatabase database) throws SQLException {
         JobService service = on(database);
         service.enqueue(7);
@@ -125,7 +129,7 @@ final class JobService {
         }
     }
 
-    /** Returns a pool for the same schema. */
+    /** Returns a service for the same schema that uses a connection pool. */
     JobService pooled() {
         return new JobService(database, schema, TestDatabase.pooled(dataSource));
     }
@@ -246,7 +250,7 @@ final class JobService {
         return connection;
     }
 
-    /** An upsert of a strict row. */
+    /** Returns an upsert that allows one write per row and claim. */
     static FencedStatement upsert(TestDatabase database) {
         String insert = "INSERT INTO inventory (sku, quantity, writer_epoch) VALUES (:sku, :quantity, :epoch) ";
         String sql = switch (database) {
@@ -271,7 +275,7 @@ final class JobService {
         return FencedStatement.upsert(sql, STOCK);
     }
 
-    /** An insert that checks the job's row. */
+    /** Returns an insert that is fenced by the epoch in the job's row. */
     static FencedStatement insert(TestDatabase database) {
         String lock = switch (database) {
             case POSTGRESQL -> "FOR SHARE";

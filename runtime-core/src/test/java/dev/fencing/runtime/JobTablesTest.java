@@ -9,7 +9,9 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The shipped DDL serves every runtime class, and queues can share one job table. */
+/**
+ * The DDL in the runtime's jar works with the classes that use its tables, and several queues can share a job table.
+ */
 class JobTablesTest {
 
     @ParameterizedTest

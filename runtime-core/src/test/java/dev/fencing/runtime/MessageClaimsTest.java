@@ -38,7 +38,7 @@ class MessageClaimsTest {
         MessageClaims claims = MessageClaims.of(Arbiter.of(service.dataSource, JobTable.of("message_claims")));
         for (int i = 0; i < 5; i++) {
             String key = "order-" + i;
-            List<MessageClaim> outcomes = ClaimTest.together(8, () -> List.of(claims.claim(key, "w", MINUTE)));
+            List<MessageClaim> outcomes = ClaimTest.inParallel(8, () -> List.of(claims.claim(key, "w", MINUTE)));
             assertThat(outcomes)
                     .filteredOn(MessageClaim.Claimed.class::isInstance)
                     .hasSize(1);

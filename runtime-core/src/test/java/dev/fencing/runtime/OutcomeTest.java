@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The reported outcome matches the database's state, wherever the connection breaks. */
+/** Whichever JDBC call the connection breaks at, the outcome that the caller gets matches what was committed. */
 @Timeout(300)
 class OutcomeTest {
 
@@ -34,13 +34,13 @@ class OutcomeTest {
         NAMED_LEASE
     }
 
-    enum Told {
+    enum Outcome {
         COMMITTED,
         ROLLED_BACK,
         FENCED_OUT,
         UNKNOWN;
 
-        static Told by(@Nullable Throwable failure) {
+        static Outcome by(@Nullable Throwable failure) {
             if (failure == null) {
                 return COMMITTED;
             }
@@ -81,21 +81,23 @@ class OutcomeTest {
                     });
                     long before = service.quantity();
 
-                    Told told = Told.by(catchThrowable(() -> arbiter.inTransaction(
+                    Outcome outcome = Outcome.by(catchThrowable(() -> arbiter.inTransaction(
                             cut.in(direct.dataSource), claim.token(), tx -> work(arbiter, form, tx))));
 
                     if (cut.where.isEmpty()) {
-                        assertThat(told).isEqualTo(Told.COMMITTED);
+                        assertThat(outcome).isEqualTo(Outcome.COMMITTED);
                         cases++;
                         break;
                     }
-                    if (told == Told.UNKNOWN) {
+                    if (outcome == Outcome.UNKNOWN) {
                         unknown.add(cut.where + (isTakenOver ? ", taken over" : ""));
                     } else {
-                        assertThat(service.quantity() - before).as(cut.where).isEqualTo(told == Told.COMMITTED ? 1 : 0);
+                        assertThat(service.quantity() - before)
+                                .as(cut.where)
+                                .isEqualTo(outcome == Outcome.COMMITTED ? 1 : 0);
                     }
                     if (cut.where.contains("inventory")) {
-                        assertThat(told).isEqualTo(isTakenOver ? Told.FENCED_OUT : Told.ROLLED_BACK);
+                        assertThat(outcome).isEqualTo(isTakenOver ? Outcome.FENCED_OUT : Outcome.ROLLED_BACK);
                     }
                     cases++;
                 }

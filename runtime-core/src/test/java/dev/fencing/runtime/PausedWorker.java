@@ -13,17 +13,17 @@ import javax.sql.DataSource;
 /** A worker without renewals that stops before a chosen JDBC call, and stays there until it is resumed. */
 final class PausedWorker implements AutoCloseable {
 
-    /** In the body, after the item was locked. */
+    /** Pauses in the transaction's body, after it has locked the item's row. */
     static final Predicate<String> IN_BODY = sql -> sql.startsWith("UPDATE inventory");
 
-    /** With the job's row locked. */
+    /** Pauses just before the commit, when the transaction has locked the job's row. */
     static final Predicate<String> AT_COMMIT = "commit"::equals;
 
     private final CompletableFuture<Boolean> paused = new CompletableFuture<>();
     private final CompletableFuture<Boolean> resumed = new CompletableFuture<>();
     private final CompletableFuture<Optional<Throwable>> failure = new CompletableFuture<>();
 
-    /** Increments an item and completes the job in a fenced transaction, up to the pause. */
+    /** Starts a fenced transaction that increments an item and completes the job, and returns once it has paused. */
     static PausedWorker in(JobService service, Claim claim, String sku, Predicate<String> at) throws Exception {
         return in(service.dataSource, claim, sku, at);
     }

@@ -16,7 +16,10 @@ final class ProtocolCounters {
     enum Step {
         /** A locking read and its write, in one transaction. */
         LOCKED,
-        /** A stamping read or, if the claim has made one, its write. Any steps of others can come between the two. */
+        /**
+         * A stamping read the first time, and the write of its result the next. Other workers' steps can come in
+         * between.
+         */
         STAMPED,
         /** A fenced transaction, on a row that all jobs share. */
         TRANSACTION
@@ -43,7 +46,7 @@ final class ProtocolCounters {
                 "INSERT INTO inventory (sku, quantity) VALUES ('sum-1', 0), ('sum-2', 0), ('sum-3', 0), ('sum-all', 0)");
     }
 
-    /** Every worker that paused after its read wakes up and writes. */
+    /** Makes the outstanding write of every claim that has made a stamping read but not yet written. */
     void finish() throws SQLException {
         for (FencingToken token : List.copyOf(stampedValues.keySet())) {
             play(token, Step.STAMPED);

@@ -15,7 +15,7 @@ final class ProtocolModel {
 
     /** The expected state of a fenced row. */
     static final class Row {
-        boolean isThere = true;
+        boolean exists = true;
         long epoch;
         long seq;
         long value;
@@ -29,13 +29,13 @@ final class ProtocolModel {
         }
 
         void write(long claimEpoch, long newValue) {
-            isThere = true;
+            exists = true;
             epoch = claimEpoch;
             value = newValue;
         }
 
         void remove() {
-            isThere = false;
+            exists = false;
             epoch = 0;
             seq = 0;
             value = 0;
@@ -43,7 +43,7 @@ final class ProtocolModel {
 
         @Override
         public String toString() {
-            return isThere ? "row " + epoch + " " + seq + " " + value : "no row";
+            return exists ? "row " + epoch + " " + seq + " " + value : "no row";
         }
     }
 
@@ -78,7 +78,10 @@ final class ProtocolModel {
             isLapsed = false;
         }
 
-        /** Returns the arbiter's expected answer to a holder. The cases are tested in the arbiter's order. */
+        /**
+         * Returns the result that the arbiter should give to a claim with this epoch. Like the arbiter, it compares the
+         * epoch before the status.
+         */
         Class<? extends Acknowledgement> answerTo(long claimEpoch) {
             if (epoch != claimEpoch) {
                 return Acknowledgement.Superseded.class;
@@ -112,9 +115,9 @@ final class ProtocolModel {
         List<Job> moved = isShared
                 ? jobs.stream().filter(each -> each.status.equals("claimed")).toList()
                 : List.of(job);
-        long newest = Math.max(newestDrawn(job), job.row.epoch) + 1_000_000_000;
+        long newest = Math.max(newestIssued(job), job.row.epoch) + 1_000_000_000;
         counter = newest;
-        if (job.row.isThere) {
+        if (job.row.exists) {
             job.row.epoch = newest;
         }
         for (Job each : moved) {
@@ -127,7 +130,7 @@ final class ProtocolModel {
     }
 
     /** An unused sequence has the value 1, which a reset counts as issued. */
-    private long newestDrawn(Job job) {
+    private long newestIssued(Job job) {
         return isShared ? Math.max(1, counter) : job.epoch;
     }
 

@@ -193,11 +193,11 @@ final class ProtocolRun {
     private void write(FencingToken token, WriteForm form, int seq) throws SQLException {
         value++;
         ProtocolModel.Row row = model.job(token.jobId()).row;
-        WriteForm.Order order = order(token, seq);
-        WriteOutcome outcome = service.inTransaction(connection -> form.run(service.database, connection, order));
-        if (!row.isThere && form != WriteForm.UPSERT) {
+        WriteForm.Values values = values(token, seq);
+        WriteOutcome outcome = service.inTransaction(connection -> form.run(service.database, connection, values));
+        if (!row.exists && form != WriteForm.UPSERT) {
             assertThat(outcome).isInstanceOf(WriteOutcome.MissingRow.class);
-        } else if (isLetThrough(token, outcome, row, row.admits(token.epoch(), form, seq))) {
+        } else if (assertOutcome(token, outcome, row, row.admits(token.epoch(), form, seq))) {
             row.write(token.epoch(), value);
             row.seq = form == WriteForm.NUMBERED ? seq : row.seq;
         }
@@ -207,17 +207,17 @@ final class ProtocolRun {
         ProtocolModel.Row row = model.job(token.jobId()).row;
         WriteOutcome outcome =
                 JobService.DELETE.bind(token).set("sku", sku(token.jobId())).execute(service.dataSource);
-        if (!row.isThere) {
+        if (!row.exists) {
             assertThat(outcome).isInstanceOf(WriteOutcome.MissingRow.class);
-        } else if (isLetThrough(token, outcome, row, row.epoch <= token.epoch())) {
+        } else if (assertOutcome(token, outcome, row, row.epoch <= token.epoch())) {
             row.remove();
         }
     }
 
-    /** A missing row cannot reject the insert, so the job's row must. */
+    /** Inserts the row if it was deleted. It then has no epoch to compare, so the job's row decides the outcome. */
     private void insert(FencingToken token) throws SQLException {
         ProtocolModel.Job job = model.job(token.jobId());
-        if (job.row.isThere) {
+        if (job.row.exists) {
             return;
         }
         WriteOutcome outcome = JobService.insert(service.database)
@@ -235,7 +235,7 @@ final class ProtocolRun {
         }
     }
 
-    private static boolean isLetThrough(
+    private static boolean assertOutcome(
             FencingToken token, WriteOutcome outcome, ProtocolModel.Row row, boolean isAdmitted) {
         if (isAdmitted) {
             assertThat(outcome).isEqualTo(new WriteOutcome.Applied(token, 1));
@@ -259,11 +259,11 @@ final class ProtocolRun {
         }
     }
 
-    private WriteForm.Order order(FencingToken token, int seq) {
-        return new WriteForm.Order(token, sku(token.jobId()), value, seq);
+    private WriteForm.Values values(FencingToken token, int seq) {
+        return new WriteForm.Values(token, sku(token.jobId()), value, seq);
     }
 
-    /** Each job has its own row, or all share one. */
+    /** Returns the key of the row that a job writes: its own, or the common one if the counter is shared. */
     private String sku(JobId job) {
         return model.isShared ? "row-1" : "row-" + job;
     }
@@ -272,7 +272,7 @@ final class ProtocolRun {
         value++;
         try (Connection connection = service.dataSource.getConnection()) {
             connection.setAutoCommit(false);
-            assertThat(WriteForm.REENTRANT.run(service.database, connection, order(token, 1)))
+            assertThat(WriteForm.REENTRANT.run(service.database, connection, values(token, 1)))
                     .isNotNull();
             expect(token, arbiter.complete(connection, token));
             connection.rollback();

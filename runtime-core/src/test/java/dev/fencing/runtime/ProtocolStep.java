@@ -2,7 +2,7 @@ package dev.fencing.runtime;
 
 /**
  * One step of a worker. A step identifies a claim by its index among all issued claims, so a worker that resumes after
- * a pause is simply a step with an early claim.
+ * a pause is a step that uses an old claim.
  */
 sealed interface ProtocolStep {
 

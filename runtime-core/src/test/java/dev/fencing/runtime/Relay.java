@@ -42,7 +42,7 @@ final class Relay implements AutoCloseable {
         return listener.getLocalPort();
     }
 
-    /** The next connections that send a renewal, up to this number, stop getting answers. */
+    /** Makes the next connections that send a renewal stop getting answers, up to this number of them. */
     void silenceRenewals(int connections) {
         toSilence.set(connections);
     }

@@ -17,13 +17,13 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Nothing that one job does, or that happens to its connection, costs a healthy job its lease. */
+/** A healthy job keeps its lease even if other jobs exhaust the pool, hold locks or lose their connections. */
 @Timeout(120)
 class RenewalIsolationTest {
 
     private static final Duration LEASE = Duration.ofSeconds(3);
 
-    /** Longer than the lease and the extra third that a lapsed lease gets. */
+    /** Longer than the lease plus the one further renewal interval that a keeper waits before it cancels a job. */
     private static final Duration WORK = Duration.ofMillis(4_500);
 
     @ParameterizedTest
@@ -112,7 +112,7 @@ class RenewalIsolationTest {
 
     @Test
     @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
-    void aTakeoverByTheHolderOfTheLockIsNoticed() throws Exception {
+    void aTakeoverThatHadLockedTheRowIsNoticedAfterItsCommit() throws Exception {
         JobService service = JobService.withJobAndItem(TestDatabase.H2);
         try (LeaseKeeper keeper = LeaseKeeper.of(service.arbiter())) {
             Claim claim = service.arbiter().claim(JobId.of(7), "w", LEASE).orElseThrow();
@@ -144,7 +144,7 @@ class RenewalIsolationTest {
                 .isInstanceOf(LeaseLapsedException.class);
     }
 
-    /** Runs the jobs at once. A rival tries to claim each one right after its work. */
+    /** Runs the jobs at once. Another worker tries to claim each job right after its work, and must fail. */
     private static void runJobs(JobService service, LeaseKeeper keeper, int jobs, NamedLeases.Task task)
             throws Exception {
         service.enqueue(LongStream.rangeClosed(1, jobs).toArray());

@@ -60,10 +60,10 @@ class SharedCounterTest {
         JobService service = JobService.on(database);
         Arbiter arbiter = Arbiter.of(service.dataSource, service.sharedCounter());
         service.enqueue(LongStream.rangeClosed(1, 100).toArray());
-        List<Long> epochs = ClaimTest.together(6, () -> {
+        List<Long> epochs = ClaimTest.inParallel(6, () -> {
             List<Long> mine = new ArrayList<>();
             for (int i = 0; i < 5; i++) {
-                for (Claim claim : ClaimTest.untilAnswered(() -> arbiter.claimDue(4, "w", MINUTE))) {
+                for (Claim claim : ClaimTest.retryIfAborted(() -> arbiter.claimDue(4, "w", MINUTE))) {
                     mine.add(claim.token().epoch());
                     arbiter.release(claim.token()).orThrow();
                 }

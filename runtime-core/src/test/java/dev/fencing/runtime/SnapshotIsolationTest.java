@@ -17,7 +17,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Above READ COMMITTED, a fenced transaction outlasts renewals, which change the row that its claim check locks. */
+/**
+ * Above READ COMMITTED, a fenced transaction can run for longer than the renewal interval, although a renewal would
+ * change the job's row and so fail its claim check.
+ */
 @Timeout(120)
 @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
 class SnapshotIsolationTest {
@@ -127,7 +130,7 @@ class SnapshotIsolationTest {
     }
 
     @Test
-    void aTransactionOfYourOwnOutlastsARenewalIfItConfirmsFirst() throws Exception {
+    void aCallersTransactionOutlastsARenewalIfItConfirmsFirst() throws Exception {
         JobService service = JobService.withJobAndItem(TestDatabase.POSTGRESQL);
         try (LeaseKeeper keeper = LeaseKeeper.of(service.arbiter())) {
             keeper.run(keeper.arbiter().claim(JobId.of(7), "w", LEASE).orElseThrow(), execution -> {

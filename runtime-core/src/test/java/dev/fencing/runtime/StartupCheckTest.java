@@ -27,7 +27,9 @@ class StartupCheckTest {
 
     private static EmbeddedPostgres durablePostgres;
 
-    /** The servers of the other tests do not flush commits, which is a finding. */
+    /**
+     * Makes commits durable. The servers of the other tests do not flush them, which the startup check would report.
+     */
     @BeforeAll
     static void makeCommitsDurable() throws Exception {
         durablePostgres = EmbeddedPostgres.builder()

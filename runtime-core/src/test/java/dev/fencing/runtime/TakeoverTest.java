@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A successor ends the session of a paused holder, and no other. */
+/** The worker that takes a job over (the successor) ends the paused holder's database session, and no other. */
 @Timeout(120)
 class TakeoverTest {
 
@@ -42,7 +42,7 @@ class TakeoverTest {
 
     private final Events events = new Events();
 
-    enum Way {
+    enum ClaimMethod {
         BY_ID,
         DUE,
         RESCUE
@@ -56,26 +56,26 @@ class TakeoverTest {
 
     static Stream<Arguments> takeovers() {
         return Stream.of(TestDatabase.POSTGRESQL, TestDatabase.MARIADB, TestDatabase.MYSQL_DRIVER)
-                .flatMap(database -> Stream.of(Way.values())
-                        .flatMap(way ->
-                                Stream.of(Arguments.of(database, way, false), Arguments.of(database, way, true))));
+                .flatMap(database -> Stream.of(ClaimMethod.values())
+                        .flatMap(method -> Stream.of(
+                                Arguments.of(database, method, false), Arguments.of(database, method, true))));
     }
 
     @ParameterizedTest
     @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
     @MethodSource("takeovers")
-    void theSuccessorFinishesWhileTheHolderStaysPaused(TestDatabase database, Way way, boolean isAtCommit)
+    void theSuccessorFinishesWhileTheHolderStaysPaused(TestDatabase database, ClaimMethod method, boolean isAtCommit)
             throws Exception {
         JobService service =
                 JobService.on(database, database.isMariaDb() && isAtCommit ? "&useServerPrepStmts=true" : "");
         service.enqueue(7);
         service.stock("A", 10);
-        JobTable jobs = way == Way.DUE ? service.sharedCounter() : JobTable.of("jobs");
+        JobTable jobs = method == ClaimMethod.DUE ? service.sharedCounter() : JobTable.of("jobs");
         Arbiter successor = Arbiter.of(service.dataSource, jobs).withListener(events);
         Claim stale = successor.claim(JOB, "stale", MINUTE).orElseThrow();
         service.lapse(7);
         try (PausedWorker holder = PausedWorker.in(service, stale, "A", isAtCommit ? AT_COMMIT : IN_BODY)) {
-            Claim claim = await(() -> switch (way) {
+            Claim claim = await(() -> switch (method) {
                 case BY_ID -> successor.claim(JOB, "w", MINUTE);
                 case DUE -> successor.claimDue(1, "w", MINUTE).stream().findFirst();
                 case RESCUE -> successor.rescue() == 1 ? successor.claim(JOB, "w", MINUTE) : Optional.empty();
@@ -125,7 +125,7 @@ class TakeoverTest {
         try (PausedWorker first = PausedWorker.in(service, stale, "A", IN_BODY);
                 PausedWorker second = PausedWorker.in(service, stale, "B", IN_BODY);
                 PausedWorker neighbour = PausedWorker.in(service, service.claimAndLapse(8), "C", IN_BODY);
-                PausedWorker namesake = PausedWorker.in(tenant, tenant.claimAndLapse(7), "A", IN_BODY)) {
+                PausedWorker sameJobInOtherSchema = PausedWorker.in(tenant, tenant.claimAndLapse(7), "A", IN_BODY)) {
             finish(
                     service,
                     service.arbiter()
@@ -137,11 +137,14 @@ class TakeoverTest {
             assertThat(first.finish()).containsInstanceOf(FencedOutException.class);
             assertThat(second.finish()).containsInstanceOf(FencedOutException.class);
             assertThat(neighbour.finish()).isEmpty();
-            assertThat(namesake.finish()).isEmpty();
+            assertThat(sameJobInOtherSchema.finish()).isEmpty();
         }
     }
 
-    /** Nobody claims the paused job, as when every worker thread waits for the same row. */
+    /**
+     * Job 8 waits for a row that the paused holder of job 7 has locked. Nobody takes job 7 over meanwhile, as happens
+     * when every worker thread waits for that row.
+     */
     @ParameterizedTest
     @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
     @CsvSource({"POSTGRESQL, false", "POSTGRESQL, true", "MARIADB, true", "MYSQL_DRIVER, false"})
@@ -180,7 +183,8 @@ class TakeoverTest {
                         } else {
                             execution.complete(tx.connection());
                         }
-                        // Long enough for the lease to expire and for a silent holder to be ended.
+                        // Long enough for the lease to expire, and for the rival to end the session if the holder sent
+                        // no signals.
                         for (Deadline end = Deadline.after(lease.plusMillis(1500)); !end.hasPassed(); ) {
                             assertThat(rival.claim(job, "rival", MINUTE)).isEmpty();
                             Thread.sleep(100);
@@ -196,7 +200,10 @@ class TakeoverTest {
         assertThat(events.blocked).isEmpty();
     }
 
-    /** The successor is paused just before it ends the session. The holder then lets go of the pool's only one. */
+    /**
+     * The successor is paused just before it ends the holder's session. The holder then resumes and returns the pool's
+     * only connection, which another job borrows. That job must not be affected.
+     */
     @OnServers
     void aSuccessorThatWasPausedDoesNotEndThePoolsNextBorrower(TestDatabase database) throws Exception {
         JobService service = JobService.withJobAndItem(database);
@@ -225,7 +232,10 @@ class TakeoverTest {
                 .containsExactly(10L, 21L);
     }
 
-    /** As above, but the holder had locked the job's row. It commits, renews and begins its next transaction. */
+    /**
+     * The successor is paused just before it ends the session of a holder that has locked the job's row. The holder
+     * then commits, renews and begins its next transaction, which must not be ended.
+     */
     @OnServers
     void aSuccessorThatWasPausedDoesNotEndAHolderThatRenewsAgain(TestDatabase database) throws Exception {
         JobService service = JobService.withJobAndItem(database);
@@ -236,11 +246,11 @@ class TakeoverTest {
                 PausedWorker successor = new PausedWorker()) {
             holder.start(() ->
                     arbiter.inTransaction(holder.pausing(pool, AT_COMMIT), claim.token(), tx -> increment(tx, "A")));
-            // Without the limit on its idle time, which would end the successor's own session first.
-            DataSource patient = Intercepted.of(
+            // Skip the statement that limits idle time, or the server would end the paused successor's session first.
+            DataSource withoutIdleLimit = Intercepted.of(
                     service.dataSource,
                     (connection, sql, call) -> sql.matches("SET .*(idle_in|wait_timeout).*") ? false : call.proceed());
-            DataSource pausing = successor.pausing(patient, TakeoverTest::endsSession);
+            DataSource pausing = successor.pausing(withoutIdleLimit, TakeoverTest::endsSession);
             successor.start(
                     () -> assertThat(Arbiter.of(pausing, JobTable.of("jobs")).claim(JOB, "w", MINUTE))
                             .isEmpty());
@@ -302,16 +312,16 @@ class TakeoverTest {
     @ParameterizedTest
     @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
     @EnumSource
-    void ifSwitchedOffOrOnH2TheWaitIsBoundedAndReported(TestDatabase database) throws Exception {
+    void withoutSessionTerminationALockWaitTimesOutAndIsReported(TestDatabase database) throws Exception {
         JobService service = JobService.withJobAndItem(database);
-        DataSource impatient = database == TestDatabase.H2
+        DataSource withShortLockTimeout = database == TestDatabase.H2
                 ? Intercepted.of(service.dataSource, (connection, sql, call) -> {
                     Jdbc.execute(connection, "SET LOCK_TIMEOUT 200");
                     return call.proceed();
                 })
                 : service.dataSource;
         Arbiter successor = service.arbiter().withSessionTermination(database == TestDatabase.H2);
-        assertWaitIsBoundedAndReported(service, successor.withListener(events), impatient);
+        assertWaitIsBoundedAndReported(service, successor.withListener(events), withShortLockTimeout);
     }
 
     @OnServers
@@ -399,7 +409,7 @@ class TakeoverTest {
     @ParameterizedTest
     @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
     @EnumSource
-    void aHealthyTransactionTakesNoRoundTripForItsMark(TestDatabase database) throws Exception {
+    void markingTheSessionTakesNoExtraRoundTrip(TestDatabase database) throws Exception {
         JobService service = JobService.withJobAndItem(database);
         List<String> calls = new ArrayList<>();
         DataSource counted = Intercepted.of(service.dataSource, (connection, sql, call) -> {
@@ -408,7 +418,8 @@ class TakeoverTest {
         });
         service.arbiter().inTransaction(counted, service.claim(7).token(), tx -> true);
 
-        // The epoch, the check and the commit; except on PostgreSQL, the epoch is also withdrawn.
+        // One call each to present the epoch, check the claim and commit. Except on PostgreSQL, a fourth withdraws the
+        // epoch.
         assertThat(calls)
                 .filteredOn(sql -> !sql.equals("setAutoCommit"))
                 .hasSize(database == TestDatabase.POSTGRESQL ? 3 : 4);
@@ -484,7 +495,7 @@ class TakeoverTest {
     private void assertWaitIsBoundedAndReported(JobService service, Arbiter successor, DataSource pool)
             throws Exception {
         try (PausedWorker holder = PausedWorker.in(service, service.claimAndLapse(7), "A", IN_BODY)) {
-            // The second claim is no takeover, and must be bounded too.
+            // The second claim finds a released job and takes nothing over. Its lock wait must time out too.
             for (int attempt = 0; attempt < 2; attempt++) {
                 FencingToken token = successor
                         .claim(JOB, "w", Duration.ofSeconds(1))

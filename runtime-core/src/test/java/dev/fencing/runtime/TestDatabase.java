@@ -64,7 +64,7 @@ enum TestDatabase {
     /** Opens a schema, creating it if it is not there. */
     abstract DataSource open(String schema, String options) throws SQLException;
 
-    /** As above, with a pool, for tests that need many connections. */
+    /** Wraps a data source from {@link #open} in a pool, for tests that need many connections. */
     static DataSource pooled(DataSource dataSource) {
         if (dataSource instanceof PGSimpleDataSource postgres) {
             PGConnectionPoolDataSource pool = new PGConnectionPoolDataSource();
@@ -138,7 +138,7 @@ enum TestDatabase {
             try {
                 DBConfigurationBuilder configuration = DBConfigurationBuilder.newBuilder();
                 configuration.setPort(0);
-                // Separate from other test runs on this machine, because the folders are deleted when this one ends.
+                // Use a folder that no other test run shares, because it is deleted when this run ends.
                 Path folder = Files.createTempDirectory("fencing-mariadb");
                 configuration.setBaseDir(folder.resolve("base").toString());
                 configuration.setDataDir(folder.resolve("data").toString());

@@ -10,35 +10,35 @@ enum WriteForm {
     /** One write per claim. */
     STRICT {
         @Override
-        WriteOutcome run(TestDatabase database, Connection connection, Order order) throws SQLException {
-            return order.fill(JobService.SET_ONCE.bind(order.token())).execute(connection);
+        WriteOutcome run(TestDatabase database, Connection connection, Values values) throws SQLException {
+            return values.fill(JobService.SET_ONCE.bind(values.token())).execute(connection);
         }
     },
 
     /** Any number of writes per claim. */
     REENTRANT {
         @Override
-        WriteOutcome run(TestDatabase database, Connection connection, Order order) throws SQLException {
-            return order.fill(JobService.SET.bind(order.token())).execute(connection);
+        WriteOutcome run(TestDatabase database, Connection connection, Values values) throws SQLException {
+            return values.fill(JobService.SET.bind(values.token())).execute(connection);
         }
     },
 
     /** Ordered by a sequence number within the claim. */
     NUMBERED {
         @Override
-        WriteOutcome run(TestDatabase database, Connection connection, Order order) throws SQLException {
-            return order.fill(JobService.SET_NUMBERED.bind(order.token()))
-                    .set("seq", order.seq())
+        WriteOutcome run(TestDatabase database, Connection connection, Values values) throws SQLException {
+            return values.fill(JobService.SET_NUMBERED.bind(values.token()))
+                    .set("seq", values.seq())
                     .execute(connection);
         }
     },
 
     BATCH {
         @Override
-        WriteOutcome run(TestDatabase database, Connection connection, Order order) throws SQLException {
+        WriteOutcome run(TestDatabase database, Connection connection, Values values) throws SQLException {
             return JobService.SET
-                    .batch(order.token())
-                    .add(Map.of("quantity", order.quantity(), "sku", order.sku()))
+                    .batch(values.token())
+                    .add(Map.of("quantity", values.quantity(), "sku", values.sku()))
                     .execute(connection)
                     .get(0);
         }
@@ -46,16 +46,16 @@ enum WriteForm {
 
     BULK {
         @Override
-        WriteOutcome run(TestDatabase database, Connection connection, Order order) throws SQLException {
-            return order.fill(SET_ALL.bind(order.token())).expect(1).execute(connection);
+        WriteOutcome run(TestDatabase database, Connection connection, Values values) throws SQLException {
+            return values.fill(SET_ALL.bind(values.token())).expect(1).execute(connection);
         }
     },
 
     /** Recreates a deleted row. */
     UPSERT {
         @Override
-        WriteOutcome run(TestDatabase database, Connection connection, Order order) throws SQLException {
-            return order.fill(JobService.upsert(database).bind(order.token())).execute(connection);
+        WriteOutcome run(TestDatabase database, Connection connection, Values values) throws SQLException {
+            return values.fill(JobService.upsert(database).bind(values.token())).execute(connection);
         }
     };
 
@@ -65,7 +65,7 @@ enum WriteForm {
             JobService.STOCK.reentrant());
 
     /** The value, the row and the claim of a write. */
-    record Order(FencingToken token, String sku, int quantity, long seq) {
+    record Values(FencingToken token, String sku, int quantity, long seq) {
 
         BoundStatement fill(BoundStatement statement) {
             return statement.set("quantity", quantity).set("sku", sku);
@@ -73,5 +73,5 @@ enum WriteForm {
     }
 
     /** Writes the row, in the caller's transaction. */
-    abstract WriteOutcome run(TestDatabase database, Connection connection, Order order) throws SQLException;
+    abstract WriteOutcome run(TestDatabase database, Connection connection, Values values) throws SQLException;
 }

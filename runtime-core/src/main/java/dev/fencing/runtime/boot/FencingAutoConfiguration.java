@@ -42,7 +42,8 @@ import org.springframework.transaction.PlatformTransactionManager;
  * {@code fencing.runtime.enabled} is true. It is off otherwise, because an application that configures the runtime
  * itself may have no lease table.
  *
- * <p>The arbiter and keeper beans are looked up by name, not by type. An application's own {@code Arbiter} bean is therefore never used, and leases do not end up in its job table.
+ * <p>The arbiter and keeper beans are looked up by name, not by type. An application's own {@code Arbiter} bean is
+ * therefore never used, and leases do not end up in its job table.
  */
 @AutoConfiguration
 @ConditionalOnClass(name = RuntimeCondition.SPRING_JDBC)

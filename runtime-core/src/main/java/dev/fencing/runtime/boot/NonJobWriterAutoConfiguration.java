@@ -18,7 +18,8 @@ import org.springframework.transaction.PlatformTransactionManager;
 
 /**
  * Lets {@code @NonJobWriter} beans pass the guards in an application that runs no jobs itself. It needs no lease table.
- * The application has not asked for the runtime, so with an unsupported database or transaction manager this does nothing instead of failing.
+ * The application has not asked for the runtime, so with an unsupported database or transaction manager this does
+ * nothing instead of failing.
  */
 @AutoConfiguration(after = FencingAutoConfiguration.class)
 @ConditionalOnClass(name = RuntimeCondition.SPRING_JDBC)

@@ -80,7 +80,8 @@ public final class FencedJobPostProcessor implements BeanPostProcessor, SmartIni
         for (Method method : annotated) {
             methods.put(
                     method,
-                    namingMethodOnFailure(method, () -> JobMethod.of(method, this::resolve, proxy.transaction(method, type))));
+                    namingMethodOnFailure(
+                            method, () -> JobMethod.of(method, this::resolve, proxy.transaction(method, type))));
         }
         proxy.add(new JobInterceptor(type, methods, jobs::obtain, this::joinsTestTransaction));
         return proxy.bean();

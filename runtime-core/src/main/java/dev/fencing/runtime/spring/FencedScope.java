@@ -9,8 +9,8 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Marks the current Spring transaction as fenced, and refuses to let it be suspended before the commit, as by {@code
- * REQUIRES_NEW}. Writes during a suspension would commit without a claim check.
+ * Marks the current Spring transaction as fenced, and refuses to let it be suspended before the commit, as by
+ * {@code REQUIRES_NEW}. Writes during a suspension would commit without a claim check.
  */
 final class FencedScope implements TransactionSynchronization, PriorityOrdered {
 

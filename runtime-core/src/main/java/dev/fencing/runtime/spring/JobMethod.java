@@ -80,8 +80,8 @@ record JobMethod(
     }
 
     /**
-     * Returns a runner with this method's settings. They include the timeout and isolation level of its {@code
-     * @Transactional}, which Spring would ignore, because the method only joins the fenced transaction.
+     * Returns a runner with this method's settings. They include the timeout and isolation level of its
+     * {@code @Transactional}, which Spring would ignore, because the method only joins the fenced transaction.
      */
     FencedJobs configure(FencedJobs defaults) {
         FencedJobs jobs = defaults.withTimeout(transaction.getTimeout());

@@ -18,7 +18,8 @@ import org.springframework.expression.spel.standard.SpelExpressionParser;
 import org.springframework.expression.spel.support.SimpleEvaluationContext;
 
 /**
- * The name of a {@code @FencedJob}: text, and SpEL expressions over the method's arguments, as in <code>invoice-#{#id}</code>.
+ * The name of a {@code @FencedJob}: text, and SpEL expressions over the method's arguments, as in <code>invoice-#{#id}
+ * </code>.
  *
  * @param variables the index of the parameter that each variable refers to
  */

@@ -14,7 +14,8 @@ import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
 
 /**
- * The proxy of a bean with {@code @FencedJob} methods. The {@link JobInterceptor} runs directly before Spring's transaction advice, and so after the advice for {@code @Async}, retries and scheduler locks.
+ * The proxy of a bean with {@code @FencedJob} methods. The {@link JobInterceptor} runs directly before Spring's
+ * transaction advice, and so after the advice for {@code @Async}, retries and scheduler locks.
  *
  * @param bean the proxy that callers use
  * @param advised the proxy to which the interceptor is added: the same, or an inner one if proxies are nested

@@ -13,8 +13,9 @@ import org.hibernate.metamodel.mapping.SelectableMapping;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads a Hibernate entity whose table has an epoch column: locks the row, checks that no newer claim has written it, and stores this claim's epoch in it.
- * Older claims cannot overwrite what the transaction then writes through the entity. Thread-safe.
+ * Loads a Hibernate entity whose table has an epoch column: locks the row, checks that no newer claim has written it,
+ * and stores this claim's epoch in it. Older claims cannot overwrite what the transaction then writes through the
+ * entity. Thread-safe.
  *
  * @param <T> the entity
  */

@@ -5,7 +5,10 @@ import java.util.HashSet;
 import java.util.Set;
 import org.springframework.asm.Type;
 
-/** The methods of a class that {@code @NonJobWriter} covers. They are read from class files, because the annotation is not retained at run time. */
+/**
+ * The methods of a class that {@code @NonJobWriter} covers. They are read from class files, because the annotation is
+ * not retained at run time.
+ */
 record NonJobMethods(boolean wholeClass, Set<String> signatures) {
 
     private static final ClassFileAnnotation ANNOTATION =

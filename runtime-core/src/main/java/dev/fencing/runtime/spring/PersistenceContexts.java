@@ -11,7 +11,10 @@ import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
-/** The entity managers that are bound to this thread. JPA and Hibernate are optional, so only the nested classes use them, and each is loaded only if its library is present. */
+/**
+ * The entity managers that are bound to this thread. JPA and Hibernate are optional, so only the nested classes use
+ * them, and each is loaded only if its library is present.
+ */
 final class PersistenceContexts {
 
     private static final boolean HAS_JPA = isPresent("jakarta.persistence.EntityManager")
