@@ -157,12 +157,12 @@ public final class FencedRows {
     }
 
     /**
-     * Returns the query that locks the rows and reads these columns, followed by the epoch. The line breaks end any
-     * {@code --} comment in the caller's columns or condition.
+     * Returns the query that locks the rows and reads these columns, followed by the epoch. The line break ends any
+     * {@code --} comment in the caller's columns.
      */
     NamedSql lockingRead(String columns) {
-        return NamedSql.parse("SELECT " + columns + "\n, " + epochColumn + " FROM " + table + " WHERE (" + condition
-                + "\n) FOR UPDATE");
+        return NamedSql.parse("SELECT " + columns + "\n, " + epochColumn + " FROM " + table + " WHERE "
+                + enclosedCondition() + " FOR UPDATE");
     }
 
     /** Returns the UPDATE that stores the token's epoch in rows with an older one, and sets their sequence to 0. */
@@ -177,7 +177,7 @@ public final class FencedRows {
 
     private String read() {
         String columns = sequenceColumn.isEmpty() ? epochColumn : epochColumn + ", " + sequenceColumn;
-        String where = condition.isEmpty() ? "" : " WHERE " + condition;
+        String where = condition.isEmpty() ? "" : " WHERE " + enclosedCondition();
         return "SELECT " + columns + " FROM " + table + where;
     }
 
@@ -186,8 +186,8 @@ public final class FencedRows {
      * driver counts only changed rows.
      */
     NamedSql rewriteOwnEpoch() {
-        return NamedSql.parse("UPDATE " + table + " SET " + epochColumn + " = :epoch WHERE (" + condition + ") AND "
-                + epochColumn + " = :epoch");
+        return NamedSql.parse("UPDATE " + table + " SET " + epochColumn + " = :epoch WHERE " + enclosedCondition()
+                + " AND " + epochColumn + " = :epoch");
     }
 
     /** Returns the UPDATE with which {@link EpochReset} raises the rows to a new epoch. */
@@ -198,7 +198,14 @@ public final class FencedRows {
     private NamedSql advance(String otherAssignments) {
         String isOlder = "(" + epochColumn + " < :epoch OR " + epochColumn + " IS NULL)";
         return NamedSql.parse("UPDATE " + table + " SET " + epochColumn + " = :epoch" + otherAssignments + " WHERE "
-                + isOlder + (condition.isEmpty() ? "" : " AND (" + condition + "\n)"));
+                + isOlder + (condition.isEmpty() ? "" : " AND " + enclosedCondition()));
+    }
+
+    /**
+     * The line break ends any {@code --} comment in the condition, which would hide what follows, such as FOR UPDATE.
+     */
+    private String enclosedCondition() {
+        return "(" + condition + "\n)";
     }
 
     /** Describes the table and condition, for messages. */

@@ -236,6 +236,21 @@ class FencedWriteTest {
 
     @ParameterizedTest
     @EnumSource
+    void aCommentAtTheEndOfTheConditionDoesNotHideTheLock(TestDatabase database) throws Exception {
+        FencedStatement assertion = FencedStatement.assertion(JobService.STOCK.where("sku = :sku -- one item"));
+        JobService service = JobService.withJobAndItem(database);
+        FencingToken token = service.claim(7).token();
+        try (Connection connection = service.transaction(Connection.TRANSACTION_READ_COMMITTED)) {
+            assertion.bind(token).set("sku", "A").execute(connection).orThrow();
+
+            assertThat(service.numbers("SELECT quantity FROM inventory FOR UPDATE SKIP LOCKED"))
+                    .isEmpty();
+            connection.rollback();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void anAssertionChecksTheEpochAndLocksTheRow(TestDatabase database) throws Exception {
         FencedStatement assertion = FencedStatement.assertion(JobService.STOCK);
         JobService service = JobService.on(database);
