@@ -101,6 +101,65 @@ class WordingRunTest extends CheckedFolder {
         assertThat(finding.remedy()).contains("Bind the claim's token: writer_epoch &lt; #epoch#");
     }
 
+    @Test
+    void aFixIsEscapedInAScriptAnnotationButNotInAPlainOne() throws IOException {
+        write("src/StockMapper.java", """
+                import dev.fencing.annotations.*;
+                import org.apache.ibatis.annotations.*;
+                interface StockMapper {
+                    @FencedWrite("inventory") @Delete("<script>DELETE FROM inventory WHERE sku = 1</script>")
+                    int script(@Param("epoch") @FencingEpoch long epoch);
+                    @FencedWrite("inventory") @Delete("DELETE FROM inventory WHERE sku = 1")
+                    int plain(@Param("epoch") @FencingEpoch long epoch);
+                }
+                """);
+
+        assertThat(remedies(sources()))
+                .containsExactly(
+                        "Outside any <if> or <choose>, add to its condition: AND writer_epoch &lt; #{epoch}.",
+                        "DELETE FROM inventory WHERE sku = 1 AND writer_epoch < #{epoch}");
+    }
+
+    @Test
+    void aFixForAQueryBuilderNamesTheValueThatIsNotTheEpoch() throws IOException {
+        write("src/Stocks.java", """
+                import dev.fencing.annotations.*;
+                class Stocks {
+                    org.jooq.DSLContext dsl;
+                    @FencedWrite("inventory") int delete(long version, @FencingEpoch long epoch) {
+                        return dsl.deleteFrom(INVENTORY).where(INVENTORY.WRITER_EPOCH.lt(version)).execute();
+                    }
+                }
+                """);
+
+        assertThat(remedies(sources())).containsExactly("Replace version with epoch wherever it stands for the epoch.");
+    }
+
+    @Test
+    void aMessageAboutAClaimEntityNamesItsTableAndItsAttributes() throws IOException {
+        write("src/Claim.java", """
+                import jakarta.persistence.*;
+                @Entity @org.hibernate.annotations.Immutable @Table(name = "jobs")
+                class Claim {
+                    String status;
+                    @Column(name = "lease_epoch") long leaseEpoch;
+                }
+                """);
+        write("src/Claims.java", """
+                class Claims {
+                    jakarta.persistence.EntityManager em;
+                    int claim() {
+                        return em.createQuery("update Claim c set c.status = 'running', c.leaseEpoch = 1").executeUpdate();
+                    }
+                }
+                """);
+
+        Finding finding = only(sources().withTables("inventory", "jobs"));
+
+        assertThat(finding.message()).startsWith("This claim of jobs is not fenced because it sets leaseEpoch to 1,");
+        assertThat(finding.remedy().orElseThrow()).contains("leaseEpoch = leaseEpoch + 1");
+    }
+
     private Finding jpql(String entity, String permitted, String query) throws IOException {
         write("src/" + entity + ".java", """
                 import jakarta.persistence.*;

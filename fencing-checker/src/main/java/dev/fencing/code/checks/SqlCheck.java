@@ -3,6 +3,7 @@ package dev.fencing.code.checks;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.library.Library;
 import dev.fencing.code.models.builders.BuilderAdvice;
+import dev.fencing.code.models.mybatis.MapperScripts;
 import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -115,14 +116,15 @@ record SqlCheck(
                 placed = unread(placed);
             }
             if (use.is(SqlUse.Trait.BUILT) && STATEMENT_RULES.contains(placed.rule())) {
-                placed = withBuilderFix(placed, use, text.atUse().text(), body.place(), ofBinding);
+                Optional<SqlUse.Bound> wrongValue = ofBinding ? Optional.of(others.get(0)) : Optional.empty();
+                placed = withBuilderFix(placed, use, text.atUse().text(), body.place(), wrongValue);
             }
             if (use.generated().isPresent()) {
                 placed = generated(placed, use.generated().get(), context(body, use));
             }
             if (!placed.edits().isEmpty() && Expansion.of(use.text()).size() > 1) {
                 // An edit for one value of the string may miss or break the others.
-                placed = placed.saying(placed.message(), placed.remedy().orElse(""));
+                placed = placed.withoutEdits();
             }
             all.add(orm.explain(placed, use));
         }
@@ -183,9 +185,14 @@ record SqlCheck(
                 context(body, use));
         ParsedSql sql = module.sql().parse(text);
         return switch (use.language()) {
-            case SQL, MAPPER -> checker.java(file.path(), sql, place, notation);
+            case SQL, MAPPER -> checker.java(file.path(), sql, place, notation, MapperScripts.wordings(notation));
             case ENTITIES -> queries.check(file.path(), sql, place);
-            case UNKNOWN -> queries.inEither(file.path(), sql, place, checker.java(file.path(), sql, place, notation));
+            case UNKNOWN ->
+                queries.inEither(
+                        file.path(),
+                        sql,
+                        place,
+                        checker.java(file.path(), sql, place, notation, MapperScripts.wordings(notation)));
         };
     }
 
@@ -219,14 +226,14 @@ record SqlCheck(
 
     /** Rewords the fix in the API of the query builder. */
     private Finding withBuilderFix(
-            Finding finding, SqlUse use, String statement, EnclosingMember place, boolean ofBinding) {
+            Finding finding, SqlUse use, String statement, EnclosingMember place, Optional<SqlUse.Bound> wrongValue) {
         Optional<FencedTable> table = finding.table().map(Names::table).flatMap(declarations::fenced);
         if (table.filter(FencedTable::hasEpochColumn).isEmpty() || finding.rule() == Rule.UnparsableSql) {
             return finding;
         }
         BuilderAdvice advice = new BuilderAdvice(table.get(), place);
-        if (ofBinding) {
-            return advice.replacingValue(finding);
+        if (wrongValue.isPresent()) {
+            return advice.replacingValue(finding, wrongValue.get().source());
         }
 
         Optional<String> attribute = queries.epoch(BuilderAdvice.entity(statement));

@@ -150,7 +150,8 @@ public final class ClaimCheck {
         Optional<List<EpochUse>> uses = new EpochBoundsInference(scope)
                 .where(select.where()).equal().values().stream().findFirst();
         if (uses.isEmpty()) {
-            return new Flawed("does not require " + table.epochColumn() + " to equal the claim's epoch");
+            return new Flawed(
+                    "does not require " + rules.wording().column(table.epochColumn()) + " to equal the claim's epoch");
         }
         BooleanExpression where = BooleanExpression.of(select.where(), rules.pipesMayBeOr());
         if (!table.keyColumns().stream()

@@ -113,8 +113,7 @@ public final class SqlChecker {
 
     /** Checks a Java string. Allowance comments in it are ignored, because Java uses an annotation. */
     public CheckResult java(String path, ParsedSql sql, JavaPlace place, Notation notation) {
-        Wording wording = notation == Notation.DYNAMIC_MAPPER ? Wording.in(Wording.Host.XML) : Wording.PLAIN;
-        return java(path, sql, place, notation, wording.forAllTables());
+        return java(path, sql, place, notation, Wording.PLAIN.forAllTables());
     }
 
     /** Checks a Java string that is not plain SQL, such as a JPQL query, and words the findings accordingly. */

@@ -7,6 +7,7 @@ import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
+import dev.fencing.rule.Bindings;
 import dev.fencing.rule.Finding;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.FencedTable.Comparison;
@@ -35,18 +36,19 @@ public final class BuilderAdvice {
         this.file = place.in().file();
     }
 
-    /** For a finding at a bound value that is not the epoch. The rest of the statement is right. */
-    public Finding replacingValue(Finding finding) {
+    /** For a finding at a bound value, {@code bound}, that is not the epoch. The rest of the statement is right. */
+    public Finding replacingValue(Finding finding, Bindings.Source bound) {
         if (!hasToken) {
             return finding.saying(
                     finding.message(),
                     "Pass the claim to this method, as a FencingToken or a @FencingEpoch long, and bind its epoch.");
         }
         String value = file.written(new Span(finding.start(), finding.end()));
-        // The value may be inside a map or a helper, and then the finding is at more than the value.
+        // If the value is inside a map or comes from a helper method, the finding covers more code than the value, so
+        // the fix cannot name the text to replace.
         return finding.saying(
                 finding.message(),
-                finding.message().contains(" to " + value + ",")
+                bound.equals(new Bindings.Source.Other(value))
                         ? "Replace " + value + " with " + token + " wherever it stands for the epoch."
                         : "Bind " + token + " instead of that value.");
     }

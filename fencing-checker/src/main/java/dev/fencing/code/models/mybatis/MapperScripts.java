@@ -6,6 +6,7 @@ import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.result.ResultMerger;
 import dev.fencing.sql.SqlText;
+import dev.fencing.table.Wording;
 import dev.fencing.text.Alternative;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +32,11 @@ public final class MapperScripts {
             return Notation.DYNAMIC_MAPPER;
         }
         return language == Language.MAPPER ? Notation.MAPPER : Notation.SQL;
+    }
+
+    /** Returns the wording for a Java string in this notation. A {@code <script>} is XML, so its fixes are escaped. */
+    public static Wording.ByTable wordings(Notation notation) {
+        return (notation == Notation.DYNAMIC_MAPPER ? Wording.in(Wording.Host.XML) : Wording.PLAIN).forAllTables();
     }
 
     private static Optional<List<Alternative>> script(Alternative text) {
