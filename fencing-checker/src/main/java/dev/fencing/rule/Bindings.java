@@ -12,7 +12,7 @@ public interface Bindings {
      */
     Source boundTo(String name, int ordinal);
 
-    /** Returns bindings in which any parameter may be the claim's epoch. */
+    /** Returns bindings in which the origin of every value is unknown, so any parameter may be the claim's epoch. */
     static Bindings unknown() {
         return (name, ordinal) -> new Source.Unknown();
     }
@@ -20,10 +20,12 @@ public interface Bindings {
     /** Where a bound value comes from. */
     sealed interface Source {
 
-        /** The claim: the method's {@code @FencingEpoch} parameter or a {@code FencingToken}. */
+        /**
+         * The value is the claim's epoch. It comes from a {@code @FencingEpoch} parameter or a {@code FencingToken}.
+         */
         record Claim() implements Source {}
 
-        /** Another value. {@code what} is its source text, such as {@code System.nanoTime()}. */
+        /** The value is not the claim's epoch. {@code what} is its Java source, such as {@code System.nanoTime()}. */
         record Other(String what) implements Source {}
 
         /** The origin cannot be determined. */

@@ -16,8 +16,8 @@ public record CheckResult(List<Finding> findings, List<WriteSite> sites) {
     }
 
     /**
-     * Whether the SQL passed its checks. {@link Rule#UnfencedInsert} findings are ignored: callers run further checks
-     * only on accepted SQL, and that warning must not prevent them.
+     * Whether there are no findings other than {@link Rule#UnfencedInsert}. Callers run further checks only on accepted
+     * SQL, and that warning must not prevent those checks.
      */
     public boolean isAccepted() {
         return findings.stream().allMatch(finding -> finding.rule() == Rule.UnfencedInsert);

@@ -43,7 +43,7 @@ public final class FenceChecker {
     }
 
     /**
-     * Runs several checks whose SQL belongs to one program, so that their statements are judged together. For example,
+     * Runs several checks whose SQL belongs to one program, so that their statements are checked together. For example,
      * a DELETE from a claim table is an {@link Rule#EpochReset} if a claim elsewhere inserts a constant epoch.
      * {@code checks} must use the checker that it is given, and may be run twice.
      */

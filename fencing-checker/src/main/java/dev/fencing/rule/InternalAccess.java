@@ -2,7 +2,10 @@ package dev.fencing.rule;
 
 import dev.fencing.rule.check.SqlChecker;
 
-/** Gives Fencing's other packages the engine of a {@link FenceChecker}. Not part of the supported API. */
+/**
+ * Lets Fencing's other packages reach the {@link SqlChecker} inside a {@link FenceChecker}. Not part of the supported
+ * API.
+ */
 public final class InternalAccess {
 
     private InternalAccess() {}

@@ -8,11 +8,11 @@ import java.util.Optional;
  * The Java context of a SQL string.
  *
  * @param permission which tables may be written here
- * @param claims whether this is a {@code @ClaimStatement} method
+ * @param claims whether the string is in a {@code @ClaimStatement} method
  * @param moduleHasClaims whether the module has any {@code @ClaimStatement} method; if so, a claim outside such a
  *     method is reported
  * @param run whether the string is known to be executed; if not, prose that resembles SQL is ignored
- * @param bindings the origins of the bound values
+ * @param bindings where the values of its bind parameters come from
  * @param method the interface method that declares the SQL, if any
  */
 public record JavaPlace(
@@ -24,7 +24,10 @@ public record JavaPlace(
         Optional<InterfaceMethod> method,
         WriteContext context) {
 
-    /** Creates a context outside fenced transactions and non-job writers. */
+    /**
+     * Creates a context for code that is neither in a {@code FencedTransaction} nor annotated with
+     * {@code @NonJobWriter}.
+     */
     public JavaPlace(
             Permission permission,
             boolean claims,
@@ -35,7 +38,7 @@ public record JavaPlace(
         this(permission, claims, moduleHasClaims, run, bindings, method, WriteContext.NONE);
     }
 
-    /** Creates a context that has no interface method. */
+    /** Creates a context for SQL that is not declared by an {@link InterfaceMethod}. */
     public JavaPlace(Permission permission, boolean claims, boolean moduleHasClaims, boolean run, Bindings bindings) {
         this(permission, claims, moduleHasClaims, run, bindings, Optional.empty());
     }
@@ -57,7 +60,7 @@ public record JavaPlace(
         /**
          * The tables of a {@code @FencedWrite} method.
          *
-         * @param tables the tables that it names; empty for all
+         * @param tables the tables that the annotation names; empty if it permits all tables
          * @param className the fully qualified name of the class that declares the method
          */
         record FencedWrite(List<TableName> tables, String className) implements Permission {

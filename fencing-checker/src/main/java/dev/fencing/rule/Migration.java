@@ -13,7 +13,7 @@ import java.util.List;
  */
 public record Migration(String name, List<SqlSource> texts, List<SqlSource> undoing, Timing timing) {
 
-    /** When a migration can run, relative to the others of its history. */
+    /** When a migration can run, relative to the other migrations in the same list. */
     public enum Timing {
         /** The migration runs once, after the migrations that are listed before it. */
         IN_ORDER,

@@ -4,7 +4,7 @@ package dev.fencing.rule;
 public enum Rule {
     UnfencedWrite(
             Severity.ERROR,
-            "A fenced table is written outside a permitted method, or by a statement that cannot be" + " fenced"),
+            "A fenced table is written outside a permitted method, or by a statement that cannot be fenced"),
     MissingEpochPredicate(Severity.ERROR, "The condition of a write does not prove that the row's epoch is older"),
     EpochNotAdvanced(Severity.ERROR, "A write does not store the claim's epoch"),
     EpochNotFromClaim(Severity.ERROR, "The epoch does not come from the claim"),

@@ -11,10 +11,12 @@ import java.util.Optional;
  * Facts about a SQL statement that are known from the Java code around it.
  *
  * @param inFencedTransaction whether it is executed on the connection of a {@code FencedTransaction}
- * @param generated whether the SQL is a stand-in that Fencing made up for row writes whose real SQL a library generates
- * @param nonJobTables the tables that {@code @NonJobWriter} declares here, each with the reason
- * @param configuredTables the tables that {@code @ConfiguredTable} declares here
- * @param values what is bound to the parameters
+ * @param generated whether Fencing made up the SQL to represent a library call, such as {@code repository.save(row)},
+ *     whose real SQL is generated at run time
+ * @param nonJobTables the tables named by a {@code @NonJobWriter} on the enclosing code, each with the annotation's
+ *     reason
+ * @param configuredTables the tables named by a {@code @ConfiguredTable} on the enclosing code
+ * @param values the values of the statement's bind parameters
  */
 public record WriteContext(
         boolean inFencedTransaction,
@@ -34,7 +36,7 @@ public record WriteContext(
         this(inFencedTransaction, generated, nonJobTables, List.of(), (name, ordinal) -> Optional.empty());
     }
 
-    /** Looks up the value of a parameter, which is identified as in {@link Bindings#boundTo}. */
+    /** Looks up the value of a bind parameter by its name (empty for {@code ?}) and its zero-based position. */
     @FunctionalInterface
     public interface Values {
         Optional<BoundValue> boundTo(String name, int ordinal);

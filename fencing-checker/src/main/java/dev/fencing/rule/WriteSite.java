@@ -11,7 +11,7 @@ package dev.fencing.rule;
  */
 public record WriteSite(String table, String kind, String path, int start, Status status, String note) {
 
-    /** Returns a copy that is allowed for this reason. */
+    /** Returns a copy with the status {@link Status#ALLOWED}, and with {@code reason} as its note. */
     public WriteSite allowed(String reason) {
         return new WriteSite(table, kind, path, start, Status.ALLOWED, reason);
     }

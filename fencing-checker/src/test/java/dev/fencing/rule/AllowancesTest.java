@@ -78,7 +78,7 @@ final class AllowancesTest {
     }
 
     @Test
-    void insideARoutineCoversTheNextStatementOfTheBody() {
+    void allowanceInsideARoutineCoversItsNextStatement() {
         assertThat(postgresql.script("""
                 CREATE FUNCTION f() RETURNS void LANGUAGE plpgsql AS $$ BEGIN
                   -- fencing:allow inventory because stock take
@@ -89,7 +89,7 @@ final class AllowancesTest {
     }
 
     @Test
-    void beforeARoutineCoversTheWholeBody() {
+    void allowanceBeforeARoutineCoversItsWholeBody() {
         assertThat(postgresql.script("""
                 -- fencing:allow inventory because stock take
                 CREATE FUNCTION f() RETURNS void LANGUAGE plpgsql AS $$ BEGIN

@@ -45,7 +45,7 @@ final class Examples {
         return checker().script(source("script.sql", sql));
     }
 
-    /** The findings of a history; each is shown with the number of its migration, from 1. */
+    /** Checks these migrations in order. Each finding is prefixed with its migration, such as {@code V1}. */
     List<String> history(String... migrations) {
         return show(checker().history(migrations(migrations)), List.of(migrations));
     }

@@ -24,7 +24,7 @@ class GrowthTest {
     private static final int MOST_GROWTH = 4 * TIMES;
     private static final int TRIES = 4;
 
-    /** Shorter times measure the clock and the JIT compiler instead of the check. */
+    /** The shortest time that is compared. Shorter times mostly reflect the clock's resolution and JIT compilation. */
     private static final long LEAST_NANOSECONDS = 3_000_000;
 
     private static final FenceChecker CHECKER = new FenceChecker(

@@ -227,7 +227,7 @@ final class HistoryTest {
     }
 
     @Test
-    void truncatingAParentTruncatesWhatRefersToIt() {
+    void truncatingAParentAlsoWritesItsReferencingTables() {
         assertThat(postgresql.history(
                         "CREATE TABLE product (sku text PRIMARY KEY);",
                         "CREATE TABLE inventory (sku text REFERENCES product, writer_epoch bigint NOT NULL DEFAULT 0);",

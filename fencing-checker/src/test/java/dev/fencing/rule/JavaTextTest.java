@@ -57,7 +57,7 @@ final class JavaTextTest {
     }
 
     @Test
-    void theEpochMustBeBoundToTheClaimsToken() {
+    void epochParameterMustBeBoundToTheClaimsEpoch() {
         assertThat(postgresql.java(bound("n", "token", "sku", "token"), FENCED)).isEmpty();
         assertThat(postgresql.java(bound("token", "n", "sku", "token"), FENCED))
                 .containsExactly("1 EpochNotFromClaim inventory");

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** At a limit SQL is analysed; one step past it, it is reported. */
+/** SQL that just reaches a {@link Limit} is analysed. SQL that exceeds it is reported as not analysed. */
 final class LimitsTest {
 
     private static final String DELETE = "DELETE FROM inventory";
@@ -124,7 +124,7 @@ final class LimitsTest {
 
     @ParameterizedTest
     @MethodSource("cases")
-    void bothSidesOfALimit(Case example) {
+    void sqlIsAnalysedAtALimitAndReportedPastIt(Case example) {
         Examples in = Examples.in(example.dialect());
         String past = example.sql().apply(example.limit().value() + 1);
 
@@ -163,7 +163,7 @@ final class LimitsTest {
     }
 
     @Test
-    void anAllowanceCoversTheWarning() {
+    void allowanceSuppressesTheWarningAboutUnreadSql() {
         assertThat(rules(
                         POSTGRESQL,
                         "-- fencing:allow inventory because it is unrelated\n" + blocks(12, "DELETE FROM other")))
@@ -172,21 +172,21 @@ final class LimitsTest {
 
     @Test
     @Tag("long")
-    void statementLength() {
+    void statementPastTheLengthLimitIsReported() {
         String atLimit = "DELETE" + " ".repeat(Limit.STATEMENT_LENGTH.value() - DELETE.length()) + " FROM inventory";
         assertThat(rules(POSTGRESQL, atLimit)).containsExactly(Rule.MissingEpochPredicate);
         assertThat(rules(POSTGRESQL, atLimit + " i")).containsExactly(Rule.UnparsableSql);
     }
 
     @Test
-    void writtenTables() {
+    void updateOfTooManyTablesIsReported() {
         IntFunction<String> update = n -> "UPDATE inventory" + each(n - 1, i -> ", t" + i) + " SET quantity = 0";
         assertThat(rules(Examples.in("mysql"), update.apply(64))).containsExactly(Rule.MissingEpochPredicate);
         assertThat(rules(Examples.in("mysql"), update.apply(65))).containsExactly(Rule.UnparsableSql);
     }
 
     @Test
-    void volumeOfDynamicSql() {
+    void dynamicSqlPastTheVolumeLimitIsReported() {
         IntFunction<String> script = n -> "SET @s = 'SELECT 1" + " ".repeat(100_000) + "';"
                 + "PREPARE s FROM @s;".repeat(n) + "PREPARE s FROM " + quoted(DELETE);
         assertThat(rules(Examples.in("mysql"), script.apply(30))).containsExactly(Rule.MissingEpochPredicate);
@@ -194,7 +194,7 @@ final class LimitsTest {
     }
 
     @Test
-    void chainsOfViews() {
+    void chainOfTooManyViewsIsReported() {
         IntFunction<String> script =
                 n -> "CREATE TABLE inventory (writer_epoch bigint NOT NULL); CREATE VIEW v0 AS SELECT * FROM inventory;"
                         + each(n - 1, i -> "CREATE VIEW v" + (i + 1) + " AS SELECT * FROM v" + i + ";")
@@ -209,7 +209,7 @@ final class LimitsTest {
     }
 
     @Test
-    void theBoundsOfForAllHaveNoLimit() {
+    void writeAfterALongForallRangeIsFound() {
         assertThat(rules(
                         Examples.in("oracle"),
                         "BEGIN FORALL i IN 1 .. n" + " + n".repeat(100) + " " + DELETE + "; END;"))
@@ -242,7 +242,7 @@ final class LimitsTest {
     }
 
     @Test
-    void aBlockRunsItsWritesEvenIfWhatItDefinesIsDropped() {
+    void writeInABlockIsReportedEvenIfItsFunctionIsDropped() {
         assertThat(rules(
                         POSTGRESQL,
                         blocks(1, DELETE + "; CREATE FUNCTION f() RETURNS int AS 'SELECT 1' LANGUAGE sql")

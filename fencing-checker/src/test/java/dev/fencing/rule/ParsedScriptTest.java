@@ -19,7 +19,7 @@ final class ParsedScriptTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"postgresql", "mysql", "sqlserver", "oracle"})
-    void onAllLabelledScripts(String dialect) throws IOException {
+    void stepsMatchAFullParseForAllLabelledScripts(String dialect) throws IOException {
         try (Stream<Path> files = Files.list(Path.of("../test-fixtures/src/test/resources/cases/sql"))) {
             List<Path> scripts = files.filter(Files::isRegularFile).toList();
             assertThat(scripts).isNotEmpty();

@@ -35,6 +35,15 @@ class Locks {
         return jdbc.update("UPDATE " + table + " SET holder = 'me', epoch = epoch + 1, ends = now() + interval '9 s' WHERE name = ?", name);
     }
 
+    // The FROM of extract() does not start a FROM clause, so the query has only one computed table name.
+    @ClaimStatement
+    @Transactional
+    public int lockAndExtract() {
+        String name = jdbc.queryForObject("SELECT name FROM " + table + " WHERE ends < now()"
+                + " ORDER BY extract(epoch FROM " + table + ".ends) LIMIT 1 FOR UPDATE", String.class);
+        return jdbc.update("UPDATE " + table + " SET holder = 'me', epoch = epoch + 1, ends = now() + interval '9 s' WHERE name = ?", name);
+    }
+
     // expect: UnfencedClaim
     @ClaimStatement
     @Transactional

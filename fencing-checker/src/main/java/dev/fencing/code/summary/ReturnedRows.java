@@ -12,7 +12,10 @@ import dev.fencing.rule.parse.StatementKinds;
 import dev.fencing.text.Expansion;
 import java.util.Set;
 
-/** What a statement that returns rows gives its caller when its write is rejected. */
+/**
+ * Determines what the caller of a write such as {@code UPDATE … RETURNING} receives if the write is rejected: no rows,
+ * {@code null} or an exception, depending on the library method.
+ */
 final class ReturnedRows {
 
     private ReturnedRows() {}

@@ -51,7 +51,12 @@ final class EnglishPhrases {
         return occurIn(expression, true);
     }
 
-    /** Searches the tokens outside parentheses. The search ends at a parenthesis that has no partner. */
+    /**
+     * Whether the tokens outside parentheses contain an English phrase. The search stops at an unmatched parenthesis.
+     *
+     * @param startsInExpression whether the tokens begin with an expression; if not, expressions begin after SET, WHERE
+     *     or VALUES
+     */
     private static boolean occurIn(Tokens clauses, boolean startsInExpression) {
         TokenCursor code = TokenCursor.of(clauses);
         boolean inExpression = startsInExpression;
@@ -73,7 +78,10 @@ final class EnglishPhrases {
         return false;
     }
 
-    /** Whether a word appears where SQL needs an operator, a comma or the next clause. */
+    /**
+     * Whether a word appears where SQL needs an operator, a comma or the next clause, like {@code failed} in {@code SET
+     * quantity = 0 failed}. After {@code IS}, SQL allows only a few keywords.
+     */
     private static boolean isMisplacedWord(Token before, Token word) {
         if (before.is("IS")) {
             return mayBeEnglish(word) && !isOneOf(AFTER_IS, word);
@@ -90,7 +98,7 @@ final class EnglishPhrases {
         };
     }
 
-    /** Whether a word is no SQL keyword, so that it is either a name or English. */
+    /** Whether a token is a word with lower-case letters that is not a SQL keyword. It is then a name or English. */
     private static boolean isNonKeyword(Token token) {
         return mayBeEnglish(token) && !isOneOf(EXPRESSION_KEYWORDS, token) && !isOneOf(CLAUSE_KEYWORDS, token);
     }

@@ -38,9 +38,8 @@ public final class Sentences {
     }
 
     /**
-     * Makes the parser treat the parts of a string that are computed at run time (holes) as ordinary characters. In a
-     * string that may be a sentence, such as {@code "Update " + what}, the unknown part is more likely a word than a
-     * table name.
+     * Returns the string with each part that is computed at run time (a hole) replaced by an ordinary character.
+     * Otherwise the parser would read a label such as {@code "Update " + what} as a write to an unknown table.
      */
     private static ParsedSql withoutHoles(ParsedSql string) {
         return string.text().hasHoles()
@@ -49,7 +48,10 @@ public final class Sentences {
                 : string;
     }
 
-    /** Whether a text that is not known to be executed contains a SQL write, as opposed to a sentence about one. */
+    /**
+     * Whether a text contains a SQL write, and not just an English sentence such as "Delete from inventory first". Use
+     * it for text that is not known to be executed.
+     */
     public static boolean containsWrite(SqlText text, Dialect dialect) {
         return containsWrite(ParsedSql.ofString(new SqlSource("", text, dialect)));
     }

@@ -66,8 +66,8 @@ public final class SqlStringClassifier {
     }
 
     /**
-     * Whether the first word is no SQL keyword, or the first quote is an apostrophe, as in "Can't delete from
-     * inventory".
+     * Whether a text starts like English: its first word is not a SQL keyword, or its first single quote is an
+     * apostrophe, as in "Can't delete from inventory".
      */
     static boolean startsLikeSentence(String text) {
         if (APOSTROPHE.matcher(text).lookingAt()) {
@@ -78,8 +78,8 @@ public final class SqlStringClassifier {
     }
 
     /**
-     * In {@code "Then run: DELETE FROM inventory"}, the colon introduces an instruction for a person. In SQL, a colon
-     * precedes a statement only as the label of a {@code GOTO}.
+     * Whether a write follows a word and a colon, as in the instruction {@code "Then run: DELETE FROM inventory"}. In
+     * SQL, a colon precedes a statement only as the label of a {@code GOTO}.
      */
     private static boolean followsIntroduction(Tokens write) {
         String text = write.text().text();
@@ -101,7 +101,8 @@ public final class SqlStringClassifier {
     }
 
     /**
-     * In {@code "Truncate inventory?"} the question mark is punctuation, because a parameter cannot end a table name.
+     * Whether a table name ends in a question mark, as in the prompt {@code "Truncate inventory?"}. The mark is
+     * punctuation there, because a bind parameter cannot be part of a table name.
      */
     private static boolean isQuestion(Tokens name) {
         return name.size() > 1 && isQuestionMark(name.get(name.size() - 1));

@@ -78,7 +78,10 @@ final class StatementForms {
         return true;
     }
 
-    /** Matches {@code UPDATE i SET … FROM inventory i} and {@code DELETE i FROM …}, which are never English. */
+    /**
+     * Whether SET or FROM comes between the verb and the table name, as in {@code UPDATE i SET … FROM inventory i} and
+     * {@code DELETE i FROM inventory i}. Such a statement is never English.
+     */
     private static boolean namesTableLater(Write.ToTable write) {
         Tokens at = write.at();
         int name = write.target().written().start();
@@ -115,9 +118,9 @@ final class StatementForms {
         Tokens values = rest.part(set + 1, rest.size());
         boolean hasEnglishWord = values.list().stream().anyMatch(EnglishPhrases::mayBeEnglish);
         boolean onlyWords = hasEnglishWord && values.list().stream().allMatch(StatementForms::isWordOrPunctuation);
-        boolean assigned =
+        boolean hasEqualsSign =
                 values.list().stream().anyMatch(token -> token.value().contains("="));
-        return capitalised ? assigned || (!hasEnglishWord && !values.isEmpty()) : !onlyWords;
+        return capitalised ? hasEqualsSign || (!hasEnglishWord && !values.isEmpty()) : !onlyWords;
     }
 
     private static boolean isWordOrPunctuation(Token token) {
@@ -134,14 +137,15 @@ final class StatementForms {
     }
 
     /**
-     * A DELETE without FROM resembles a label such as {@code "delete user group"}. It counts as SQL if it ends after
-     * the table, has a SQL clause, or has an upper-case verb before a lower-case name.
+     * Whether a DELETE without FROM is SQL, and not a label such as {@code "delete user group"}. It counts as SQL if it
+     * ends after the table, has a clause such as WHERE, or has an upper-case verb before a lower-case name, as in
+     * {@code "DELETE inventory i"}.
      */
     private static boolean isDeleteWithoutFrom(Tokens at, Tokens rest) {
-        boolean onlyVerbInCapitals =
+        boolean onlyVerbIsUpperCase =
                 at.size() > 1 && !EnglishPhrases.mayBeEnglish(at.get(0)) && EnglishPhrases.mayBeEnglish(at.get(1));
         return rest.isEmpty()
-                || onlyVerbInCapitals
+                || onlyVerbIsUpperCase
                 || has(rest, "WHERE")
                 || has(rest, "ON")
                 || has(rest, "USING")

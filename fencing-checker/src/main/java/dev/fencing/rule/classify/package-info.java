@@ -1,4 +1,4 @@
-/** Decides whether a string is SQL or English. */
+/** Decides whether a string is a SQL statement, a fragment of SQL, or English. */
 @NullMarked
 package dev.fencing.rule.classify;
 

@@ -9,20 +9,20 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Collects facts about a claim table that only several statements together can show: whether deleting a row restarts
- * its epoch (because a claim inserts a constant epoch), and whether its lease column holds an expiry time or the time
- * of the last heartbeat.
+ * Collects two facts about each claim table that no single statement shows. The first is whether a claim inserts a
+ * constant epoch, such as 1; deleting a row then makes its epochs start again. The second is whether the lease column
+ * holds an expiry time or the time of the last heartbeat.
  */
 public final class ClaimTableEvidence {
 
-    private final Set<TableName> constant = ConcurrentHashMap.newKeySet();
+    private final Set<TableName> withConstantEpoch = ConcurrentHashMap.newKeySet();
     private final Set<TableName> acceptedDeletes = ConcurrentHashMap.newKeySet();
 
     private final Map<TableName, Set<LeaseEvidence>> leases = new ConcurrentHashMap<>();
 
     /**
-     * The kinds of lease that were assumed while checking statements. If later evidence contradicts one, the statements
-     * are checked again.
+     * For each claim table, whether its lease column was assumed to hold an expiry time or a heartbeat. If a later
+     * statement contradicts an assumption, all statements are checked again.
      */
     private final Set<Assumption> assumed = ConcurrentHashMap.newKeySet();
 
@@ -33,8 +33,8 @@ public final class ClaimTableEvidence {
     }
 
     /**
-     * Returns the kind of lease, expiry time or heartbeat, that the statements seen so far suggest. The answer is
-     * recorded, so that {@link #needsSecondPass} notices if it changes.
+     * Returns whether the table's lease column holds an expiry time or a heartbeat, judging by the statements seen so
+     * far. The answer is recorded, so that {@link #needsSecondPass} notices if later statements change it.
      */
     public ClaimTable.LeaseKind assumeLease(ClaimTable declared) {
         ClaimTable.LeaseKind kind = lease(declared);
@@ -47,15 +47,15 @@ public final class ClaimTableEvidence {
     }
 
     public void addConstantClaim(TableName table) {
-        constant.add(table);
+        withConstantEpoch.add(table);
     }
 
     /**
-     * Records a DELETE from a claim table. Returns whether it restarts the epoch, which it does if a claim seen so far
-     * inserts a constant epoch.
+     * Records a DELETE from a claim table, and returns whether it resets the epoch. It does if a claim seen so far
+     * inserts a constant epoch, because the next claim then recreates the row with an epoch that was already used.
      */
     public boolean addDelete(TableName table) {
-        if (constant.contains(table)) {
+        if (withConstantEpoch.contains(table)) {
             return true;
         }
         acceptedDeletes.add(table);
@@ -67,7 +67,7 @@ public final class ClaimTableEvidence {
      * earlier one.
      */
     public boolean needsSecondPass() {
-        return !Collections.disjoint(constant, acceptedDeletes)
+        return !Collections.disjoint(withConstantEpoch, acceptedDeletes)
                 || assumed.stream().anyMatch(each -> lease(each.declared()) != each.kind());
     }
 }

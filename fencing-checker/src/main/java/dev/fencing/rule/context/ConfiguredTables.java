@@ -46,8 +46,9 @@ public final class ConfiguredTables {
     }
 
     /**
-     * If {@code value} was read by a query with exactly one table name computed at run time, returns a copy whose query
-     * names the configured table instead. Otherwise returns {@code value}.
+     * Resolves the table of the query that read {@code value}, as in {@code "SELECT id FROM " + table + " FOR UPDATE"}.
+     * If the query has exactly one table name computed at run time, returns a copy whose query names the configured
+     * table instead. Otherwise returns {@code value}.
      */
     public static BoundValue resolve(
             BoundValue value, List<TableName> configured, DeclaredTables tables, Dialect dialect) {

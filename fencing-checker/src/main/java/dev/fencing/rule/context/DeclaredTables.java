@@ -56,7 +56,10 @@ public final class DeclaredTables {
                 : same.stream().filter(table -> table.name().matches(written)).toList();
     }
 
-    /** Returns the declared tables that match a name which is partly computed at run time. */
+    /**
+     * Returns the declared tables that a name computed at run time may refer to. For example, {@code "stock_" + region}
+     * may refer to every table whose name starts with {@code stock_}.
+     */
     public List<DeclaredTable> possible(Target.Name.Partial partial) {
         return all.stream()
                 .filter(table -> isPossible(table.name().name(), partial))

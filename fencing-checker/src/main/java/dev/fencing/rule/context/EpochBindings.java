@@ -19,7 +19,10 @@ public final class EpochBindings {
     private final Bindings bindings;
     private final Optional<ParsedSql> sql;
 
-    /** The ordinal of each parameter, by its offset. Computed on first use. */
+    /**
+     * Maps the character offset of each bind parameter to its zero-based position among the parameters. Computed on
+     * first use.
+     */
     private @Nullable Map<Integer, Integer> ordinals;
 
     private EpochBindings(Bindings bindings, Optional<ParsedSql> sql) {
@@ -36,7 +39,10 @@ public final class EpochBindings {
         return new EpochBindings(bindings, Optional.of(sql));
     }
 
-    /** Returns the source text of the first bound value that is known not to be the claim's epoch. */
+    /**
+     * If one of these epoch parameters is bound to a value that is known not to be the claim's epoch, returns the Java
+     * source of the first such value, such as {@code System.nanoTime()}.
+     */
     public Optional<String> other(List<EpochUse> uses) {
         for (EpochUse use : uses) {
             if (source(use) instanceof Bindings.Source.Other other) {

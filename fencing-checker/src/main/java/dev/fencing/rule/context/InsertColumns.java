@@ -32,7 +32,8 @@ public final class InsertColumns {
             return write;
         }
         if (insert.source() instanceof Write.Source.Values values) {
-            // There may be fewer values than columns. The remaining columns get their defaults.
+            // The rows may have fewer values than the table has columns. They then fill the first columns, and the
+            // remaining columns get their defaults.
             int most = values.rows().stream().mapToInt(List::size).max().orElse(0);
             int fewest = values.rows().stream().mapToInt(List::size).min().orElse(0);
             return most == fewest && most <= columns.get().size()

@@ -21,8 +21,9 @@ import java.util.function.Predicate;
  * Records at which point in the migrations each declared table becomes protected. Only writes after that point must be
  * fenced.
  *
- * <p>Protection starts at the end of the migration that adds the epoch column, or that creates the table if it needs no
- * such column. If no migration does, the table is protected from the start.
+ * <p>Protection starts at the end of the migration that adds the epoch column. For a table that is declared without an
+ * epoch column, it starts at the end of the migration that creates the table. If there is no such migration, the table
+ * is protected from the start.
  */
 public final class ProtectionTimeline {
 
@@ -32,14 +33,15 @@ public final class ProtectionTimeline {
     private final TableResolver resolver;
 
     /**
-     * For a single script, tests whether a table is protected when the script starts. Absent for a list of migrations.
+     * Tests whether a table is protected when the script starts. Present only in the timeline of a single script, and
+     * empty in the timeline of a list of migrations.
      */
     private final Optional<Predicate<DeclaredTable>> protectedAtStart;
 
     /** For an undo script, the index of the statement that drops each table's epoch column. */
     private final Map<DeclaredTable, Integer> endedAt = new HashMap<>();
 
-    /** The index of the migration that starts each table's protection. */
+    /** For each table, the index of the migration at whose end its protection starts. */
     private final Map<DeclaredTable, Integer> startedIn = new HashMap<>();
 
     private final List<Migration.Timing> timings = new ArrayList<>();
@@ -58,12 +60,12 @@ public final class ProtectionTimeline {
         this.protectedAtStart = protectedAtStart;
     }
 
-    /** In a script without a migration history, every table is protected throughout. */
+    /** Returns the timeline of a script that has no migration history. Every declared table is protected throughout. */
     public static ProtectionTimeline forScript(DeclaredTables tables, ParsedScript script, Schema initial) {
         return new ProtectionTimeline(tables, List.of(script), initial, Optional.of(table -> true));
     }
 
-    /** In an undo script, dropping the epoch column ends the table's protection. */
+    /** Returns the timeline of an undo script, in which dropping a table's epoch column ends its protection. */
     public static ProtectionTimeline forUndoScript(
             DeclaredTables tables, ParsedScript undo, Schema initial, Predicate<DeclaredTable> protectedAtStart) {
         ProtectionTimeline timeline =
@@ -104,7 +106,7 @@ public final class ProtectionTimeline {
         return tables.all().stream().anyMatch(table -> isProtected(table, step));
     }
 
-    /** Whether a migration can run while the table is protected. */
+    /** Whether the migration with this index can run while the table is protected. */
     public boolean isProtectedDuring(DeclaredTable table, int migration) {
         if (isProtectedAfter(table, migration - 1)) {
             return true;
@@ -113,8 +115,9 @@ public final class ProtectionTimeline {
             case IN_ORDER -> false;
             case REPEATED -> true;
             case OUT_OF_ORDER -> {
-                // A late migration may run after the table is protected. The exceptions are the migration that creates
-                // the table and the one that adds its epoch column: neither can run after that column is added.
+                // An out-of-order migration may run after later ones, and so after the table has become protected.
+                // There are two exceptions: the migration that creates the table and the migration that adds its epoch
+                // column. Both must run before protection starts.
                 Creation creation = created.get(table);
                 yield !isProtectedAfter(table, migration)
                         && (creation == null
@@ -123,7 +126,7 @@ public final class ProtectionTimeline {
         };
     }
 
-    /** Whether the table is protected between this migration and the next. */
+    /** Whether the table is protected once the migration with this index has finished. */
     public boolean isProtectedAfter(DeclaredTable table, int migration) {
         return protectedAtStart
                 .map(isProtected -> isProtected.test(table))
@@ -144,8 +147,8 @@ public final class ProtectionTimeline {
     }
 
     /**
-     * Moves the start of protection for a table without an epoch column to the migration that installs its first guard
-     * trigger, if there is one. Writes in earlier migrations are then not reported.
+     * Handles the tables that are declared without an epoch column. If a migration installs Fencing's guard trigger on
+     * such a table, the table is protected only from that migration on. Writes in earlier migrations are not reported.
      */
     private void postponeUntilGuarded(List<ParsedScript> scripts) {
         Map<DeclaredTable, Integer> guardedIn = new HashMap<>();
@@ -159,8 +162,8 @@ public final class ProtectionTimeline {
                     .filter(table -> !table.hasEpochColumn())
                     .forEach(table -> guardedIn.putIfAbsent(table, script.migration()));
         }
-        // If the preceding migration can run out of order, it may run after the guard is installed. Keep the earlier
-        // start in that case.
+        // Do not postpone protection if the migration just before the guard trigger can run out of order, because it
+        // may then run after the trigger is installed.
         guardedIn.values().removeIf(at -> at > 0 && timings.get(at - 1) == Migration.Timing.OUT_OF_ORDER);
         guardedIn.forEach((table, migration) -> startedIn.merge(table, migration - 1, Math::max));
     }
@@ -188,8 +191,8 @@ public final class ProtectionTimeline {
     }
 
     /**
-     * Returns the tables that this change shows to be protected from before the first migration. For example, if it
-     * alters an epoch column that no migration added, that column must already have existed.
+     * Returns the tables that must have been protected before the first migration, judging by this schema change. For
+     * example, if the change alters an epoch column that no migration added, that column already existed.
      */
     private List<DeclaredTable> protectedBeforeHistory(SchemaChange change, Schema schema) {
         if (change instanceof SchemaChange.CreateTable create && isSelectInto(create)) {
@@ -240,9 +243,9 @@ public final class ProtectionTimeline {
             for (DeclaredTable declared : resolver.declared(table, schema)) {
                 // If a new table's columns are unknown, assume that they include the epoch, so that later writes are
                 // checked.
-                boolean ready = table.column(declared.epochColumn()).isPresent()
+                boolean becomesProtected = table.column(declared.epochColumn()).isPresent()
                         || (table.created() && (!table.columnsKnown() || !declared.hasEpochColumn()));
-                if (ready && unprotected.remove(declared)) {
+                if (becomesProtected && unprotected.remove(declared)) {
                     startedIn.put(declared, migration);
                 }
             }

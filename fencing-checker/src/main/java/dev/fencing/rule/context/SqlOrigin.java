@@ -7,7 +7,10 @@ import dev.fencing.rule.WriteContext;
 import dev.fencing.table.TableName;
 import dev.fencing.table.Wording;
 
-/** The kind of file or code that a statement comes from. It decides which proof rules and which advice apply. */
+/**
+ * Where a statement comes from, such as a script, a migration or Java code. The origin decides which values may count
+ * as the claim's epoch, and which fix is suggested.
+ */
 public sealed interface SqlOrigin {
 
     /** A standalone script. A program that runs it may bind its parameters. */
@@ -46,7 +49,10 @@ public sealed interface SqlOrigin {
         return this instanceof Code code ? code.java().context() : WriteContext.NONE;
     }
 
-    /** Returns the proof rules for statements outside routines. */
+    /**
+     * Returns the {@link ProofRules} for a statement that is not inside a stored routine. SQL from Java code and
+     * mappers has different rules than scripts.
+     */
     default ProofRules rules() {
         return isProgram() ? ProofRules.CODE : ProofRules.SCRIPT;
     }
@@ -60,14 +66,17 @@ public sealed interface SqlOrigin {
     }
 
     /**
-     * Whether whoever runs this SQL can bind a claim's epoch to it. Java code and mappers can, and so can the caller of
-     * a script whose statement has parameters. This does not apply to statements inside stored routines.
+     * Whether the caller of this SQL can bind a claim's epoch to it. Java code and mappers always can. The caller of a
+     * script can only if the statement has bind parameters. Do not use this for a statement inside a stored routine.
      */
     default boolean canBindEpoch(boolean hasParameters) {
         return isProgram() || (this instanceof Script && hasParameters);
     }
 
-    /** Returns the usual spelling of a bind parameter with this name. */
+    /**
+     * Returns how a suggested fix writes the bind parameter with this name: {@code ?}, {@code :name} or <code>#{name}
+     * </code>.
+     */
     default String parameter(String name) {
         return switch (notation()) {
             case SQL -> isProgram() ? "?" : ":" + name;
@@ -77,12 +86,12 @@ public sealed interface SqlOrigin {
         };
     }
 
-    /** Returns the usual bind parameter for the epoch. */
+    /** Returns how a suggested fix writes the epoch parameter, such as {@code ?} or {@code :epoch}. */
     default String placeholder() {
         return parameter("epoch");
     }
 
-    /** Whether columns must be qualified with the table's alias, if it has one. */
+    /** Whether a suggested fix must qualify columns with the table's alias, as JPQL does in {@code s.quantity}. */
     default boolean qualifiesColumns() {
         return notation() == Notation.ENTITIES;
     }

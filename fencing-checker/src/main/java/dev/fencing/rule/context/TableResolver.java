@@ -14,20 +14,20 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Maps the tables of a schema to the declared tables. A renamed table remains the declared table until another table
- * takes its name.
+ * Maps the tables of a schema to the declared tables. For example, after {@code inventory} is renamed to {@code stock},
+ * the declaration of {@code inventory} applies to {@code stock}, until another table is named {@code inventory}.
  */
 public final class TableResolver {
 
     private final DeclaredTables tables;
 
     /**
-     * For each table id, the declared tables whose name that table has at some point in the scripts, before or after a
-     * rename.
+     * Maps the id of a table in the schema to the declarations that match any name it ever has. A table keeps its id
+     * when it is renamed.
      */
     private final Map<Integer, Set<DeclaredTable>> everNamed = new HashMap<>();
 
-    /** By table id, the state of the table after the last statement. */
+    /** Maps the id of a table in the schema to its definition after the last statement. */
     private final Map<Integer, Table> finalState = new HashMap<>();
 
     /** Creates a resolver for scripts that start from the schema {@code initial}. */
@@ -61,8 +61,9 @@ public final class TableResolver {
     }
 
     /**
-     * Returns the declarations that apply to a table now or later. If a table later replaces a declared table or
-     * becomes its partition, the rows written to it now end up in the declared table.
+     * Returns the declarations that apply to a table now, or else those that will apply after later migrations. For
+     * example, rows written to {@code inventory_new} end up in a declared table if it is later renamed to
+     * {@code inventory}, or attached to it as a partition.
      */
     public List<DeclaredTable> declaredNowOrLater(Table table, Schema schema) {
         List<DeclaredTable> now = declared(table, schema);
@@ -96,7 +97,10 @@ public final class TableResolver {
                 .toList();
     }
 
-    /** Returns every name through which a statement can write a declared table, without schema names. */
+    /**
+     * Returns every name through which a statement may write a declared table: the table's own name, its views and
+     * synonyms, and the tables that its foreign keys refer to. The names have no schema prefix.
+     */
     public static Set<String> relevantNames(DeclaredTables tables, Schema schema) {
         Set<String> names = new HashSet<>(tables.names());
         TableResolver resolver = new TableResolver(tables, List.of(), schema);

@@ -13,10 +13,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The protected tables whose names occur in the same statement as a write verb such as UPDATE. They are found by
- * scanning words, for text that cannot be parsed.
+ * An estimate of what a text writes, for text that cannot be parsed. It is made by scanning the words of the text.
  *
- * @param mayWrite whether the text has a write verb, executes other text, or is incomplete
+ * @param tables the declared tables whose names occur in the same statement as a write verb such as UPDATE
+ * @param mayWrite whether the text has a write verb, a keyword such as EXECUTE that runs other SQL, or a part that is
+ *     computed at run time
  */
 public record WriteMentions(Set<DeclaredTable> tables, boolean mayWrite) {
 
@@ -80,8 +81,9 @@ public record WriteMentions(Set<DeclaredTable> tables, boolean mayWrite) {
     }
 
     /**
-     * Returns the word, and also the parts that it may consist of. A {@code $} may belong to a name or to a dollar
-     * quote, as in {@code body$update}. Leading digits may belong to a name or be a separate number.
+     * Returns the word, followed by the separate words that it may consist of. For example, {@code body$update} may be
+     * one name, or the end of the dollar quote {@code $body$} followed by UPDATE. Likewise, {@code 1update} may be a
+     * name, or a number followed by UPDATE.
      */
     private static List<String> interpretations(String word) {
         if (word.indexOf('$') < 0 && !Character.isDigit(word.charAt(0))) {

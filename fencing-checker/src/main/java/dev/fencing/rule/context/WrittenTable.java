@@ -6,10 +6,11 @@ import dev.fencing.table.TableName;
 import java.util.Optional;
 
 /**
- * A declared table as a statement sees it, which may be through a view, a synonym or a former name.
+ * A declared table that a statement writes, with the names that the statement uses for it. These may differ from the
+ * declared names if the statement writes through a view, a synonym or a former name of the table.
  *
- * @param name the name that the statement uses
- * @param epochColumn the name under which the statement sees the epoch column; empty if a view hides the column
+ * @param name the table name in the statement
+ * @param epochColumn the name of the epoch column in that table or view; empty if a view hides the column
  */
 public record WrittenTable(DeclaredTable declared, TableName name, Optional<String> epochColumn) {
 

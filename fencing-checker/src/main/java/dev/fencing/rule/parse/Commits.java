@@ -14,7 +14,10 @@ public final class Commits {
         return sql.statements().stream().map(Statement::tokens).anyMatch(Commits::mayCommit);
     }
 
-    /** MySQL also commits implicitly on BEGIN, START TRANSACTION and DDL, except for temporary tables. */
+    /**
+     * Whether a statement may commit. Besides COMMIT and its synonym END, this covers the implicit commits of MySQL:
+     * BEGIN, START TRANSACTION, setting {@code autocommit}, and DDL other than for temporary tables.
+     */
     private static boolean mayCommit(Tokens statement) {
         boolean control = Stream.of("COMMIT", "END", "START").anyMatch(verb -> statement.is(0, verb))
                 || (statement.is(0, "BEGIN") && statement.size() <= 2);

@@ -26,17 +26,18 @@ public record Placeholders(int count, int beforeGaps, int afterGaps) {
         int firstGap = Integer.MAX_VALUE;
         int lastGap = 0;
         boolean pastTable = false;
-        boolean operand = false;
+        boolean afterOperator = false;
         for (Token token : statement.tokens().list()) {
+            // Unknown text before the first of these keywords is assumed to be a table name, and so is not a gap.
             pastTable |= token.is("SET") || token.is("WHERE") || token.is("VALUES");
             if (token.kind() == TokenKind.PARAMETER && (token.value().isEmpty() || names.add(token.value()))) {
                 count++;
-            } else if (token.kind() == TokenKind.HOLE && pastTable && !operand) {
+            } else if (token.kind() == TokenKind.HOLE && pastTable && !afterOperator) {
                 firstGap = Math.min(firstGap, count);
                 lastGap = count;
             }
             // Unknown text after an operator, as in "id = " + id, is assumed to be one literal without parameters.
-            operand = token.kind() == TokenKind.SYMBOL && !"(),".contains(token.value());
+            afterOperator = token.kind() == TokenKind.SYMBOL && !"(),".contains(token.value());
         }
         return names.isEmpty()
                 ? new Placeholders(count, Math.min(firstGap, count), count - lastGap)

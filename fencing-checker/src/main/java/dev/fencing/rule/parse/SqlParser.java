@@ -67,11 +67,12 @@ public final class SqlParser {
     }
 
     /**
-     * A string with its source positions. Findings and edits point into the source, so equal strings at different
-     * positions cannot share a parse.
+     * The cache key: a string with its source positions. Findings and edits point into the source file, so equal
+     * strings at different positions cannot share a parse.
      *
-     * @param runs the mapping from the string to the source file. Each range of characters has three numbers: its
-     *     offset in the string, its offset in the file, and 1 if it is copied verbatim from the file or else 0
+     * @param runs where the string's characters are in the source file. There are three numbers for each range of
+     *     characters: its offset in the string, its offset in the file, and a flag that is 1 if the range appears
+     *     unchanged in the file, and 0 if not (as for a decoded escape)
      */
     private record Key(String text, List<Integer> runs) {
 

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Tells the Java analysis what kind of statement a SQL string starts with. Leading comments are skipped. The <em>main
- * verb</em> is the first keyword, or the keyword after a WITH clause, such as UPDATE in {@code WITH s AS (SELECT …)
- * UPDATE …}.
+ * Determines what kind of statement a SQL string starts with, for the Java analysis. Leading comments are skipped. The
+ * <em>main verb</em> is the first keyword, or the keyword after a WITH clause, such as UPDATE in {@code WITH s AS
+ * (SELECT …) UPDATE …}.
  */
 public final class StatementKinds {
 
@@ -19,7 +19,10 @@ public final class StatementKinds {
 
     private StatementKinds() {}
 
-    /** A quick test that needs no parsing. If it is false, {@link #isTableQuery} is false too. */
+    /**
+     * Whether a string starts with SELECT, WITH, FROM or a comment. Call this before {@link #isTableQuery}, to avoid
+     * parsing strings that cannot be queries.
+     */
     public static boolean mayBeQuery(String text) {
         return QUERY_START.matcher(text).lookingAt();
     }
