@@ -29,3 +29,7 @@ DELETE FROM ledger
 -- expect: UnfencedWrite
 DELETE FROM ledger
  WHERE EXISTS (SELECT 1 FROM jobs FOR SYSTEM_TIME ALL WHERE id = :job AND lease_epoch = :epoch LOCK IN SHARE MODE);
+
+-- IS NOT TRUE applies to the comparison, so this finds every other job with the same epoch.
+-- expect: UnfencedWrite
+DELETE FROM ledger WHERE EXISTS (SELECT 1 FROM jobs WHERE id = :job IS NOT TRUE AND lease_epoch = :epoch FOR SHARE);

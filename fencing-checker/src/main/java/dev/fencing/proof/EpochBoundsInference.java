@@ -93,11 +93,8 @@ public final class EpochBoundsInference {
             return compared(comparison, truth);
         }
         if (expression instanceof BooleanExpression.Distinction distinction) {
-            // "epoch IS NOT DISTINCT FROM :epoch" is the same as "epoch = :epoch", because the claim's epoch is never
-            // NULL. "IS DISTINCT FROM" gives no bound on the row's epoch.
-            return distinction.equal() == truth
-                    ? compared(distinction.asComparison(true), true)
-                    : EpochBounds.nothing();
+            // "IS DISTINCT FROM" gives no bound on the row's epoch.
+            return distinction.equal() == truth ? notDistinct(distinction) : EpochBounds.nothing();
         }
         if (expression instanceof BooleanExpression.NullTest test) {
             return nullTested(test, truth);
@@ -131,6 +128,15 @@ public final class EpochBoundsInference {
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * {@code epoch IS NOT DISTINCT FROM :epoch} is the same as {@code epoch = :epoch}, because the claim's epoch is
+     * never NULL. With any other value, the test also holds if both sides are NULL.
+     */
+    private EpochBounds notDistinct(BooleanExpression.Distinction distinction) {
+        EpochBounds facts = compared(distinction.asComparison(true), true);
+        return facts.equal().isEmpty() ? facts.orUnknown() : facts;
     }
 
     private EpochBounds all(List<BooleanExpression> parts, boolean truth) {
@@ -180,8 +186,15 @@ public final class EpochBoundsInference {
     }
 
     private EpochBounds epoch(Operator operator, Operand epoch, Operand other) {
-        EpochBounds facts =
-                scope.isEpoch(withoutCast(epoch.term())) ? EpochBounds.epochIsNotNull() : EpochBounds.nothing();
+        // A comparison with a single value is NULL for a NULL epoch. That does not hold for every right side:
+        // "epoch < ALL (subquery)" is true if the subquery returns no row.
+        boolean singleValue = other.epoch().isPresent()
+                || other.term() instanceof Term.Numeral
+                || other.term() instanceof Term.Parameter
+                || other.term() instanceof Term.Column;
+        EpochBounds facts = singleValue && scope.isEpoch(withoutCast(epoch.term()))
+                ? EpochBounds.epochIsNotNull()
+                : EpochBounds.nothing();
         return switch (operator) {
             case LESS -> facts.and(bound(Strength.OLDER, other));
             case LESS_OR_EQUAL -> facts.and(bound(Strength.AT_MOST, other));

@@ -143,7 +143,13 @@ final class BooleanExpressionParser {
     private BooleanExpression comparison(int from, int to) {
         int operator = -1;
         int between = -1;
+        boolean compares = false;
         for (int i = from; i < to; i = tokens.next(i)) {
+            if (compares && isPostfixTest(i, to)) {
+                // In a < b IS NOT TRUE, the test applies to the whole comparison, and not to b.
+                return opaque(from, to);
+            }
+            compares |= isComparison(tokens.get(i)) || tokens.isAny(i, "BETWEEN", "DISTINCT");
             if (isComparison(tokens.get(i))) {
                 if (operator >= 0) {
                     return opaque(from, to);
@@ -167,6 +173,11 @@ final class BooleanExpressionParser {
                     tokens.part(from, operator), kind.get(), tokens.part(operator + 1, to));
         }
         return between >= 0 ? between(from, between, to) : distinct(from, to).orElseGet(() -> nullTest(from, to));
+    }
+
+    /** Whether the token is IS, or PostgreSQL's ISNULL or NOTNULL at the end of the range. */
+    private boolean isPostfixTest(int i, int to) {
+        return tokens.mayBeKeyword(i) && (tokens.is(i, "IS") || (i == to - 1 && tokens.isAny(i, "ISNULL", "NOTNULL")));
     }
 
     /** Parses {@code a IS [NOT] DISTINCT FROM b}. */

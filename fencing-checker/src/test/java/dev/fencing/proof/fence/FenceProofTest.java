@@ -214,6 +214,23 @@ class FenceProofTest {
                 .isNotInstanceOf(Verdict.Fenced.class);
     }
 
+    /** In MySQL, GREATEST returns NULL for a NULL epoch, which leaves the row open to older claims. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "writer_epoch < :epoch IS NOT FALSE",
+                "writer_epoch <=> quantity",
+                "writer_epoch < ALL (SELECT lease_epoch FROM jobs)",
+                "NOT writer_epoch >= ANY (SELECT lease_epoch FROM jobs)"
+            })
+    void greatestStoresNoEpochIfTheConditionHoldsForNull(String test) {
+        String update =
+                "UPDATE inventory SET writer_epoch = GREATEST(writer_epoch, :epoch) WHERE COALESCE(writer_epoch, 0) < :epoch AND ";
+
+        assertThat(ProofFixture.STRICT.in("mysql").verdict(update + test)).isInstanceOf(Verdict.NotFromClaim.class);
+        fenced(ProofFixture.STRICT.in("mysql"), update + "writer_epoch >= 0");
+    }
+
     @Test
     void rowWithNullEpochMayBeBackfilled() {
         fenced(ProofFixture.STRICT, "UPDATE inventory SET writer_epoch = 0 WHERE writer_epoch IS NULL");

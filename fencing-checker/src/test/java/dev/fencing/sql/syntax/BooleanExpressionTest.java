@@ -17,6 +17,11 @@ final class BooleanExpressionTest {
             CASE WHEN a OR b THEN 1 END = 1      ; Comparison
             a IS NOT DISTINCT FROM b             ; Distinction
             a < 1 || b < 2                       ; Or(Comparison, Comparison)
+            a < b IS NOT FALSE                   ; Opaque
+            a < b ISNULL                         ; Opaque
+            a < ISNULL(b, 0)                     ; Comparison
+            a BETWEEN 1 AND 2 IS NULL            ; Opaque
+            a IS NOT DISTINCT FROM b IS FALSE    ; Opaque
             a < 1 XOR b                          ; Opaque
             (a < 1 AND b                         ; Opaque
             (SELECT a OR b)                      ; Opaque
