@@ -12,8 +12,6 @@ public interface Dialect {
     /** Returns the dialect's name in options and reports, such as {@code postgresql}, {@code mysql} or {@code auto}. */
     String id();
 
-    // ---- comments
-
     /** Whether block comments nest. */
     default boolean nestsComments() {
         return false;
@@ -33,8 +31,6 @@ public interface Dialect {
     default boolean runsExecutableComments() {
         return false;
     }
-
-    // ---- strings and names
 
     /** Whether a backslash is an escape character in every string. */
     default boolean backslashEscapes() {
@@ -103,8 +99,6 @@ public interface Dialect {
     default boolean colonTriggerRows() {
         return false;
     }
-
-    // ---- statements
 
     /** Returns the command-line client, such as psql, whose commands a script may contain. */
     default ClientCommands clientCommands() {
@@ -200,8 +194,6 @@ public interface Dialect {
     default String nextEpoch(String column) {
         return column + " + 1";
     }
-
-    // ---- schema
 
     /** Whether changing a column's type drops NOT NULL unless it is repeated. */
     default boolean redefiningForgetsNotNull() {

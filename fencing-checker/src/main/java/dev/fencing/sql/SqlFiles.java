@@ -17,7 +17,7 @@ public final class SqlFiles {
      *
      * @param name the file name, with or without its directory
      */
-    public static boolean isOne(String name) {
+    public static boolean hasSqlExtension(String name) {
         return EXTENSIONS.contains(name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT));
     }
 }

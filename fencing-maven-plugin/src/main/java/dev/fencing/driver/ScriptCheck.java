@@ -51,15 +51,15 @@ final class ScriptCheck {
     }
 
     private static CheckResult of(SqlSource script, FenceChecker checker) {
-        boolean binds =
-                SqlFiles.isOne(script.path()) || BINDING.matcher(script.path()).find();
+        boolean binds = SqlFiles.hasSqlExtension(script.path())
+                || BINDING.matcher(script.path()).find();
         CommentStyle style = isOneLineCommand(script) ? CommentStyle.SHELL : CommentStyle.SQL;
         return InternalAccess.engine(checker)
                 .script(script, binds ? new SqlOrigin.Script(style) : new SqlOrigin.Command(style));
     }
 
     private static boolean isOneLineCommand(SqlSource script) {
-        if (SqlFiles.isOne(script.path()) || script.text().length() > LONGEST_COMMAND) {
+        if (SqlFiles.hasSqlExtension(script.path()) || script.text().length() > LONGEST_COMMAND) {
             return false;
         }
         String text = script.text().text();

@@ -88,7 +88,7 @@ enum FileKind {
         String name = String.valueOf(file.getFileName());
         String extension = extension(name);
         return CODE_EXTENSIONS.containsKey(extension)
-                || SqlFiles.isOne(name)
+                || SqlFiles.hasSqlExtension(name)
                 || DATA_EXTENSIONS.contains(extension)
                 || (!NON_EXECUTABLE_EXTENSIONS.contains(extension)
                         && SHEBANG.matcher(head(file).orElse("")).lookingAt());

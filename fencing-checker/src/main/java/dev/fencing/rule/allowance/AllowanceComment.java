@@ -63,13 +63,15 @@ public record AllowanceComment(
     }
 
     /**
-     * Does the same as {@link Matcher#find(int)}, but tries the pattern only at an {@code f} or {@code F}. The JDK's
+     * Does the same as {@link Matcher#find(int)}, but tries the pattern only where {@code fenc} occurs. The JDK's
      * search is slow for a pattern that ignores case.
      */
     private static boolean find(Matcher keyword, Chars text, int from) {
-        for (int at = from; at < text.length(); at++) {
+        for (int at = from, length = text.length(); at < length; at++) {
             char c = text.charAt(at);
-            if ((c == 'f' || c == 'F') && keyword.region(at, text.length()).lookingAt()) {
+            if ((c == 'f' || c == 'F')
+                    && text.regionMatches(true, at, "fenc", 0, 4)
+                    && keyword.region(at, text.length()).lookingAt()) {
                 return true;
             }
         }

@@ -44,7 +44,7 @@ final class ChangelogParser {
     }
 
     private Optional<DocumentNode> read(TextFile file) {
-        if (SqlFiles.isOne(file.name())) {
+        if (SqlFiles.hasSqlExtension(file.name())) {
             return Optional.of(FormattedSql.read(file, ledger));
         }
         if (file.extension().equals("xml")) {

@@ -65,7 +65,7 @@ public final class ScriptIncludes {
             if (isCertain || path.indexOf('.') > 0 || path.contains("/")) {
                 Optional<Path> target = find(file, path).or(() -> find(file, path + ".sql"));
                 target.ifPresent(found::add);
-                if (target.isEmpty() && (isCertain || SqlFiles.isOne(path))) {
+                if (target.isEmpty() && (isCertain || SqlFiles.hasSqlExtension(path))) {
                     ledger.unread(Region.line(file, sql.sourceOffset(command.start()), "--")
                             .missing("The script " + path));
                 }

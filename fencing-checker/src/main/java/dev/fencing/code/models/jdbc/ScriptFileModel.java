@@ -44,7 +44,7 @@ public record ScriptFileModel(MethodState body, Evaluator evaluator) implements 
         }
         boolean read = name instanceof Value.Text text
                 && Expansion.of(text.text()).stream()
-                        .allMatch(each -> SqlFiles.isOne(each.atUse().text()));
+                        .allMatch(each -> SqlFiles.hasSqlExtension(each.atUse().text()));
         return Optional.of(new Value.Text(
                 read
                         ? new TextExpression.Nothing()
@@ -84,6 +84,6 @@ public record ScriptFileModel(MethodState body, Evaluator evaluator) implements 
                 .map(Annotation::values)
                 .flatMap(values -> values.values().stream())
                 .anyMatch(value -> value instanceof Expression.Text text
-                        && SqlFiles.isOne(text.text().text()));
+                        && SqlFiles.hasSqlExtension(text.text().text()));
     }
 }
