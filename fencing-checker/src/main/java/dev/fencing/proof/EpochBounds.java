@@ -118,9 +118,8 @@ public record EpochBounds(
     }
 
     /**
-     * Weakens what a false comparison proves, for the case that it is false or NULL, as in the ELSE branch of
-     * {@code CASE WHEN epoch >= :epoch}. The row's epoch may then be NULL, so only its upper bounds are kept, without
-     * those that depend on the sequence number.
+     * Returns the facts that still hold if the row's epoch may also be NULL, as in the ELSE branch of {@code CASE WHEN
+     * epoch >= :epoch}. Only the upper bounds on the epoch remain, without those that also compare the sequence column.
      */
     EpochBounds orUnknown() {
         Map<String, Bound> certain = new LinkedHashMap<>(bounds);

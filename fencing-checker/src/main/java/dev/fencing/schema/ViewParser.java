@@ -54,8 +54,9 @@ final class ViewParser {
     }
 
     /**
-     * Returns the writable SELECTs of the subqueries and CTEs that a view selects from, at any depth. Their columns are
-     * not followed, so a write through them cannot be proved to be fenced.
+     * Returns the tables that a write to the view can reach through its subqueries and CTEs, such as {@code t} in
+     * {@code SELECT * FROM (SELECT * FROM t) s}. The view's columns are not mapped to those of such a table, so the
+     * view counts as lacking its epoch column.
      */
     private static List<ViewQuery> subqueries(Query view, Dialect dialect) {
         List<ViewQuery> found = new ArrayList<>();

@@ -44,10 +44,13 @@ final class UpdateCountInterpreter {
     }
 
     /**
-     * Runs an upsert on MySQL or MariaDB, and finds its outcome from the row's epoch. The row is read before the write
-     * as well as after it, because it may already have the token's epoch. The first read needs no lock, since only this
-     * claim can have stored that epoch, and locking a missing row would block other inserts. A newer epoch in that read
-     * may still be rolled back, so the write itself checks for one.
+     * Runs an upsert on MySQL or MariaDB, whose update count does not show whether it was applied. The upsert counts as
+     * applied if the row has the token's epoch afterwards. An earlier write of the same claim would look the same, so
+     * the row is also read beforehand.
+     *
+     * <p>That first read needs no lock, since only this claim can have stored its epoch, and locking a missing row
+     * would block other inserts. If it shows a newer epoch, the upsert still runs, because that epoch may yet be rolled
+     * back.
      */
     private WriteOutcome runWithAmbiguousCount() throws SQLException {
         FencedRows row = statement.rows().get(0);

@@ -163,7 +163,7 @@ final class ParseContext {
         procedural = true;
     }
 
-    /** Changes the scope without entering procedural code. */
+    /** Sets the scope of the writes that follow. Unlike {@link #enter}, it does not start a routine body or block. */
     void setScope(WriteScope other) {
         writeScope = other;
     }
