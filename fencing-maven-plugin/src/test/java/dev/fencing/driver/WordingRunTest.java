@@ -102,6 +102,18 @@ class WordingRunTest extends CheckedFolder {
     }
 
     @Test
+    void instructionsForAMapperUseAMapperParameter() throws IOException {
+        // The statement is too long to be shown in corrected form.
+        write("db/m.xml", """
+                <mapper namespace="m">
+                  <update id="a">UPDATE inventory SET note = '%s' WHERE sku = #{sku}</update>
+                </mapper>
+                """.formatted("x".repeat(2_000)));
+
+        assertThat(only(config()).remedy()).contains("Add to its condition: writer_epoch &lt; #{epoch}");
+    }
+
+    @Test
     void aFixIsEscapedInAScriptAnnotationButNotInAPlainOne() throws IOException {
         write("src/StockMapper.java", """
                 import dev.fencing.annotations.*;

@@ -2,6 +2,7 @@ package dev.fencing.rule.fix;
 
 import dev.fencing.proof.fence.Verdict;
 import dev.fencing.rule.Edit;
+import dev.fencing.rule.Notation;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.context.WrittenTable;
 import dev.fencing.rule.message.Advice;
@@ -45,7 +46,7 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
         return withoutClaim(table.name())
                 .map(diagnostic::withAdvice)
                 .or(() -> withVerifiedFix(diagnostic, Fixes.of(write, renamed, verdict, origin, dialect()), isFenced))
-                .orElseGet(() -> inRoutine(diagnostic));
+                .orElseGet(() -> withEpochParameter(diagnostic));
     }
 
     /**
@@ -76,7 +77,7 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
                 : withoutClaim(table.name())
                         .map(diagnostic::withAdvice)
                         .or(corrected)
-                        .orElseGet(() -> inRoutine(diagnostic));
+                        .orElseGet(() -> withEpochParameter(diagnostic));
     }
 
     /**
@@ -84,7 +85,7 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
      * is told to stop the workers, and a stored routine to take the epoch as a parameter.
      */
     public Diagnostic adapt(Diagnostic diagnostic, TableName table) {
-        return withoutClaim(table).map(diagnostic::withAdvice).orElseGet(() -> inRoutine(diagnostic));
+        return withoutClaim(table).map(diagnostic::withAdvice).orElseGet(() -> withEpochParameter(diagnostic));
     }
 
     /** Returns the advice for a script or migration that cannot receive an epoch, and so needs an allowance. */
@@ -94,10 +95,14 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
                 : Optional.empty();
     }
 
-    private Diagnostic inRoutine(Diagnostic diagnostic) {
-        return write.writeScope().kind() == WriteScope.Kind.ROUTINE
-                ? diagnostic.withAdvice(
-                        Messages.inRoutine(diagnostic.advice(), dialect().parameter("epoch")))
+    /** Writes the epoch in the instructions as a parameter of the enclosing routine, or as a MyBatis parameter. */
+    private Diagnostic withEpochParameter(Diagnostic diagnostic) {
+        if (write.writeScope().kind() == WriteScope.Kind.ROUTINE) {
+            return diagnostic.withAdvice(
+                    Messages.inRoutine(diagnostic.advice(), dialect().parameter("epoch")));
+        }
+        return origin.notation() == Notation.MAPPER
+                ? diagnostic.withAdvice(diagnostic.advice().withEpoch(origin.placeholder()))
                 : diagnostic;
     }
 
