@@ -3,7 +3,7 @@ package dev.fencing.proof;
 import dev.fencing.sql.Tokens;
 import dev.fencing.table.TableName;
 import dev.fencing.table.Wording;
-import dev.fencing.write.Parts;
+import dev.fencing.write.CompositeValues;
 import dev.fencing.write.TableReference;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
@@ -153,9 +153,9 @@ public record Scope(
     public Optional<List<Tokens>> derivedValues(String row, String column) {
         Map<String, List<Tokens>> columns = derived.getOrDefault(row, Map.of());
         return Optional.ofNullable(columns.get(column))
-                .or(() -> Optional.ofNullable(columns.get(Parts.EVERY))
+                .or(() -> Optional.ofNullable(columns.get(CompositeValues.EVERY))
                         .map(rows -> rows.stream()
-                                .map(whole -> Parts.of(whole, column))
+                                .map(whole -> CompositeValues.member(whole, column))
                                 .toList()));
     }
 

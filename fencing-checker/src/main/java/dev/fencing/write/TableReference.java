@@ -30,9 +30,9 @@ public record TableReference(
             if (column.name().equals(columnName)) {
                 return Optional.of(column.values());
             }
-            if (column.name().equals(Parts.EVERY)) {
+            if (column.name().equals(CompositeValues.EVERY)) {
                 every = Optional.of(column.values().stream()
-                        .map(whole -> Parts.of(whole, columnName))
+                        .map(whole -> CompositeValues.member(whole, columnName))
                         .toList());
             }
         }

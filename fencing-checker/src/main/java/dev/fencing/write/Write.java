@@ -138,10 +138,11 @@ public sealed interface Write {
          * @param items the expressions of its select list; empty if the list contains {@code *}, or differs between the
          *     branches of a UNION
          * @param from the tables that it reads
-         * @param apart whether {@code items} come from a VALUES list outside the query, as in Oracle's {@code INSERT
-         *     ALL INTO t VALUES (…) SELECT …}
+         * @param itemsOutside whether {@code items} come from a VALUES list outside the query, as in Oracle's
+         *     {@code INSERT ALL INTO t VALUES (…) SELECT …}
          */
-        record Query(Tokens query, List<Tokens> items, List<TableReference> from, boolean apart) implements Source {
+        record Query(Tokens query, List<Tokens> items, List<TableReference> from, boolean itemsOutside)
+                implements Source {
 
             public Query {
                 items = List.copyOf(items);

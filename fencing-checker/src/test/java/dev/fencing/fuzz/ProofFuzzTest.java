@@ -28,13 +28,13 @@ class ProofFuzzTest {
         for (Statement statement : Statements.split(source.text(), source.dialect())) {
             for (Write write : WriteFinder.writesIn(statement, source.dialect())) {
                 if (write instanceof Write.ToTable known) {
-                    judge(known);
+                    prove(known);
                 }
             }
         }
     }
 
-    private static void judge(Write.ToTable write) {
+    private static void prove(Write.ToTable write) {
         DECLARED.fenced().forEach(table -> FenceProof.prove(write, table, ProofRules.SCRIPT, DECLARED));
         DECLARED.claims().forEach(table -> ClaimProof.check(write, table, ProofRules.SCRIPT));
     }

@@ -154,43 +154,40 @@ public final class JavaSources {
         return read.stream().map(unseen::in).reduce(CheckResult.empty(), CheckResult::and);
     }
 
-    /** Checks queries that mapping files hold and that write entities. */
+    /** Checks the JPQL and HQL writes in mapping files. */
     public CheckResult checkQueries(List<SqlSource> queries, Declarations declarations, LocalDate today) {
-        MappedQueries judge = new MappedQueries(module, declarations, today);
-        return queries.stream().map(judge::check).reduce(CheckResult.empty(), CheckResult::and);
+        MappedQueries rules = new MappedQueries(module, declarations, today);
+        return queries.stream().map(rules::check).reduce(CheckResult.empty(), CheckResult::and);
     }
 
-    /**
-     * Checks texts that a program looks up by their names, and of which nobody knows whether they name tables or
-     * entities.
-     */
+    /** Checks the statements that a program looks up by name, which may be SQL or JPQL. */
     public CheckResult checkLookedUp(
             List<SqlSource> texts, Declarations declarations, FenceChecker checker, LocalDate today) {
-        MappedQueries judge = new MappedQueries(module, declarations, today);
+        MappedQueries rules = new MappedQueries(module, declarations, today);
         return SharedAllowances.of(
                 texts,
                 texts.stream()
-                        .map(text -> judge.checkEither(text, checker.mapper(text, Optional.empty(), Notation.SQL)))
+                        .map(text -> rules.checkEither(text, checker.mapper(text, Optional.empty(), Notation.SQL)))
                         .toList());
     }
 
-    /** Checks what the classes that mapping files map hand on to others. */
+    /** Checks the cascades that mapping files declare. */
     public CheckResult checkRelations(List<MappedClass> mapped, Declarations declarations, LocalDate today) {
-        MappedRelations judge = new MappedRelations(module, declarations, today);
-        return mapped.stream().map(judge::check).reduce(CheckResult.empty(), CheckResult::and);
+        MappedRelations rules = new MappedRelations(module, declarations, today);
+        return mapped.stream().map(rules::check).reduce(CheckResult.empty(), CheckResult::and);
     }
 
-    /** Of such queries, those that write an entity whose class is not among the files: nobody can judge them. */
+    /** Returns the queries that cannot be checked, because the class of the entity that they write is missing. */
     public List<SqlSource> ofUnknownEntities(List<SqlSource> queries, Declarations declarations, LocalDate today) {
-        MappedQueries judge = new MappedQueries(module, declarations, today);
-        return queries.stream().filter(query -> !judge.isKnown(query)).toList();
+        MappedQueries rules = new MappedQueries(module, declarations, today);
+        return queries.stream().filter(query -> !rules.isKnown(query)).toList();
     }
 
     /**
      * Checks all files together.
      *
      * @param declarations all tables that are declared, those of these files among them
-     * @param checker judges the text that is found; it may know a schema
+     * @param checker checks the SQL that is found; it may know a schema
      * @param today the day on which allowances must still hold
      * @param answering the methods, by their fully qualified names, of which mapper files hold the text, and whose
      *     result says whether it was fenced out

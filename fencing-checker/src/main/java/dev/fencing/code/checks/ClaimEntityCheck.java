@@ -78,7 +78,7 @@ public final class ClaimEntityCheck {
         for (Member member : graph.members(file)) {
             for (EntityChanges.Site site : orm.changesIn(member)) {
                 Change change = site.origin().change();
-                // An entity that this code has just saved is judged where it is saved.
+                // An entity that this code has just saved is checked where it is saved.
                 if (site.origin().source() != Change.Source.SAVED) {
                     claimed.stream()
                             .filter(each -> each.entity().tracked()

@@ -169,16 +169,16 @@ final class RowCondition {
      * Returns the states in which the time {@code earlier} can be before the time {@code later}. States are ruled out
      * only if this is an expiry test, such as {@code lease_until < now()}.
      *
-     * @param apart whether the condition also requires a gap between those times, as in {@code now() - locked_at >
-     *     :timeout}
+     * @param requiresGap whether the condition also requires a gap between those times, as in {@code now() - locked_at
+     *     > :timeout}
      */
-    private Predicate<RowState> expired(Tokens earlier, Tokens later, boolean apart, boolean orUnknown) {
+    private Predicate<RowState> expired(Tokens earlier, Tokens later, boolean requiresGap, boolean orUnknown) {
         RelativeTime lease = RelativeTimeParser.parse(earlier, scope, this::isLease);
         if (!lease.isLeaseOrLater()) {
             return ANY;
         }
         RelativeTime time = RelativeTimeParser.parse(later, scope, this::isLease);
-        boolean timeout = apart || lease.hasDuration() || (time.hasDuration() && !time.mayBeLater());
+        boolean timeout = requiresGap || lease.hasDuration() || (time.hasDuration() && !time.mayBeLater());
         // A comparison with a time that the application passes counts as an expiry test, except in SET lease = :until
         // WHERE lease < :until, which only keeps the lease from getting shorter.
         boolean byCaller =

@@ -10,7 +10,7 @@ import dev.fencing.sql.syntax.Query;
 import dev.fencing.sql.syntax.Select;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
-import dev.fencing.write.Parts;
+import dev.fencing.write.CompositeValues;
 import dev.fencing.write.TableReference;
 import dev.fencing.write.Write;
 import java.util.ArrayList;
@@ -92,7 +92,7 @@ public final class InsertProof {
         Optional<List<Select>> branches = Query.of(query.query())
                 .knownBranches()
                 .map(each -> each.size() == 1 ? expandStar(each.get(0), query.from()) : each);
-        return query.apart()
+        return query.itemsOutside()
                 ? branches.map(each -> each.stream()
                         .map(branch -> branch.withValues(query.items()))
                         .toList())
@@ -110,7 +110,7 @@ public final class InsertProof {
         int count = columns.isEmpty() ? 0 : columns.get(0).values().size();
         boolean known = columns.stream()
                 .allMatch(column ->
-                        column.values().size() == count && !column.name().equals(Parts.EVERY));
+                        column.values().size() == count && !column.name().equals(CompositeValues.EVERY));
         if (count == 0 || !known) {
             return List.of(select);
         }

@@ -2,7 +2,7 @@ package dev.fencing.write.parse;
 
 import dev.fencing.sql.Token;
 import dev.fencing.sql.Tokens;
-import dev.fencing.write.Parts;
+import dev.fencing.write.CompositeValues;
 import dev.fencing.write.TableReference;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,7 @@ final class ColumnSubstitution {
                 return value.get();
             }
             if (value.isPresent()) {
-                result.addAll(Parts.enclosed(value.get()));
+                result.addAll(CompositeValues.enclosed(value.get()));
             } else {
                 result.addAll(expression.list().subList(i, end));
             }

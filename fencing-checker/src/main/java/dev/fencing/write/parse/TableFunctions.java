@@ -5,7 +5,7 @@ import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.ObjectName;
 import dev.fencing.sql.syntax.TableSource;
 import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.write.Parts;
+import dev.fencing.write.CompositeValues;
 import dev.fencing.write.TableReference;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +66,7 @@ final class TableFunctions {
         List<String> defaults = DEFAULT_COLUMNS.getOrDefault(function, List.of());
         List<TableReference.Column> found = new ArrayList<>();
         for (int i = 0; i < defaults.size(); i++) {
-            Tokens part = Parts.of(arguments.get(0), defaults.get(i));
+            Tokens part = CompositeValues.member(arguments.get(0), defaults.get(i));
             found.add(new TableReference.Column(i < names.size() ? names.get(i) : defaults.get(i), List.of(part)));
             if (defaults.size() == 1 && names.isEmpty()) {
                 // If a function returns one column, its table alias also names that column: SELECT e FROM
@@ -82,7 +82,7 @@ final class TableFunctions {
      * parameter. Each name then refers to that member of {@code whole}.
      */
     static TableReference.Column wildcardColumn(Tokens whole) {
-        return new TableReference.Column(Parts.EVERY, List.of(whole));
+        return new TableReference.Column(CompositeValues.EVERY, List.of(whole));
     }
 
     /** Returns the columns of {@code unnest(a, b) t (x, y)}, where each array is one column. */
@@ -116,7 +116,7 @@ final class TableFunctions {
 
     private static List<TableReference.Column> memberColumns(Tokens whole, List<String> names) {
         return names.stream()
-                .map(name -> new TableReference.Column(name, List.of(Parts.of(whole, name))))
+                .map(name -> new TableReference.Column(name, List.of(CompositeValues.member(whole, name))))
                 .toList();
     }
 

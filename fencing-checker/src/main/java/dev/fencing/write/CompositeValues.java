@@ -11,15 +11,15 @@ import java.util.List;
  * array or a column of a table parameter. Whatever the kind of value, the member {@code epoch} of {@code :rows} is
  * represented as {@code json_extract(:rows, 'epoch')}, so that the proofs need to recognise only one form.
  */
-public final class Parts {
+public final class CompositeValues {
 
     /** The wildcard column name, which matches any column of a row. */
     public static final String EVERY = "*";
 
-    private Parts() {}
+    private CompositeValues() {}
 
     /** Returns {@code json_extract(whole, 'name')}, with the source position of {@code whole}. */
-    public static Tokens of(Tokens whole, String name) {
+    public static Tokens member(Tokens whole, String name) {
         List<Token> call = new ArrayList<>();
         call.add(new Token(TokenKind.WORD, whole.start(), whole.start(), "json_extract"));
         call.add(symbol("(", whole.start()));
