@@ -81,3 +81,9 @@ DELETE FROM inventory WHERE writer_epoch < :claimed;
 
 -- expect: EpochNotFromClaim
 DELETE FROM inventory WHERE writer_epoch < :archived;
+
+UPDATE jobs j SET status = 'claimed', lease_epoch = j.lease_epoch + 1 FROM archive new WHERE j.id = 7 AND j.status = 'due'
+RETURNING new.lease_epoch AS joined \gset
+
+-- expect: EpochNotFromClaim
+DELETE FROM inventory WHERE writer_epoch < :joined;

@@ -124,11 +124,11 @@ public final class Schema {
     }
 
     /**
-     * Returns the first table that a write to this name affects and that matches the predicate. The search starts at
-     * the name and follows views and synonyms. A write to a partition or an inheriting table also affects its parents,
-     * and a write to a parent affects its children.
+     * Returns the tables that a write to this name affects and that match the predicate. The search starts at the name
+     * and follows views and synonyms. A write to a partition or an inheriting table also affects its parents, and a
+     * write to a parent affects its children.
      */
-    public Optional<Reached> reached(TableName written, Predicate<Reached> predicate) {
+    public List<Reached> reached(TableName written, Predicate<Reached> predicate) {
         return search(written, predicate, new ArrayDeque<>());
     }
 
@@ -145,27 +145,29 @@ public final class Schema {
     }
 
     /**
-     * Searches the tables that a write to the name affects, breadth first. Entries that were not visited, because of a
-     * match or the depth limit, remain in {@code open}.
+     * Searches the tables that a write to the name affects, breadth first, and does not continue past a match. Entries
+     * beyond the depth limit remain in {@code open}.
      */
-    private Optional<Reached> search(TableName written, Predicate<Reached> predicate, Deque<Reached> open) {
-        Set<Object> seen = new HashSet<>();
+    private List<Reached> search(TableName written, Predicate<Reached> predicate, Deque<Reached> open) {
+        List<Reached> matches = new ArrayList<>();
+        Visits visits = new Visits();
         Set<Integer> ancestors = new HashSet<>();
         open.add(new Reached(written, Optional.empty(), Optional.empty()));
         // Allow one step more than the limit, because looking up the table for a name takes a step too.
         for (int depth = 0; depth <= Limit.ALIAS_DEPTH.value() + 1 && !open.isEmpty(); depth++) {
             for (int left = open.size(); left > 0; left--) {
-                Reached next = open.remove();
-                boolean isNew = seen.add(next.table().<Object>map(Table::id).orElse(next.name()));
-                if (isNew && (next.table().isPresent() || !follow(next, open)) && predicate.test(next)) {
-                    return Optional.of(next);
+                Reached next = visits.admit(open.remove()).orElse(null);
+                if (next == null || (next.table().isEmpty() && follow(next, open))) {
+                    continue;
                 }
-                if (isNew && next.table().isPresent()) {
+                if (predicate.test(next)) {
+                    matches.add(next);
+                } else if (next.table().isPresent()) {
                     relatives(next, ancestors, open);
                 }
             }
         }
-        return Optional.empty();
+        return matches;
     }
 
     /**

@@ -10,6 +10,7 @@ import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.FencedTable;
 import dev.fencing.write.Assignment;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,8 +32,11 @@ final class DuplicateKeyProof {
     private final FencedTable table;
     private final EpochBoundsInference facts;
 
-    /** The columns that the assignments checked so far may have changed. Later assignments see the new values. */
-    private final List<String> changedColumns = new ArrayList<>();
+    /**
+     * For each column, how many of the assignments checked so far may have changed it. Later assignments see the new
+     * values.
+     */
+    private final Map<String, Long> changeCounts = new HashMap<>();
 
     DuplicateKeyProof(Scope scope, FencedTable table) {
         this.scope = scope;
@@ -70,7 +74,7 @@ final class DuplicateKeyProof {
             }
             changes.addAll(own);
             if (!own.isEmpty()) {
-                changedColumns.add(assignment.column());
+                changeCounts.merge(assignment.column(), 1L, Long::sum);
             }
         }
         if (changes.isEmpty()) {
@@ -173,7 +177,9 @@ final class DuplicateKeyProof {
                 read.add(condition.nameOf(condition.get(i)));
             }
         }
-        return changedColumns.stream().filter(read::contains).count();
+        return read.stream()
+                .mapToLong(column -> changeCounts.getOrDefault(column, 0L))
+                .sum();
     }
 
     /** Recognises {@code GREATEST(epoch, :epoch)}, which stores the claim's epoch only in rows with an older one. */

@@ -94,6 +94,7 @@ public final class TableResolver {
         return schema.reached(name, reached -> !declared(reached, schema).isEmpty()).stream()
                 .flatMap(reached -> declared(reached, schema).stream()
                         .map(table -> new WrittenTable(table, name, reached.shows(table.epochColumn()))))
+                .distinct()
                 .toList();
     }
 

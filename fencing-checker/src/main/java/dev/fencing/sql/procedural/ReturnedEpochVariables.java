@@ -69,6 +69,8 @@ final class ReturnedEpochVariables {
             returning = i;
         } else if (code.is(i, "INTO") && returning > 0) {
             incremented.ifPresent(counter -> recordTargets(counter, i));
+            // An UPDATE has one RETURNING clause. Ignoring further ones keeps the scan linear on malformed SQL.
+            incremented = Optional.empty();
         } else if (code.is(i, "LAST_INSERT_ID") && code.is(i + 1, "(") && code.is(i + 2, ")") && i > 1) {
             boolean assigns = code.is(i - 1, "=") || code.is(i - 1, ":=");
             lastInsertId.filter(counter -> assigns).ifPresent(counter -> tables.put(name(i - 2), counter.table()));

@@ -25,9 +25,12 @@ public record ReturningClause(List<SelectItem> items, Set<String> newRow) {
     public static ReturningClause at(TokenCursor code, int verb, int returning, int end) {
         Set<String> newRow = new HashSet<>(Set.of("new"));
         int afterTarget = code.find(verb, returning, "SET", "(", "USING", "SELECT", "VALUES");
-        for (int i = verb + 1; i < afterTarget; i++) {
-            if (code.isName(i)) {
+        for (int i = verb + 1; i < returning; i++) {
+            if (i < afterTarget && code.isName(i)) {
                 newRow.add(code.lowerCase(i));
+            } else if (code.is(i, "new") && !code.is(i + 1, ".")) {
+                // This may be the alias of a joined table, as in FROM archive new.
+                newRow.remove("new");
             }
         }
         return new ReturningClause(SelectItem.listOf(code.part(returning + 1, end)), newRow);
