@@ -128,8 +128,13 @@ public final class Schema {
      * and follows views and synonyms. A write to a partition or an inheriting table also affects its parents, and a
      * write to a parent affects its children.
      */
-    public List<Reached> reached(TableName written, Predicate<Reached> predicate) {
+    public List<Reached> allReached(TableName written, Predicate<Reached> predicate) {
         return search(written, predicate, new ArrayDeque<>());
+    }
+
+    /** Returns the first of the tables that {@link #allReached} returns. */
+    public Optional<Reached> reached(TableName written, Predicate<Reached> predicate) {
+        return allReached(written, predicate).stream().findFirst();
     }
 
     /**

@@ -91,7 +91,7 @@ public final class TableResolver {
         if (!direct.isEmpty() || !schema.knows(name)) {
             return direct.stream().map(WrittenTable::direct).toList();
         }
-        return schema.reached(name, reached -> !declared(reached, schema).isEmpty()).stream()
+        return schema.allReached(name, reached -> !declared(reached, schema).isEmpty()).stream()
                 .flatMap(reached -> declared(reached, schema).stream()
                         .map(table -> new WrittenTable(table, name, reached.shows(table.epochColumn()))))
                 .distinct()
