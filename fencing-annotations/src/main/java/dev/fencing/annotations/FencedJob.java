@@ -7,14 +7,14 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Runs a method of a Spring bean as a job: the runtime takes the named lease, runs the whole method in a fenced
- * transaction, and commits only if the lease is still held. The method may write tables that are declared with
- * {@link Fence#TRANSACTION}.
+ * Runs a method of a Spring bean as a job: the runtime takes the named lease, and every commit on the job's thread to
+ * the lease table's database succeeds only if the lease is still held. The method, and whatever it calls, may write
+ * tables that are declared with {@link Fence#TRANSACTION}. By default, the whole method runs in one transaction. With
+ * {@link Transactions#EACH}, it keeps the transactions that it has.
  *
  * <p>The method must be called through the bean's proxy, outside any transaction. It should read its inputs itself,
- * because values that were read before the lease was taken may be stale. Every exception rolls back and reaches the
- * caller unchanged, unless the lease was lost. {@code @Transactional} on the method or its class sets the isolation
- * level and the timeout; its {@code readOnly} and rollback rules are ignored.
+ * because values that were read before the lease was taken may be stale. Every exception reaches the caller unchanged,
+ * unless the lease was lost. A run that has lost its lease always throws.
  *
  * <p>Durations are written as in {@code 30s}, {@code 5m} or {@code PT1H}, and may be {@code ${property}} placeholders.
  */
@@ -43,6 +43,25 @@ public @interface FencedJob {
 
     /** What a call does if the name is taken. */
     IfTaken ifTaken() default IfTaken.SKIP;
+
+    /** Whether the method runs in one transaction or keeps its own. */
+    Transactions transactions() default Transactions.ONE;
+
+    /** The transactions of a job. Either way, each commit checks the lease. */
+    enum Transactions {
+        /**
+         * Runs the whole method in one transaction, which templates and {@code @Transactional} methods join. Every
+         * exception rolls it back. {@code @Transactional} on the method or its class sets the isolation level and the
+         * timeout; its {@code readOnly} and rollback rules are ignored.
+         */
+        ONE,
+
+        /**
+         * Begins no transaction and changes none, so the method commits where it would without the annotation. What a
+         * failed or superseded run has committed stays committed, so its steps must be safe to repeat.
+         */
+        EACH
+    }
 
     /** What a call does if the name of its job is taken. */
     enum IfTaken {
