@@ -8,19 +8,22 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.EnumSource.Mode;
 import org.springframework.util.FileSystemUtils;
 
 /** Command lines that a release accepted still run, and end with the same exit code. */
 final class ReleasedCommandsTest {
 
     /** Each line is an exit code and the arguments. The commands run in order, in a copy of the release's project. */
-    @Test
-    void everyCommandKeepsItsExitCode(@TempDir Path folder) throws IOException {
-        FileSystemUtils.copyRecursively(Release.SECOND.file("project"), folder);
+    @ParameterizedTest
+    @EnumSource(mode = Mode.EXCLUDE, names = "FIRST")
+    void everyCommandKeepsItsExitCode(Release release, @TempDir Path folder) throws IOException {
+        FileSystemUtils.copyRecursively(release.file("project"), folder);
 
-        for (String line : Release.SECOND.lines("commands.txt")) {
+        for (String line : release.lines("commands.txt")) {
             StringWriter output = new StringWriter();
             PrintWriter printed = new PrintWriter(output, true);
             int exit = Main.run(
@@ -30,11 +33,12 @@ final class ReleasedCommandsTest {
         }
     }
 
-    @Test
-    void theCommandsUseEveryReleasedOption() throws IOException {
-        List<String> commands = Release.SECOND.lines("commands.txt");
+    @ParameterizedTest
+    @EnumSource(mode = Mode.EXCLUDE, names = "FIRST")
+    void theCommandsUseEveryReleasedOption(Release release) throws IOException {
+        List<String> commands = release.lines("commands.txt");
 
-        assertThat(Release.SECOND.lines("options.txt")).allSatisfy(line -> {
+        assertThat(release.lines("options.txt")).allSatisfy(line -> {
             String[] words = line.split("[ =]", -1);
             assertThat(commands)
                     .anyMatch(command -> command.matches(". " + words[0] + "( .*)? " + words[1] + "( .*)?"));
