@@ -115,6 +115,11 @@ public final class CallGraph {
                                 == member.method().parameters().size());
     }
 
+    /** Returns the compiled classes that share the root package of a type. This searches the class path. */
+    public List<String> compiledBeside(String type) {
+        return module.outside().subtypes(Names.OBJECT, root(type));
+    }
+
     /** Returns the known subtypes of a type of the application. */
     Stream<String> subtypes(String type) {
         return !isApplication(type)

@@ -21,13 +21,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Checks that each Spring job starts through its proxy and outside any transaction. */
+/**
+ * Checks that each Spring job starts through its proxy and outside any transaction, and runs the other checks of jobs
+ * that need only the call graph.
+ */
 public final class JobStartCheck {
 
     private final OrmAnalysis orm;
     private final CallGraph graph;
     private final JobMethods jobs;
     private final JobStarts starts;
+    private final LostUpdateCheck lostUpdates;
     private final boolean isNeeded;
 
     public JobStartCheck(OrmAnalysis orm) {
@@ -35,6 +39,7 @@ public final class JobStartCheck {
         this.graph = orm.graph();
         this.jobs = new JobMethods(graph);
         this.starts = new JobStarts(graph);
+        this.lostUpdates = new LostUpdateCheck(orm);
         // A module can start another module's job without naming the runtime.
         this.isNeeded = graph.module().files().stream().anyMatch(file -> ThreadTransactions.isUsedIn(file.text()))
                 || (orm.hasTransactionFence() && graph.module().outside().exists(FencingRuntime.JOBS));
@@ -51,11 +56,14 @@ public final class JobStartCheck {
                     .filter(any -> !jobs.canBeProxied(member))
                     .ifPresent(annotation ->
                             findings.put(unproxied(member, annotation).in(file)));
+            new MergedTransactionsCheck(graph).check(member).ifPresent(problem -> findings.put(problem.in(file)));
+            lostUpdates.check(member, findings);
             TypedBody body = graph.body(member);
             for (Expression.Call call : body.syntax().calls()) {
                 checkProxy(body, call, findings);
                 starts.opener(body, call)
-                        .flatMap(opener -> starts.by(body, call).map(start -> inTransaction(body, call, opener, start)))
+                        .flatMap(opener ->
+                                starts.by(body, call, opener).map(start -> inTransaction(body, call, opener, start)))
                         .ifPresent(problem -> findings.put(problem.in(file)));
             }
         }
@@ -127,6 +135,7 @@ public final class JobStartCheck {
             case METHOD_ANNOTATION -> "the transaction of this @Transactional method";
             case CLASS_ANNOTATION -> "the transaction that @Transactional on the class opens";
             case TEMPLATE -> "the transaction of a TransactionTemplate";
+            case STEP -> "the transaction of a Spring Batch step";
             case JOB -> "a fenced transaction";
         };
         // A job that does several transactions, or is called by the method, cannot become the annotation.
@@ -141,6 +150,9 @@ public final class JobStartCheck {
             case CLASS_ANNOTATION ->
                 annotate + "annotate the method with @Transactional(propagation = Propagation.NOT_SUPPORTED).";
             case TEMPLATE -> "start the job after the template has returned.";
+            case STEP ->
+                "launch the whole batch job from a method with @FencedJob(transactions = FencedJob.Transactions.EACH),"
+                        + " which fences every step.";
             case JOB -> "start it after this transaction, or do its work in a @FencedWrite method.";
         };
         return new Problem(

@@ -5,6 +5,7 @@ import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.cfg.Taint;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.FencedEntities;
+import dev.fencing.code.models.mapping.VersionedEntities;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
@@ -38,8 +39,14 @@ import java.util.stream.Stream;
  */
 final class StaleInputCheck {
 
+    /**
+     * The expressions that depend on a read. If it returned entities with a version, {@code versioned} is their type:
+     * saving one of them fails if its row has changed since.
+     */
+    private record Stale(Taint taint, Optional<String> versioned) {}
+
     /** A call with stale arguments at these positions. {@code leased} is whether the callee runs under the lease. */
-    private record StaleCall(Callee callee, List<Integer> arguments, boolean leased) {}
+    private record StaleCall(Callee callee, List<Integer> arguments, boolean leased, Optional<String> versioned) {}
 
     private final ProgramIndex module;
     private final Declarations declarations;
@@ -64,7 +71,10 @@ final class StaleInputCheck {
         for (Expression read : calls(body)) {
             if (leased.stream().noneMatch(code -> code.contains(read.span())) && reads.isOne(body, read)) {
                 Taint taint = taint(body, Set.of(), Set.of(read.span()), leased);
-                stores(body, taint, leased).forEach(write -> report(body, read, write));
+                Optional<String> versioned = Optional.of(
+                                body.types().type(read).content().name())
+                        .filter(new VersionedEntities(module)::isVersioned);
+                stores(body, new Stale(taint, versioned), leased).forEach(write -> report(body, read, write));
             }
         }
     }
@@ -139,14 +149,21 @@ final class StaleInputCheck {
         return new Taint(code, variables, sources, clean);
     }
 
-    private Stream<Expression> stores(MethodState body, Taint taint, List<Span> leased) {
-        return calls(body).stream().filter(call -> {
-            boolean inside = leased.stream().anyMatch(code -> code.contains(call.span()));
-            return (inside && storesItself(body, call, taint)) || passesOn(body, call, taint, inside);
-        });
+    private Stream<Expression> stores(MethodState body, Stale stale, List<Span> leased) {
+        Predicate<Expression> inside = each -> leased.stream().anyMatch(code -> code.contains(each.span()));
+        Stream<Expression> calls = calls(body).stream()
+                .filter(call -> (inside.test(call) && storesItself(body, call, stale))
+                        || passesOn(body, call, stale, inside.test(call)));
+        Stream<Expression.Assignment> assignments = Trees.find(body.code().get(0), Expression.Assignment.class)
+                .filter(each -> inside.test(each)
+                        && each.target() instanceof Expression.Select field
+                        && stale.taint().reaches(each.value().span())
+                        && isFreshEntity(body, field.target(), stale.taint()));
+        return Stream.concat(calls, assignments);
     }
 
-    private boolean storesItself(MethodState body, Expression expression, Taint taint) {
+    private boolean storesItself(MethodState body, Expression expression, Stale stale) {
+        Taint taint = stale.taint();
         if (body.executedBy(expression).stream().anyMatch(each -> stores(each.use(), taint::reaches))) {
             return true;
         }
@@ -155,18 +172,24 @@ final class StaleInputCheck {
             return false;
         }
         boolean saves = !call.name().matches("(delete|remove).*")
+                && call.arguments().stream()
+                        .map(each -> body.types().type(each).content().name())
+                        .noneMatch(type -> stale.versioned().equals(Optional.of(type)))
                 && body.uses().stream()
                         .filter(use -> use.generated().isPresent() && use.at().equals(call.span()))
                         .anyMatch(summaries.sql()::areFenced);
-        // An entity that is itself stale is reported where it is saved.
-        Expression entity = body.types().receiver(call);
         return saves
                 || (call.name().startsWith("set")
-                        && !taint.reaches(entity.span())
-                        && !(body.types().syntax().initialValue(entity).orElse(entity) instanceof Expression.New)
-                        && !new FencedEntities(module, declarations)
-                                .of(body.types().type(entity).name())
-                                .isEmpty());
+                        && isFreshEntity(body, body.types().receiver(call), taint));
+    }
+
+    /** An entity that is new, or itself stale, is reported where it is saved. */
+    private boolean isFreshEntity(MethodState body, Expression entity, Taint taint) {
+        return !taint.reaches(entity.span())
+                && !(body.types().syntax().initialValue(entity).orElse(entity) instanceof Expression.New)
+                && !new FencedEntities(module, declarations)
+                        .of(body.types().type(entity).name())
+                        .isEmpty();
     }
 
     private boolean stores(SqlUse use, Predicate<Span> stale) {
@@ -176,7 +199,7 @@ final class StaleInputCheck {
                         && use.allBound(module.sql()).map(SqlUse.Bound::at).anyMatch(stale));
     }
 
-    private boolean passesOn(MethodState body, Expression expression, Taint taint, boolean inside) {
+    private boolean passesOn(MethodState body, Expression expression, Stale stale, boolean inside) {
         Optional<Callee> callee =
                 Optional.ofNullable(body.calls().get(expression)).flatMap(CallSite::callee);
         if (callee.isEmpty()
@@ -184,13 +207,14 @@ final class StaleInputCheck {
                 || !(inside || takesLease(callee.get()))) {
             return false;
         }
-        List<Integer> stale = IntStream.range(
+        List<Integer> positions = IntStream.range(
                         0, Math.min(callee.get().parameters(), call.arguments().size()))
-                .filter(i -> taint.reaches(call.arguments().get(i).span()))
+                .filter(i -> stale.taint().reaches(call.arguments().get(i).span()))
                 .boxed()
                 .toList();
-        return !stale.isEmpty()
-                && storing.get(new StaleCall(callee.get(), stale, inside || summaries.isJob(callee.get())))
+        boolean leased = inside || summaries.isJob(callee.get());
+        return !positions.isEmpty()
+                && storing.get(new StaleCall(callee.get(), positions, leased, stale.versioned()))
                         .contains(true);
     }
 
@@ -213,7 +237,7 @@ final class StaleInputCheck {
                             .collect(Collectors.toSet());
                     List<Span> leased =
                             call.leased() ? List.of(body.code().get(0).span()) : leased(body);
-                    return stores(body, taint(body, names, Set.of(), leased), leased)
+                    return stores(body, new Stale(taint(body, names, Set.of(), leased), call.versioned()), leased)
                             .findAny()
                             .isPresent();
                 });

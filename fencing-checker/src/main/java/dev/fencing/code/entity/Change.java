@@ -30,6 +30,8 @@ public record Change(String entity, Optional<Attribute> attribute, Depth depth, 
         SAVED,
         /** Returned by a locked load. */
         LOCKED,
+        /** Loaded with a lock on its row, but without a test of its epoch. */
+        ROW_LOCKED,
         PARAMETER
     }
 

@@ -3,6 +3,7 @@ package dev.fencing.code.entity;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
@@ -45,6 +46,13 @@ public record JobMethods(CallGraph graph) {
                 && (!member.method().isFinal()
                         || member.method().annotations().stream().anyMatch(each -> each.is("Override"))
                         || graph.overridden(member).findAny().isPresent());
+    }
+
+    /** Whether a job begins no transaction of its own, because it has {@code transactions = EACH}. */
+    public boolean keepsTransactions(Member member) {
+        return annotation(member)
+                .filter(job -> Attribute.constants(job, "transactions").contains("EACH"))
+                .isPresent();
     }
 
     /** Whether Spring calls the method on the bean itself, when it creates or destroys the bean. */

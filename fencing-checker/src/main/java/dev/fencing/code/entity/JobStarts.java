@@ -4,14 +4,11 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.entity.DeclaredTransactions.Declared;
 import dev.fencing.code.entity.Placements.Placement;
-import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.library.Transactions;
-import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import java.util.Comparator;
@@ -28,23 +25,27 @@ public final class JobStarts {
         METHOD_ANNOTATION,
         CLASS_ANNOTATION,
         TEMPLATE,
+        /** A step of Spring Batch, which calls its tasklet, reader, processor and writer in a transaction. */
+        STEP,
         JOB
     }
 
     /** A {@code @FencedJob} method, or a member with a call of the runtime, which is named by {@code call}. */
     public record Start(Member member, Optional<String> call) {}
 
-    private record Declared(Opener opener, Annotation annotation) {}
-
     private final CallGraph graph;
     private final JobMethods jobs;
     private final Placements placements;
+    private final DeclaredTransactions declared;
+    private final StepTransactions steps;
     private final Fixpoint<Member, Start> started = new Fixpoint<>(this::inCallersTransaction);
 
     public JobStarts(CallGraph graph) {
         this.graph = graph;
         this.jobs = new JobMethods(graph);
         this.placements = Placements.of(graph);
+        this.declared = new DeclaredTransactions(graph);
+        this.steps = new StepTransactions(graph);
     }
 
     /** Returns what opens a transaction around a call in the same member. */
@@ -55,20 +56,38 @@ public final class JobStarts {
             return Optional.of(Opener.JOB);
         } else if (isInTemplate(body, call)) {
             return Optional.of(Opener.TEMPLATE);
+        } else if (isInStep(body, call)) {
+            return Optional.of(Opener.STEP);
         } else if (!places.contains(Placement.INLINE) && !places.contains(Placement.SEPARATE)) {
             return Optional.empty();
+        } else if (jobs.isJob(member) && !jobs.keepsTransactions(member)) {
+            return Optional.of(Opener.JOB);
         }
-        return jobs.isJob(member)
-                ? Optional.of(Opener.JOB)
-                : declared(member).filter(each -> opens(each.annotation())).map(Declared::opener);
+        Optional<Declared> transaction = declared.of(member);
+        if (steps.surround(member)
+                && transaction.filter(each -> each.has("NOT_SUPPORTED")).isEmpty()) {
+            return Optional.of(Opener.STEP);
+        }
+        return transaction
+                .filter(Declared::opens)
+                .map(each -> each.isOnClass() ? Opener.CLASS_ANNOTATION : Opener.METHOD_ANNOTATION);
     }
 
     /** Returns a job that a call starts on its own thread, itself or through its callees. */
-    public Optional<Start> by(TypedBody body, Expression.Call call) {
+    public Optional<Start> by(TypedBody body, Expression.Call call, Opener opener) {
         return all(body, call)
+                .filter(start -> opener == Opener.JOB || !suspendsCaller(start))
                 .min(Comparator.comparing((Start start) -> start.member().className())
                         .thenComparing(start -> start.member().method().name())
                         .thenComparing(start -> start.call().orElse("")));
+    }
+
+    /** The propagation of a job's own method can suspend the caller's transaction, unless that is another job's. */
+    private boolean suspendsCaller(Start start) {
+        return start.call().isEmpty()
+                && declared.of(start.member())
+                        .filter(each -> each.has("REQUIRES_NEW") || each.has("NOT_SUPPORTED"))
+                        .isPresent();
     }
 
     private Stream<Start> all(TypedBody body, Expression.Call call) {
@@ -77,7 +96,7 @@ public final class JobStarts {
         }
         boolean proxied = !Trees.isItself(body.receiver(call));
         return FrameworkCalls.of(graph).inPlace(body, call).stream().flatMap(callee -> {
-            if (proxied && isAsynchronous(callee)) {
+            if (proxied && declared.isAsynchronous(callee)) {
                 return Stream.empty();
             } else if (jobs.annotation(callee).isPresent()) {
                 return jobs.withoutProxy(body.member(), body.receiver(call)).isPresent()
@@ -85,9 +104,8 @@ public final class JobStarts {
                         : Stream.of(new Start(callee, Optional.empty()));
             }
             // A callee that opens a transaction is reported itself, and a proxy may suspend the caller's.
-            return declared(callee)
-                            .filter(each -> opens(each.annotation())
-                                    || (proxied && propagates(each.annotation(), "NOT_SUPPORTED")))
+            return declared.of(callee)
+                            .filter(each -> each.opens() || (proxied && each.has("NOT_SUPPORTED")))
                             .isPresent()
                     ? Stream.empty()
                     : started.get(callee).stream();
@@ -115,38 +133,15 @@ public final class JobStarts {
                 .isPresent();
     }
 
-    private boolean isAsynchronous(Member member) {
-        return graph.annotations(member).stream()
-                .anyMatch(each -> BackgroundWork.isAsynchronous(Names.simple(each.type())));
-    }
-
-    /** Returns the nearest {@code @Transactional}. As in Spring, those on methods come before those on classes. */
-    private Optional<Declared> declared(Member member) {
-        if (member.method().isFinal() || member.method().name().equals("<init>")) {
-            return Optional.empty();
-        }
-        Stream<Declared> methods = Stream.concat(Stream.of(member), graph.overridden(member))
-                .flatMap(each -> each.method().annotations().stream()
-                        .flatMap(annotation -> graph.withMetaAnnotations(each.in(), annotation)))
-                .map(each -> new Declared(Opener.METHOD_ANNOTATION, each));
-        Stream<Declared> classes = graph.module().withSupertypes(member.className()).stream()
-                .filter(graph::isApplication)
-                .flatMap(type -> graph.module().signature(type).stream())
-                .flatMap(in -> in.type().annotations().stream().flatMap(each -> graph.withMetaAnnotations(in, each)))
-                .map(each -> new Declared(Opener.CLASS_ANNOTATION, each));
-        return Stream.concat(methods, classes)
-                .filter(each -> each.annotation().is(Transactions.ANNOTATION))
-                .findFirst();
-    }
-
-    private static boolean opens(Annotation transactional) {
-        return transactional.values().keySet().stream()
-                .flatMap(element -> Attribute.constants(transactional, element).stream())
-                .allMatch(Transactions::isRequiredBy);
-    }
-
-    private static boolean propagates(Annotation transactional, String propagation) {
-        return transactional.values().keySet().stream()
-                .anyMatch(element -> Attribute.constants(transactional, element).contains(propagation));
+    /** Whether code is in a closure that a batch step calls, or in a callback that runs at once in such a closure. */
+    private boolean isInStep(TypedBody body, Expression code) {
+        return body.syntax()
+                .enclosingClosure(code)
+                .filter(closure -> steps.surround(body, closure)
+                        || body.syntax()
+                                .consumer(closure)
+                                .filter(call -> placements.runsInPlace(body, call) && isInStep(body, call))
+                                .isPresent())
+                .isPresent();
     }
 }

@@ -265,6 +265,8 @@ final class OriginTrace {
             }
         } else if (ManagedEntities.isLockedLoad(body.owner(call)) && change.depth() != Depth.REACHABLE) {
             origins.add(change.from(Source.LOCKED));
+        } else if (change.depth() != Depth.REACHABLE && new RowLocks(module).areTakenBy(body, call)) {
+            origins.add(change.from(Source.ROW_LOCKED));
         } else if (Containers.returnsArgument(call.name())) {
             follow(call.arguments(), change);
         } else if (analysis.saves(body, call)) {

@@ -1,7 +1,9 @@
 package dev.fencing.code.summary;
 
 import dev.fencing.budget.Budget;
+import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.QueryResults;
 import dev.fencing.code.models.mybatis.MapperInterfaces;
@@ -10,6 +12,7 @@ import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.parse.StatementKinds;
@@ -36,13 +39,49 @@ public final class InputReads {
             return false;
         }
         return site.is(Operation.Fetches.class)
+                || (site.is(Operation.Sends.class) && isAnswered(body, call))
                 || body.executedBy(call).stream()
                         .anyMatch(each -> isQuery(each.use().text()))
                 || (QueryResults.isQuery(Trees.methodOf(call)) && isRepository(site.owner()))
                 || site.callee()
-                        .filter(callee -> !callee.isVoid() && !callee.claims() && !summaries.isJob(callee))
-                        .filter(callee -> readers.get(callee).contains(true))
+                        .filter(callee -> !callee.isVoid() && !callee.claims())
+                        .filter(callee -> readers.get(callee).contains(true) || isRemote(body, call, callee))
                         .isPresent();
+    }
+
+    private static boolean isAnswered(MethodState body, Expression request) {
+        return body.types().syntax().isUsed(request);
+    }
+
+    /**
+     * Whether a call goes to an injected interface of the application that no class implements. A framework then
+     * generates the implementation, as it does for HTTP interfaces, Feign clients and mappers.
+     */
+    private boolean isRemote(MethodState body, Expression call, Callee callee) {
+        CallGraph graph = CallGraph.of(module);
+        Expression receiver = call instanceof Expression.Reference reference
+                ? reference.target()
+                : body.types().receiver(call);
+        return graph.isApplication(callee.owner())
+                && body.types()
+                        .field(receiver)
+                        .filter(field -> field.field().initializer().isEmpty())
+                        .isPresent()
+                && module.implementations().subclasses(callee.owner()).stream()
+                        .allMatch(each -> each.type().kind() == TypeDeclaration.Kind.INTERFACE)
+                && graph.declared(callee.owner(), callee.name()).stream()
+                        .anyMatch(method -> method.in().type().kind() == TypeDeclaration.Kind.INTERFACE
+                                && method.method().body().isEmpty()
+                                && !isConverter(method.in())
+                                && graph.compiledImplementations(method)
+                                        .findAny()
+                                        .isEmpty());
+    }
+
+    /** A generated converter returns only what it is given. */
+    private boolean isConverter(ProgramIndex.Known in) {
+        return in.type().annotations().stream()
+                .anyMatch(each -> module.qualified(each.type(), in).equals(ManagedEntities.MAPPER));
     }
 
     private boolean isQuery(TextExpression sql) {

@@ -7,6 +7,7 @@ import org.hibernate.annotations.ColumnTransformer;
 
 @MappedSuperclass
 abstract class Audited {
+    @Version long version;
     String note;
 
     void annotate(String text) { note = text; }

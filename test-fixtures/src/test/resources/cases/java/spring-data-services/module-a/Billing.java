@@ -18,6 +18,7 @@ class Terms {
 @MappedSuperclass
 abstract class Base<K> {
     @Id K id;
+    @Version long version;
     java.time.Instant touched;
 
     K getId() { return id; }

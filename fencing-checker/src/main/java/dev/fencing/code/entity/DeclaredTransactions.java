@@ -1,0 +1,67 @@
+package dev.fencing.code.entity;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.library.BackgroundWork;
+import dev.fencing.code.library.TransactionSettings;
+import dev.fencing.code.library.Transactions;
+import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.tree.Annotation;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads what the proxy of a bean does with transactions when a method is called through it. */
+public record DeclaredTransactions(CallGraph graph) {
+
+    /** A {@code @Transactional} annotation that applies to a method. */
+    public record Declared(Annotation annotation, boolean isOnClass) {
+
+        /** Whether the method always runs in a transaction. */
+        public boolean opens() {
+            return constants().allMatch(Transactions::isRequiredBy);
+        }
+
+        /** Whether an element has this enum constant, such as a propagation or an isolation level. */
+        public boolean has(String constant) {
+            return constants().anyMatch(constant::equals);
+        }
+
+        /** Whether the method joins its caller's transaction, and otherwise commits a writable one of its own. */
+        boolean joinsOrCommits() {
+            return annotation.values().keySet().stream()
+                    .noneMatch(element ->
+                            TransactionSettings.separates(element, Attribute.constants(annotation, element)));
+        }
+
+        private Stream<String> constants() {
+            return annotation.values().keySet().stream()
+                    .flatMap(element -> Attribute.constants(annotation, element).stream());
+        }
+    }
+
+    /** Returns the nearest {@code @Transactional}. As in Spring, those on methods come before those on classes. */
+    public Optional<Declared> of(Member member) {
+        if (member.method().isFinal() || member.method().name().equals("<init>")) {
+            return Optional.empty();
+        }
+        Stream<Declared> methods = Stream.concat(Stream.of(member), graph.overridden(member))
+                .flatMap(each -> each.method().annotations().stream()
+                        .flatMap(annotation -> graph.withMetaAnnotations(each.in(), annotation)))
+                .map(each -> new Declared(each, false));
+        Stream<Declared> classes = graph.module().withSupertypes(member.className()).stream()
+                .filter(graph::isApplication)
+                .flatMap(type -> graph.module().signature(type).stream())
+                .flatMap(in -> in.type().annotations().stream().flatMap(each -> graph.withMetaAnnotations(in, each)))
+                .map(each -> new Declared(each, true));
+        return Stream.concat(methods, classes)
+                .filter(each -> each.annotation().is(Transactions.ANNOTATION))
+                .findFirst();
+    }
+
+    /** Whether the proxy runs the method on another thread. */
+    boolean isAsynchronous(Member member) {
+        return graph.annotations(member).stream()
+                .anyMatch(each -> BackgroundWork.isAsynchronous(Names.simple(each.type())));
+    }
+}

@@ -1,0 +1,49 @@
+package dev.fencing.code.entity;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.FrameworkCalls;
+import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.entity.Placements.Placement;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Expression;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the code that runs on the thread of a fenced Spring job, and the jobs that reach it. */
+public final class JobThread {
+
+    private final CallGraph graph;
+    private final Placements placements;
+    private final Fixpoint<Member, Member> reaching = new Fixpoint<>(this::jobsThatCall);
+
+    public JobThread(CallGraph graph) {
+        this.graph = graph;
+        this.placements = Placements.of(graph);
+    }
+
+    /** Returns the {@code @FencedJob} methods, and the members with a fenced callback, that may run some code. */
+    public Set<Member> jobsAt(Member member, Expression code) {
+        if (placements.of(member, code).contains(Placement.FENCED)) {
+            return Set.of(member);
+        }
+        return staysOnIt(member, code) ? reaching.get(member) : Set.of();
+    }
+
+    /** Whether code runs during a call of its member, on the same thread. */
+    boolean staysOnIt(Member member, Expression code) {
+        Set<Placement> places = placements.of(member, code);
+        return places.contains(Placement.INLINE) || places.contains(Placement.SEPARATE);
+    }
+
+    private Set<Member> jobsThatCall(Member member) {
+        if (new JobMethods(graph).isJob(member)) {
+            return Set.of(member);
+        } else if (new DeclaredTransactions(graph).isAsynchronous(member)) {
+            return Set.of();
+        }
+        return Stream.concat(graph.callers(member).stream(), FrameworkCalls.of(graph).publishers(member).stream())
+                .flatMap(site -> jobsAt(site.caller(), site.call()).stream())
+                .collect(Collectors.toSet());
+    }
+}

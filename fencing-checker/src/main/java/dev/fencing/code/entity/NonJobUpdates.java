@@ -1,0 +1,110 @@
+package dev.fencing.code.entity;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.FrameworkCalls;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.QueryResults;
+import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
+import dev.fencing.table.FencedTable;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Finds the non-job writers that may change existing rows of a table. A writer is believed to do so unless all that it
+ * does is to query and to save new entities.
+ */
+public final class NonJobUpdates {
+
+    private final CallGraph graph;
+    private final EntityChanges changes;
+    private final Roles roles;
+    private final Map<FencedTable, Optional<Member>> writers = new HashMap<>();
+    private final Fixpoint<Member, Boolean> updating = new Fixpoint<>(this::mayUpdate);
+
+    public NonJobUpdates(CallGraph graph, EntityChanges changes) {
+        this.graph = graph;
+        this.changes = changes;
+        this.roles = new Roles(graph.module());
+    }
+
+    /** Returns one such method. The class path is searched last, and only if the entity comes from it. */
+    public Optional<Member> of(Entity entity, FencedTable table) {
+        String type = entity.in().type().qualifiedName();
+        return writers.computeIfAbsent(
+                table,
+                key -> first(inSources(), table)
+                        .or(() -> graph.module().type(type).isPresent()
+                                ? Optional.empty()
+                                : first(compiled(type), table)));
+    }
+
+    private Stream<Member> inSources() {
+        return graph.module().files().stream()
+                .filter(file -> file.text().contains("NonJobWriter"))
+                .flatMap(file -> graph.members(file).stream());
+    }
+
+    private Stream<Member> compiled(String entity) {
+        return graph.compiledBeside(entity).stream()
+                .flatMap(type -> graph.module().signature(type).stream())
+                .flatMap(in -> in.type().methods().stream()
+                        .filter(method ->
+                                !roles.nonJobTables(in, Optional.of(method)).isEmpty())
+                        .map(Method::name)
+                        .distinct()
+                        .flatMap(name -> graph.declared(in.type().qualifiedName(), name).stream()));
+    }
+
+    private Optional<Member> first(Stream<Member> members, FencedTable table) {
+        return members.filter(member -> roles.nonJobTables(member).keySet().stream()
+                        .anyMatch(name -> name.name().equals(table.name().name())))
+                .filter(member -> !updating.get(member).isEmpty())
+                .min(Comparator.comparing(Member::className)
+                        .thenComparing(each -> each.method().name()));
+    }
+
+    private Set<Boolean> mayUpdate(Member member) {
+        TypedBody body = graph.body(member);
+        boolean updates = changes.in(member).stream()
+                        .anyMatch(site -> site.origin().source() != Change.Source.SAVED
+                                && !changes.affected(site.origin().change()).isEmpty()
+                                && !changes.isLeftToCallers(member, site))
+                || body.syntax().calls().stream()
+                        .map(call -> mayUpdate(body, call))
+                        .toList()
+                        .contains(true);
+        return updates ? Set.of(true) : Set.of();
+    }
+
+    private boolean mayUpdate(TypedBody body, Expression.Call call) {
+        if (changes.saves(body, call)) {
+            return ManagedEntities.deletes(call.name())
+                    || changes.mayBeLoaded(body.member(), changes.saved(body, call));
+        }
+        List<Member> targets = FrameworkCalls.of(graph).inPlace(body, call);
+        List<Member> implemented = targets.stream()
+                .filter(each -> each.method().body().isPresent())
+                .toList();
+        if (!implemented.isEmpty()) {
+            return implemented.stream().map(updating::get).toList().contains(Set.of(true));
+        }
+        // This is a statement, or a method of a repository or mapper, whose SQL is not evaluated here.
+        return !QueryResults.isQuery(call.name())
+                && (!targets.isEmpty()
+                        || body.operations(call).stream()
+                                .anyMatch(each -> each instanceof Operation.Runs
+                                        || each instanceof Operation.Prepares
+                                        || each instanceof Operation.Executes));
+    }
+}

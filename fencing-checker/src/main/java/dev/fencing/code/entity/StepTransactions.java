@@ -1,0 +1,50 @@
+package dev.fencing.code.entity;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.library.StepCallbacks;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Statement;
+import java.util.stream.Stream;
+
+/** Finds the methods and closures that a batch step calls in its own transaction. */
+record StepTransactions(CallGraph graph) {
+
+    boolean surround(Member member) {
+        return !member.method().isPrivate()
+                && graph.module().withSupertypes(member.className()).stream()
+                        .anyMatch(type ->
+                                StepCallbacks.runsInStep(type, member.method().name()));
+    }
+
+    /** Whether a lambda, method reference or anonymous class is declared as, or passed as, the callback of a step. */
+    boolean surround(TypedBody body, Expression closure) {
+        return StepCallbacks.isUsedIn(body.member().in().file().text())
+                && (declaredTypes(body, closure)
+                                .map(type -> graph.module()
+                                        .qualified(type, body.member().in()))
+                                .anyMatch(StepCallbacks::isCallback)
+                        || body.syntax()
+                                .consumer(closure)
+                                .filter(call -> StepCallbacks.takesCallback(call.name())
+                                        && body.syntax()
+                                                .chain(call)
+                                                .anyMatch(each -> StepCallbacks.isStepBuilder(
+                                                        body.type(each).name())))
+                                .isPresent());
+    }
+
+    private static Stream<String> declaredTypes(TypedBody body, Expression closure) {
+        BodySyntax syntax = body.syntax();
+        if (closure instanceof Expression.New created) {
+            return Stream.of(created.type());
+        } else if (syntax.parent(closure).orElse(null) instanceof Expression.Cast cast) {
+            return Stream.of(cast.type());
+        } else if (BodySyntax.position(syntax.results(body.member().method()), closure) >= 0) {
+            return Stream.of(body.member().method().result());
+        }
+        return syntax.initialized(closure).map(Statement.Local::type).stream();
+    }
+}

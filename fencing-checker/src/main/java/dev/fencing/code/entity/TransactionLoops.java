@@ -1,0 +1,180 @@
+package dev.fencing.code.entity;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.FrameworkCalls;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.entity.DeclaredTransactions.Declared;
+import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.QueryResults;
+import dev.fencing.code.library.Transactions;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the loops that commit a transaction in each iteration, unless a transaction around them merges these. */
+public final class TransactionLoops {
+
+    /**
+     * A transaction that a member commits if it is called outside one.
+     *
+     * @param opener the {@code @Transactional} method, or the member that runs the template
+     * @param loop the member whose loop repeats the transaction, if any does
+     */
+    public record Commit(Member opener, boolean isTemplate, Optional<Member> loop) {}
+
+    private static final Comparator<Member> BY_NAME = Comparator.comparing(Member::className)
+            .thenComparing(each -> each.method().name());
+    private static final Comparator<Commit> REPEATED_FIRST = Comparator.comparing(
+                    (Commit each) -> each.loop().isEmpty())
+            .thenComparing(each -> each.loop().orElse(each.opener()), BY_NAME)
+            .thenComparing(Commit::opener, BY_NAME);
+
+    private final CallGraph graph;
+    private final JobMethods jobs;
+    private final JobThread thread;
+    private final DeclaredTransactions declared;
+    private final TemplateSettings templates;
+
+    /** One example for each member is enough, and keeps the summaries small. */
+    private final Fixpoint<Member, Commit> commits = new Fixpoint<>(this::example);
+
+    public TransactionLoops(CallGraph graph) {
+        this.graph = graph;
+        this.jobs = new JobMethods(graph);
+        this.thread = new JobThread(graph);
+        this.declared = new DeclaredTransactions(graph);
+        this.templates = new TemplateSettings(graph);
+    }
+
+    /** Returns a transaction that a method or one of its callees commits in a loop. */
+    public Optional<Commit> in(Member member) {
+        return commits.get(member).stream()
+                .min(REPEATED_FIRST)
+                .filter(each -> each.loop().isPresent());
+    }
+
+    private Set<Commit> example(Member member) {
+        TypedBody body = graph.body(member);
+        return body.syntax().calls().stream()
+                .filter(call -> thread.staysOnIt(member, call) && !isInTransaction(body, call))
+                .flatMap(call -> by(body, call)
+                        .map(each -> each.loop().isEmpty() && isRepeated(body, call)
+                                ? new Commit(each.opener(), each.isTemplate(), Optional.of(member))
+                                : each))
+                .min(REPEATED_FIRST)
+                .map(Set::of)
+                .orElse(Set.of());
+    }
+
+    private Stream<Commit> by(TypedBody body, Expression.Call call) {
+        if (Transactions.bindsToThread(body.owner(call), call.name())) {
+            return templates.joinsOrCommits(body.member(), body.receiver(call))
+                    ? Stream.of(new Commit(body.member(), true, Optional.empty()))
+                    : Stream.empty();
+        }
+        boolean proxied = !Trees.isItself(body.receiver(call));
+        return FrameworkCalls.of(graph).inPlace(body, call).stream()
+                .filter(callee -> !jobs.isJob(callee) && !(proxied && declared.isAsynchronous(callee)))
+                .flatMap(callee -> {
+                    Optional<Declared> transaction = declared.of(callee).filter(any -> proxied);
+                    if (transaction.isEmpty() || transaction.get().has("SUPPORTS")) {
+                        return commits.get(callee).stream();
+                    }
+                    return transaction.get().joinsOrCommits() && !isQuery(callee, transaction.get())
+                            ? Stream.of(new Commit(callee, false, Optional.empty()))
+                            : Stream.empty();
+                });
+    }
+
+    /** An annotation on the class also covers the methods that only read, whose transactions nobody relies on. */
+    private static boolean isQuery(Member method, Declared transaction) {
+        return transaction.isOnClass()
+                && !method.method().isVoid()
+                && QueryResults.isQuery(method.method().name());
+    }
+
+    /** Whether code is in the callback of a template, or of a method that runs the callback in a transaction. */
+    private boolean isInTransaction(TypedBody body, Expression code) {
+        return closures(body, code)
+                .anyMatch(closure -> body.syntax()
+                        .consumer(closure)
+                        .filter(call -> Transactions.bindsToThread(body.owner(call), call.name())
+                                || body.targets(call).stream()
+                                        .anyMatch(callee -> (!Trees.isItself(body.receiver(call))
+                                                        && declared.of(callee).isPresent())
+                                                || uses(callee, call, closure)
+                                                        .anyMatch(use -> isTemplated(callee, use))))
+                        .isPresent());
+    }
+
+    private boolean isTemplated(Member member, Expression use) {
+        TypedBody body = graph.body(member);
+        return Stream.concat(Stream.of(use), closures(body, use))
+                .flatMap(each -> body.syntax().consumer(each).stream())
+                .anyMatch(call -> Transactions.bindsToThread(body.owner(call), call.name()));
+    }
+
+    /** Whether code is in a loop, or in a callback that a method of the application calls in one. */
+    private boolean isRepeated(TypedBody body, Expression code) {
+        return isInLoop(body, code)
+                || closures(body, code)
+                        .anyMatch(closure -> body.syntax().consumer(closure).stream()
+                                .anyMatch(call -> body.targets(call).stream()
+                                        .anyMatch(callee -> uses(callee, call, closure)
+                                                .anyMatch(use -> isRunInLoop(callee, use)))));
+    }
+
+    private boolean isRunInLoop(Member member, Expression callback) {
+        TypedBody body = graph.body(member);
+        return isInLoop(body, callback) || isIterated(body, callback);
+    }
+
+    private static boolean isInLoop(TypedBody body, Expression code) {
+        Object inner = code;
+        for (Optional<Object> outer = body.syntax().container(inner);
+                outer.isPresent();
+                outer = body.syntax().container(inner)) {
+            // The initializers and the iterable of a loop are evaluated once.
+            if (outer.get() instanceof Statement.Loop loop
+                    && BodySyntax.position(loop.before(), inner) < 0
+                    && BodySyntax.position(loop.over().stream().toList(), inner) < 0) {
+                return true;
+            }
+            inner = outer.get();
+        }
+        return closures(body, code).anyMatch(closure -> isIterated(body, closure));
+    }
+
+    private static boolean isIterated(TypedBody body, Expression callback) {
+        return body.syntax()
+                .consumer(callback)
+                .filter(call -> Callbacks.iterates(
+                        call.name(),
+                        body.syntax().chain(call).map(Trees::methodOf).collect(Collectors.toSet())))
+                .isPresent();
+    }
+
+    /** Returns the uses of the parameter that receives an argument. */
+    private Stream<Expression> uses(Member callee, Expression.Call call, Expression argument) {
+        List<Parameter> parameters = callee.method().parameters();
+        int position = BodySyntax.position(call.arguments(), argument);
+        return position < parameters.size()
+                ? graph.body(callee).syntax().uses(parameters.get(position)).stream()
+                : Stream.empty();
+    }
+
+    private static Stream<Expression> closures(TypedBody body, Expression code) {
+        return body.syntax().enclosingClosure(code).stream()
+                .flatMap(closure -> Stream.concat(Stream.of(closure), closures(body, closure)));
+    }
+}

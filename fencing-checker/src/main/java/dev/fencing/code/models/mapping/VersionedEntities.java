@@ -1,0 +1,30 @@
+package dev.fencing.code.models.mapping;
+
+import dev.fencing.code.library.EntityLocking;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import java.util.List;
+
+/** Tells the entities whose updates fail if the row has changed since it was read. */
+public record VersionedEntities(ProgramIndex module) {
+
+    public boolean isVersioned(String type) {
+        return module.withSupertypes(type).stream()
+                .flatMap(each -> module.mappedType(each).stream())
+                .anyMatch(in -> comparesColumns(in) || hasVersion(in));
+    }
+
+    private boolean hasVersion(Known in) {
+        return in.type().fields().stream()
+                .map(field -> Attribute.of(module, new KnownField(in, field)))
+                .anyMatch(each -> each.annotation(EntityLocking.VERSION).isPresent());
+    }
+
+    private static boolean comparesColumns(Known in) {
+        return in.type().annotations().stream()
+                .filter(each -> each.is(EntityLocking.COMPARES_COLUMNS))
+                .flatMap(each -> Attribute.constants(each, "type").stream())
+                .anyMatch(List.of("ALL", "DIRTY")::contains);
+    }
+}

@@ -1,0 +1,22 @@
+package dev.fencing.javac;
+
+import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
+import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
+
+import com.google.errorprone.BugPattern;
+import dev.fencing.rule.Rule;
+
+/** The rule {@link Rule#MergedTransactions}. */
+@BugPattern(
+        summary = "A @FencedJob method merges a loop of transactions into one",
+        severity = WARNING,
+        linkType = CUSTOM,
+        link = Rule.EXPLAIN + "docs/rules/MergedTransactions.md")
+public final class MergedTransactions extends FencingCheck {
+
+    private static final long serialVersionUID = 1L;
+
+    public MergedTransactions() {
+        super(Rule.MergedTransactions);
+    }
+}
