@@ -4,7 +4,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -36,6 +38,8 @@ final class ClaimState {
     record Uncommitted(Connection connection, boolean isFinal) implements Phase {}
 
     private final List<RestrictedConnection> openTransactions = new CopyOnWriteArrayList<>();
+    private final AtomicInteger markedTransactions = new AtomicInteger();
+    private final Map<ClaimLock, Thread> rowLockers = new ConcurrentHashMap<>();
     private volatile Phase phase = Step.RUNNING;
     private volatile Optional<Duration> blockedRenewal = Optional.empty();
     private volatile Duration lease = Duration.ZERO;
@@ -102,8 +106,19 @@ final class ClaimState {
         openTransactions.add(transaction);
     }
 
+    /** Counts a transaction that marks its session, and returns the step to run when it has ended. */
+    Runnable trackMarked() {
+        markedTransactions.incrementAndGet();
+        return markedTransactions::decrementAndGet;
+    }
+
     boolean hasOpenTransaction() {
-        return !openTransactions.isEmpty();
+        return markedTransactions.get() > 0 || !openTransactions.isEmpty();
+    }
+
+    /** The open transactions that have locked the job's row, each with its thread. */
+    Map<ClaimLock, Thread> rowLockers() {
+        return rowLockers;
     }
 
     void closed(RestrictedConnection transaction) {

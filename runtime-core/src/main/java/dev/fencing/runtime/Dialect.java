@@ -16,11 +16,19 @@ sealed interface Dialect permits PostgreSql, MariaDb, H2 {
      */
     static Dialect of(Connection connection) throws SQLException {
         String product = connection.getMetaData().getDatabaseProductName();
+        return named(product).orElseThrow(() -> new UnsupportedDatabaseException(product));
+    }
+
+    static boolean isSupported(Connection connection) throws SQLException {
+        return named(connection.getMetaData().getDatabaseProductName()).isPresent();
+    }
+
+    private static Optional<Dialect> named(String product) {
         return switch (product.toLowerCase(Locale.ROOT)) {
-            case "postgresql" -> new PostgreSql();
-            case "mariadb", "mysql" -> new MariaDb(true, false);
-            case "h2" -> new H2();
-            default -> throw new UnsupportedDatabaseException(product);
+            case "postgresql" -> Optional.of(new PostgreSql());
+            case "mariadb", "mysql" -> Optional.of(new MariaDb(true, false));
+            case "h2" -> Optional.of(new H2());
+            default -> Optional.empty();
         };
     }
 
@@ -56,6 +64,23 @@ sealed interface Dialect permits PostgreSql, MariaDb, H2 {
 
     /** The clause of a SELECT that keeps others from writing its rows until the transaction ends. */
     String shareLock();
+
+    /** Whether several transactions can hold a {@link #shareLock} on one row. */
+    default boolean hasSharedRowLocks() {
+        return true;
+    }
+
+    /** Whether statements such as DDL, or a procedure, can commit the transaction in which they run. */
+    default boolean commitsImplicitly() {
+        return true;
+    }
+
+    /**
+     * Whether the server refuses writes in the connection's transaction. JDBC's read-only flag is only a hint.
+     *
+     * @param mayBeReadOnly false if the borrower has not asked for that
+     */
+    boolean refusesWrites(Connection connection, boolean mayBeReadOnly) throws SQLException;
 
     /**
      * Claims the jobs that are free and gives each a new epoch, in one statement if the database supports that. The

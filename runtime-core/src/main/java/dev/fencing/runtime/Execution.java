@@ -295,6 +295,30 @@ public final class Execution {
         cancelUnlessAccepted(arbiter.release(token()));
     }
 
+    Arbiter arbiter() {
+        return arbiter;
+    }
+
+    /**
+     * After a failure, reads the claim and cancels the execution if it is lost. A stale worker often hits an optimistic
+     * lock or a unique key before its claim check, and must not retry because of that.
+     */
+    void cancelIfSuperseded(Exception failure) {
+        if (cancellation.reason().isPresent() || token().state().phase() != ClaimState.Step.RUNNING) {
+            return;
+        }
+        try {
+            Acknowledgement state = Jdbc.inOwnStatement(
+                    arbiter.dataSource(), connection -> arbiter.statements().read(connection, token()));
+            if (!state.isAccepted()) {
+                arbiter.listener().refused(state);
+                cancellation.cancel(FencedOutException.by(state));
+            }
+        } catch (SQLException | RuntimeException e) {
+            failure.addSuppressed(e);
+        }
+    }
+
     WriteHooks hooks() {
         return new WriteHooks() {
             @Override

@@ -35,10 +35,11 @@ public final class FencedTransaction {
     private final FencingToken token;
     private final RestrictedConnection connection;
     private boolean completesJob;
-    private Optional<ClaimState.Uncommitted> ending = Optional.empty();
+    private final ClaimState.Phase before;
 
     FencedTransaction(FencingToken token, Connection connection) {
         this.token = token;
+        this.before = token.state().phase();
         this.connection = new RestrictedConnection(connection);
     }
 
@@ -91,7 +92,7 @@ public final class FencedTransaction {
                 fence.release();
                 restore.close();
             });
-            result.add(fence.<T, X>run(own.connection(), work));
+            result.add(fence.<T, X>run(own.connection(), work, false));
             fence.beforeCommit();
             own.commit();
             fence.afterCommit();
@@ -109,38 +110,40 @@ public final class FencedTransaction {
     static <T extends @Nullable Object, X extends Exception> T join(
             Arbiter arbiter, Connection connection, FencingToken token, Work<T, X> work) throws SQLException, X {
         Jdbc.requireTransaction(connection);
+        FencedTransaction transaction = new FencedTransaction(token, connection);
+        Runnable close = transaction.open();
         try {
-            return new FencedTransaction(token, connection).runAndCheck(arbiter, connection, work);
+            T result = transaction.runBody(work);
+            transaction.check(arbiter, connection);
+            return result;
         } catch (SQLException e) {
             throw RetryableFailure.of(e);
+        } finally {
+            close.run();
         }
     }
 
     /**
-     * Runs the work, then checks the claim and locks the job's row. Meanwhile the transaction is registered in the
-     * {@link ClaimState}, so that ending the job on another connection throws.
+     * Registers the transaction in the {@link ClaimState}, so that ending the job on another connection throws. Returns
+     * the step that removes it.
      */
-    <T extends @Nullable Object, X extends Exception> T runAndCheck(Arbiter arbiter, Connection own, Work<T, X> work)
-            throws SQLException, X {
-        ClaimState.Phase before = token.state().phase();
+    Runnable open() {
         token.state().opened(connection);
-        try {
-            T result = runBody(work);
-            if (checkClaim(arbiter, own, before) && token.state().phase() instanceof ClaimState.Uncommitted ended) {
-                ending = Optional.of(ended);
-            }
-            return result;
-        } finally {
-            token.state().closed(connection);
-        }
+        return () -> token.state().closed(connection);
     }
 
-    /** The completion, failure, retry or release that commits with this transaction; empty if there is none. */
-    Optional<ClaimState.Uncommitted> ending() {
-        return ending;
+    /**
+     * Checks the claim and locks the job's row. Returns the completion, failure, retry or release that commits with
+     * this transaction, if any.
+     */
+    @CanIgnoreReturnValue
+    Optional<ClaimState.Uncommitted> check(Arbiter arbiter, Connection own) throws SQLException {
+        return checkClaim(arbiter, own) && token.state().phase() instanceof ClaimState.Uncommitted ended
+                ? Optional.of(ended)
+                : Optional.empty();
     }
 
-    private <T extends @Nullable Object, X extends Exception> T runBody(Work<T, X> work) throws SQLException, X {
+    <T extends @Nullable Object, X extends Exception> T runBody(Work<T, X> work) throws SQLException, X {
         try {
             return work.run(this);
         } finally {
@@ -149,7 +152,7 @@ public final class FencedTransaction {
     }
 
     /** Locks the job's row and throws unless the claim is current. Returns whether the job has ended. */
-    private boolean checkClaim(Arbiter arbiter, Connection own, ClaimState.Phase before) throws SQLException {
+    private boolean checkClaim(Arbiter arbiter, Connection own) throws SQLException {
         // The work may have ended the job itself, as by execution.complete(tx.connection()). The row is still checked,
         // since a rollback to a savepoint undoes that update and releases its lock.
         if (token.state().phase() instanceof ClaimState.Uncommitted ended

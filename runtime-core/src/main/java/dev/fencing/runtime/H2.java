@@ -50,6 +50,16 @@ final class H2 implements Dialect, Sessions {
     }
 
     @Override
+    public boolean hasSharedRowLocks() {
+        return false;
+    }
+
+    @Override
+    public boolean refusesWrites(Connection connection, boolean mayBeReadOnly) {
+        return false;
+    }
+
+    @Override
     public boolean claimsInOneStatement(JobTable jobs, ClaimRequest request) {
         return !request.mayTakeOver() && jobs.sharedCounter().isEmpty();
     }

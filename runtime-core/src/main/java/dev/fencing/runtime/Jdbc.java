@@ -94,6 +94,13 @@ final class Jdbc {
         }
     }
 
+    static void execute(Connection connection, String sql, Object... parameters) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            bind(statement, parameters);
+            statement.execute();
+        }
+    }
+
     /**
      * Runs a query whose columns are a job's id and epoch, optionally followed by the other components of
      * {@link ClaimedJob} in their order.

@@ -124,6 +124,13 @@ final class MariaDb implements Dialect {
     }
 
     @Override
+    public boolean refusesWrites(Connection connection, boolean mayBeReadOnly) throws SQLException {
+        return mayBeReadOnly && Jdbc.exists(connection, """
+                SHOW SESSION VARIABLES WHERE variable_name IN ('transaction_read_only', 'tx_read_only') AND value = 'ON'
+                """);
+    }
+
+    @Override
     public boolean claimsInOneStatement(JobTable jobs, ClaimRequest request) {
         return !request.mayTakeOver() && jobs.sharedCounter().isEmpty();
     }

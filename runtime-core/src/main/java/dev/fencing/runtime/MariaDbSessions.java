@@ -64,7 +64,8 @@ record MariaDbSessions(Dialect dialect, boolean hasSnapshotIsolation) implements
         String sql = MARK.replace("{table}", lockPrefix(claim));
         try {
             String job = jobName(claim);
-            Jdbc.update(connection, sql, claim.epoch(), job, lockWaitSeconds, job, job, claimName(claim));
+            // Not an update, which MySQL's driver would refuse on a connection that is declared read-only.
+            Jdbc.execute(connection, sql, claim.epoch(), job, lockWaitSeconds, job, job, claimName(claim));
             return mayBeStale -> Jdbc.execute(connection, UNMARK);
         } catch (SQLException e) {
             if (!NO_USER_LOCKS.contains(e.getErrorCode())) {
@@ -73,6 +74,11 @@ record MariaDbSessions(Dialect dialect, boolean hasSnapshotIsolation) implements
             Jdbc.update(connection, dialect.presentEpoch(), claim.epoch());
             return mayBeStale -> Jdbc.execute(connection, dialect.withdrawEpoch());
         }
+    }
+
+    @Override
+    public boolean mayFailOnChangedRows() {
+        return hasSnapshotIsolation;
     }
 
     @Override

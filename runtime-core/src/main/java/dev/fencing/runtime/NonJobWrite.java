@@ -78,7 +78,7 @@ public final class NonJobWrite implements AutoCloseable {
     /** Runs the work as a non-job write in a transaction of its own, which commits unless the work throws. */
     public static <T extends @Nullable Object> T inTransaction(DataSource dataSource, Work<T> work)
             throws SQLException {
-        try (OwnConnection own = OwnConnection.forTransaction(dataSource)) {
+        try (OwnConnection own = OwnConnection.forApplication(dataSource)) {
             T result;
             NonJobWrite write = inTransaction(own.connection());
             try (write) {
@@ -104,6 +104,13 @@ public final class NonJobWrite implements AutoCloseable {
             if (!FAILED_TRANSACTION.equals(e.getSQLState())) {
                 throw e;
             }
+        }
+    }
+
+    /** As {@link #close}, after the commit or rollback. PostgreSQL's setting has ended with the transaction. */
+    void afterTransaction() throws SQLException {
+        if (flag.equals(SESSION_VARIABLE)) {
+            clear();
         }
     }
 

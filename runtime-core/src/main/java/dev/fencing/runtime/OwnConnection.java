@@ -17,11 +17,13 @@ final class OwnConnection implements AutoCloseable {
     private final Connection connection;
     private final boolean autoCommit;
     private final boolean originalAutoCommit;
+    private final Runnable endBypass;
     private boolean isCommitted;
     private Jdbc.Cleanup afterTransaction = () -> {};
 
-    private OwnConnection(Connection connection, boolean autoCommit) throws SQLException {
+    private OwnConnection(Connection connection, boolean autoCommit, Runnable endBypass) throws SQLException {
         this.connection = connection;
+        this.endBypass = endBypass;
         this.autoCommit = autoCommit;
         this.originalAutoCommit = connection.getAutoCommit();
         // Many pools turn auto-commit off, so that alone does not mean that a transaction is open. Ask the database.
@@ -36,11 +38,16 @@ final class OwnConnection implements AutoCloseable {
     }
 
     static OwnConnection forTransaction(DataSource dataSource) throws SQLException {
-        return borrow(dataSource, false);
+        return borrow(dataSource, false, true);
+    }
+
+    /** As {@link #forTransaction}, for the application's own statements, which are fenced on a job's thread. */
+    static OwnConnection forApplication(DataSource dataSource) throws SQLException {
+        return borrow(dataSource, false, false);
     }
 
     static OwnConnection withAutoCommit(DataSource dataSource) throws SQLException {
-        return borrow(dataSource, true);
+        return borrow(dataSource, true, true);
     }
 
     /**
@@ -58,11 +65,20 @@ final class OwnConnection implements AutoCloseable {
         }
     }
 
-    private static OwnConnection borrow(DataSource dataSource, boolean autoCommit) throws SQLException {
+    /** @param bypasses whether a {@link FencingDataSource} must leave the statements alone, as those of a claim */
+    private static OwnConnection borrow(DataSource dataSource, boolean autoCommit, boolean bypasses)
+            throws SQLException {
         Connection connection = dataSource.getConnection();
+        Runnable endBypass = () -> {};
         try {
-            return new OwnConnection(connection, autoCommit);
+            if (bypasses && WriteScope.isOpen()) {
+                endBypass = ConnectionFence.of(connection)
+                        .map(ConnectionFence::bypass)
+                        .orElse(endBypass);
+            }
+            return new OwnConnection(connection, autoCommit, endBypass);
         } catch (SQLException | RuntimeException | Error failure) {
+            endBypass.run();
             try (connection) {
                 throw failure;
             }
@@ -96,6 +112,7 @@ final class OwnConnection implements AutoCloseable {
             // Only logged: after an exception, the caller would assume that the committed transaction had failed.
             LOGGER.log(Level.DEBUG, "A connection was discarded after its commit.", e);
         } finally {
+            endBypass.run();
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();
             }

@@ -152,6 +152,18 @@ final class PostgreSql implements Dialect {
     }
 
     @Override
+    public boolean commitsImplicitly() {
+        return false;
+    }
+
+    /** The driver knows the flag of a read-only pool without a round trip. */
+    @Override
+    public boolean refusesWrites(Connection connection, boolean mayBeReadOnly) throws SQLException {
+        return (mayBeReadOnly || connection.isReadOnly())
+                && Jdbc.exists(connection, "SELECT 1 WHERE current_setting('transaction_read_only') = 'on'");
+    }
+
+    @Override
     public boolean claimsInOneStatement(JobTable jobs, ClaimRequest request) {
         return true;
     }

@@ -3,7 +3,6 @@ package dev.fencing.runtime;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Optional;
 
@@ -62,10 +61,10 @@ public final class PresentedEpoch implements AutoCloseable {
         Dialect dialect = Dialect.of(connection);
         Optional<String> locally = dialect.presentEpochLocally();
         if (locally.isPresent() && !connection.getAutoCommit()) {
-            set(connection, locally.get(), token.epoch());
-            return new PresentedEpoch(() -> set(connection, locally.get(), ""));
+            Jdbc.execute(connection, locally.get(), token.epoch());
+            return new PresentedEpoch(() -> Jdbc.execute(connection, locally.get(), ""));
         }
-        set(connection, dialect.presentEpoch(), token.epoch());
+        Jdbc.execute(connection, dialect.presentEpoch(), token.epoch());
         return new PresentedEpoch(
                 () -> Discard.ifResetFails(connection, () -> withdrawFromSession(connection, dialect)));
     }
@@ -101,13 +100,6 @@ public final class PresentedEpoch implements AutoCloseable {
                     Level.WARNING,
                     "An epoch presented before this transaction stays on the session if the transaction"
                             + " rolls back. Begin the transaction first, then call PresentedEpoch.inTransaction.");
-        }
-    }
-
-    private static void set(Connection connection, String sql, Object value) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            Jdbc.bind(statement, value);
-            statement.execute();
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.fencing.runtime;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,23 @@ record Route(
     static Route of(Connection connection, Optional<String> knownSchema) throws SQLException {
         String schema = knownSchema.isPresent() ? knownSchema.get() : connection.getSchema();
         return new Route(connection.getMetaData().getURL(), connection.getCatalog(), schema);
+    }
+
+    /** Whether the connection leads to the database in which the job table of this route is. */
+    boolean isReachedBy(Connection connection, JobTable jobs) throws SQLException {
+        String other = connection.getMetaData().getURL();
+        boolean isSameUrl = Objects.equals(url, other);
+        if (!isSameUrl && (url == null || other == null || !withoutOptions(url).equals(withoutOptions(other)))) {
+            return false;
+        }
+        // A qualified table is found from any catalog or schema. Otherwise the URL's options may select another schema.
+        return jobs.name().contains(".")
+                || (Objects.equals(catalog, connection.getCatalog())
+                        && (isSameUrl || Objects.equals(schema, connection.getSchema())));
+    }
+
+    private static String withoutOptions(String url) {
+        return url.split("[?;]", 2)[0];
     }
 
     @Override

@@ -27,6 +27,11 @@ interface Sessions {
      */
     boolean failsOnChangedRows(Connection connection, Marked transaction) throws SQLException;
 
+    /** Whether {@link #failsOnChangedRows} is true above READ COMMITTED. */
+    default boolean mayFailOnChangedRows() {
+        return true;
+    }
+
     /** Returns the other sessions that carry this claim's mark, or that of an older claim of the job. */
     default List<Long> markedSessions(Connection connection, ClaimMark claim) throws SQLException {
         return List.of();

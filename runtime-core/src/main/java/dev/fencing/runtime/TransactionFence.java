@@ -3,6 +3,8 @@ package dev.fencing.runtime;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>if anything has failed, after the connection has returned to its pool: {@link #restart}, and unless that
  *       returns true, {@link #resolve}.
  * </ol>
+ *
+ * <p>On a connection of a {@link FencingDataSource}, the claim is checked inside {@code commit()} instead of at the end
+ * of {@link #run}. The job's row is then not locked while the framework's callbacks run.
  *
  * <p>Not thread-safe.
  */
@@ -39,6 +44,7 @@ public final class TransactionFence {
     private final Arbiter arbiter;
     private final FencingToken token;
     private final Optional<Execution> execution;
+    private final ClaimLock claimLock;
     private @Nullable Connection connection;
     private Sessions.@Nullable Marked marked;
     private Optional<ClaimState.Uncommitted> ending = Optional.empty();
@@ -46,12 +52,24 @@ public final class TransactionFence {
     private boolean hasSessionSurvived;
     private boolean hasOutdatedSnapshot;
     private int restarts;
+    private boolean isReleased;
+    private boolean isRunningWork;
+
+    /** The steps that remove this transaction from the {@link ClaimState}. */
+    private final List<Runnable> untracking = new ArrayList<>();
+
+    /** The check of the work that has run, while it is left to the connection's {@code commit()}. */
+    private Jdbc.@Nullable Cleanup pendingCheck;
+
+    /** Why that check failed. The framework may have wrapped this exception on its way out of {@code commit()}. */
+    private @Nullable Exception checkFailure;
 
     TransactionFence(Arbiter arbiter, FencingToken token, Optional<Execution> execution) {
         arbiter.requireOwn(token);
         this.arbiter = arbiter;
         this.token = token;
         this.execution = execution;
+        this.claimLock = new ClaimLock(arbiter, token);
     }
 
     /**
@@ -63,35 +81,112 @@ public final class TransactionFence {
      */
     public <T extends @Nullable Object, X extends Exception> T run(
             Connection transaction, FencedTransaction.Work<T, X> work) throws SQLException, X {
-        if (connection != null) {
-            throw new IllegalStateException("A fence serves one transaction. Ask the execution for a new one.");
-        }
-        Jdbc.requireTransaction(transaction);
-        connection = transaction;
-        FencedTransaction fenced = new FencedTransaction(token, transaction);
-        Runnable allowRenewals = () -> {};
+        requireUnused(transaction);
+        Optional<ConnectionFence> wrapper = ConnectionFence.of(transaction);
+        wrapper.ifPresent(found -> found.adopt(this));
+        return this.<T, X>run(transaction, work, wrapper.isPresent());
+    }
+
+    <T extends @Nullable Object, X extends Exception> T run(
+            Connection transaction, FencedTransaction.Work<T, X> work, boolean defersCheck) throws SQLException, X {
+        boolean isCheckPending = false;
         try {
-            int lockWait = NetworkTimeout.seconds(token.state().lease());
-            marked = arbiter.dialect().sessions().mark(transaction, ClaimMark.of(arbiter.jobs(), token), lockWait);
-            // Check the claim after marking the session. A worker that took the job over before the mark will not look
-            // for this session again, so nobody would free the locks that the work takes.
-            execution.ifPresent(Execution::throwIfCancelled);
-            if (arbiter.dialect().sessions().failsOnChangedRows(transaction, marked)) {
-                allowRenewals = keepRowUnchanged(transaction);
+            begin(transaction);
+            FencedTransaction fenced = new FencedTransaction(token, transaction);
+            untracking.add(fenced.open());
+            isRunningWork = true;
+            T result =
+                    fenced.<T, X>runBody(execution.isPresent() ? execution.get().unlessCancelled(work) : work);
+            Jdbc.Cleanup check = () -> ending = fenced.check(arbiter, transaction);
+            if (defersCheck) {
+                pendingCheck = check;
+                isCheckPending = true;
+            } else {
+                check.close();
             }
-            T result = fenced.<T, X>runAndCheck(
-                    arbiter,
-                    transaction,
-                    execution.isPresent() ? execution.get().unlessCancelled(work) : work);
-            ending = fenced.ending();
             return result;
         } catch (FencedOutException refused) {
             throw cancel(refused);
         } catch (SQLException e) {
             throw RetryableFailure.of(e);
         } finally {
-            allowRenewals.run();
+            isRunningWork = false;
+            if (!isCheckPending) {
+                stopTracking();
+            }
         }
+    }
+
+    /** Presents the epoch and marks the session. Above READ COMMITTED, it also locks the job's row. */
+    void begin(Connection transaction) throws SQLException {
+        requireUnused(transaction);
+        connection = transaction;
+        untracking.add(token.state().trackMarked());
+        mark(transaction);
+    }
+
+    /** Marks the transaction that follows a commit or rollback which the work has made itself. */
+    void markAgain() throws SQLException {
+        Objects.requireNonNull(marked).remove(token.state().mayHaveExpired());
+        marked = null;
+        mark(Objects.requireNonNull(connection));
+    }
+
+    /** Checks the claim, and locks the job's row until the transaction ends. */
+    void lockClaim() throws SQLException {
+        execution.flatMap(Execution::cancellation).ifPresent(lost -> {
+            throw lost;
+        });
+        try {
+            claimLock.acquire(Objects.requireNonNull(connection));
+        } catch (FencedOutException refused) {
+            throw cancel(refused);
+        }
+    }
+
+    /** Called by a wrapped connection just before it commits. Roll back if it throws. */
+    void checkAtCommit() throws SQLException {
+        try {
+            if (pendingCheck == null) {
+                lockClaim();
+            } else {
+                pendingCheck.close();
+            }
+            testConnection();
+        } catch (FencedOutException refused) {
+            checkFailure = refused;
+            throw cancel(refused);
+        } catch (SQLException e) {
+            SQLException failure = RetryableFailure.of(e);
+            checkFailure = failure;
+            throw failure;
+        }
+    }
+
+    /** Whether a statement of this kind may commit the transaction by itself, so that the check must come first. */
+    boolean mayCommit(StatementKind kind) {
+        return kind == StatementKind.SCRIPT
+                || ((kind == StatementKind.OTHER || kind == StatementKind.BEGIN)
+                        && arbiter.dialect().commitsImplicitly());
+    }
+
+    FencingToken token() {
+        return token;
+    }
+
+    boolean isRunningWork() {
+        return isRunningWork;
+    }
+
+    boolean hasOutdatedSnapshot() {
+        return hasOutdatedSnapshot;
+    }
+
+    /** Tells the {@link ClaimState} that this transaction has been checked or has ended. */
+    void stopTracking() {
+        untracking.forEach(Runnable::run);
+        untracking.clear();
+        claimLock.forget();
     }
 
     /**
@@ -105,6 +200,7 @@ public final class TransactionFence {
         }
         hasOutdatedSnapshot = false;
         hasSessionSurvived = false;
+        isReleased = false;
         connection = null;
         marked = null;
         return true;
@@ -112,6 +208,12 @@ public final class TransactionFence {
 
     /** Call just before the commit. Takes a round trip only if the lease has run out. Roll back if it throws. */
     public void beforeCommit() throws SQLException {
+        if (pendingCheck == null) {
+            testConnection();
+        }
+    }
+
+    private void testConnection() throws SQLException {
         if (token.state().mayHaveExpired()) {
             // Test the connection first. If the session was ended during a pause, a failure here is certainly a
             // rollback, whereas a failed commit has an unknown outcome.
@@ -135,8 +237,12 @@ public final class TransactionFence {
      * @throws SQLException if the connection must not be used again; see {@link Discard}
      */
     public void release() throws SQLException {
-        if (connection == null) {
+        if (connection == null || isReleased) {
             return;
+        }
+        isReleased = true;
+        if (pendingCheck == null) {
+            stopTracking();
         }
         if (marked == null) {
             throw new SQLException("The session may have been marked in part.");
@@ -159,6 +265,9 @@ public final class TransactionFence {
         if (stage == Stage.COMMITTED) {
             return true;
         }
+        if (checkFailure instanceof FencedOutException refused) {
+            throw cancel(refused);
+        }
         if (marked == null || failure instanceof ExecutionCancelledException || failure instanceof Error) {
             return false;
         }
@@ -166,6 +275,9 @@ public final class TransactionFence {
         if (hasSessionSurvived && (stage == Stage.OPEN || !Failures.mayHaveTakenEffect(failure))) {
             if (Failures.isLockTimeout(failure)) {
                 lost.reportLockTimeout();
+            }
+            if (checkFailure instanceof SQLException cause) {
+                throw cause;
             }
             return false;
         }
@@ -187,15 +299,33 @@ public final class TransactionFence {
         return false;
     }
 
+    private void requireUnused(Connection transaction) throws SQLException {
+        if (connection != null) {
+            throw new IllegalStateException("A fence serves one transaction. Ask the execution for a new one.");
+        }
+        Jdbc.requireTransaction(transaction);
+    }
+
+    private void mark(Connection transaction) throws SQLException {
+        int lockWait = NetworkTimeout.seconds(token.state().lease());
+        marked = arbiter.dialect().sessions().mark(transaction, ClaimMark.of(arbiter.jobs(), token), lockWait);
+        // Check the claim after marking the session. A worker that took the job over before the mark will not look for
+        // this session again, so nobody would free the locks that the work takes.
+        execution.ifPresent(Execution::throwIfCancelled);
+        if (arbiter.dialect().sessions().failsOnChangedRows(transaction, marked)) {
+            keepRowUnchanged();
+        }
+    }
+
     /**
      * Prevents renewals during a transaction above READ COMMITTED, whose claim check would fail if the job's row
      * changed. In an execution, this locks the row; the keeper then sends {@linkplain Sessions#signal signals} instead
-     * of renewing. {@link Arbiter#renew} throws until the returned step is run.
+     * of renewing. {@link Arbiter#renew} throws until the transaction has been checked.
      */
-    private Runnable keepRowUnchanged(Connection transaction) throws SQLException {
+    private void keepRowUnchanged() throws SQLException {
         if (execution.isPresent()) {
             try {
-                arbiter.confirm(transaction, token).orThrow();
+                lockClaim();
             } catch (SQLTransactionRollbackException e) {
                 hasOutdatedSnapshot = !Failures.isLockTimeout(e);
                 throw e;
@@ -203,7 +333,7 @@ public final class TransactionFence {
         }
         AtomicInteger snapshotTransactions = token.state().snapshotTransactions();
         snapshotTransactions.incrementAndGet();
-        return snapshotTransactions::decrementAndGet;
+        untracking.add(snapshotTransactions::decrementAndGet);
     }
 
     private FencedOutException cancel(FencedOutException refused) {

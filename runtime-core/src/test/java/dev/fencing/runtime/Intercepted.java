@@ -36,10 +36,13 @@ final class Intercepted {
                     method.getReturnType(),
                     result,
                     (used, values, execution) -> used.getName().startsWith("execute")
-                            ? interceptor.around(
-                                    target, String.valueOf((values != null ? values : arguments)[0]), execution)
+                            ? interceptor.around(target, sql(values != null ? values : arguments), execution)
                             : execution.proceed());
         });
+    }
+
+    private static String sql(Object @Nullable [] arguments) {
+        return arguments == null ? "batch" : String.valueOf(arguments[0]);
     }
 
     private static <T> T proxy(Class<T> type, Object target, Handler handler) {
