@@ -12,6 +12,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.log.LogAccessor;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -23,6 +24,7 @@ import org.springframework.transaction.PlatformTransactionManager;
  */
 @AutoConfiguration(after = FencingAutoConfiguration.class)
 @ConditionalOnClass(name = RuntimeCondition.SPRING_JDBC)
+@Import(PoolConfiguration.class)
 @Conditional(RuntimeCondition.NonJobWriters.class)
 final class NonJobWriterAutoConfiguration {
 

@@ -1,11 +1,14 @@
 package dev.fencing.runtime.spring;
 
+import dev.fencing.runtime.CurrentJob;
 import dev.fencing.runtime.Execution;
 import dev.fencing.runtime.ExecutionCancelledException;
 import dev.fencing.runtime.FencedTransaction;
+import dev.fencing.runtime.FencingDataSource;
 import dev.fencing.runtime.NamedLeases;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Optional;
 import org.springframework.transaction.annotation.Isolation;
 
 /**
@@ -91,20 +94,44 @@ public final class FencedJobs {
     }
 
     /**
-     * Acquires a name, runs the task without a transaction, and frees the name. The task makes its writes through
-     * {@link FencedTransactions}, in as many transactions as it needs.
+     * Acquires a name, runs the task, and frees the name. The task keeps its own transactions, and each commit on this
+     * thread checks the lease, also that of a statement in auto-commit mode. This is what
+     * {@code @FencedJob(transactions = EACH)} does.
+     *
+     * @return whether the task ran; false if the name is taken
+     * @throws ExecutionCancelledException if the lease was lost, even if the task caught that; its earlier commits stay
+     * @throws IllegalStateException if a transaction is open, or the pool is not a {@link FencingDataSource}
+     */
+    public <X extends Exception> boolean executeFencedIfFree(String name, Task<X> task) throws X {
+        if (!transactions.isWrapped()) {
+            throw new IllegalStateException("The commits of the job " + name + " cannot be fenced, because its pool is"
+                    + " not wrapped. " + FencedTransactions.WRAP_THE_POOL);
+        }
+        FencedTransactions.requireNoTransaction();
+        return this.<X>underLease(name, execution -> transactions.<X>fenceEach(execution, task));
+    }
+
+    /**
+     * Acquires a name, runs the task without a transaction, and frees the name. Only the transactions that the task
+     * begins through {@link FencedTransactions} are fenced; {@link #executeFencedIfFree} fences all.
      *
      * @return whether the task ran; false if the name is taken
      * @throws ExecutionCancelledException if the lease was lost
      */
     public <X extends Exception> boolean executeIfFree(String name, Task<X> task) throws X {
         FencedTransactions.requireNoTransaction();
-        return this.<X>underLease(
-                name,
-                execution -> JobThread.<Boolean, X>run(execution, () -> {
+        Optional<Execution> outerJob = CurrentJob.execution();
+        return this.<X>underLease(name, execution -> {
+            // Within another job, the commits between the task's fenced transactions stay under that job's lease.
+            if (outerJob.isPresent()) {
+                transactions.<X>fenceEach(outerJob.get(), outer -> task.run(execution));
+            } else {
+                JobThread.<Boolean, X>run(() -> {
                     task.run(execution);
                     return true;
-                }));
+                });
+            }
+        });
     }
 
     /**
@@ -114,6 +141,10 @@ public final class FencedJobs {
     <X extends Exception> boolean joinTestTransaction(String name, Task<X> task) throws X {
         return withMinInterval(Duration.ZERO)
                 .<X>underLease(name, execution -> transactions.<X>joinTestTransaction(execution, task));
+    }
+
+    FencedTransactions transactions() {
+        return transactions;
     }
 
     boolean isDone(String name) {

@@ -1,6 +1,8 @@
 package dev.fencing.runtime.spring;
 
 import dev.fencing.runtime.FencedTransaction;
+import dev.fencing.runtime.FencingDataSource;
+import dev.fencing.runtime.WriteScope;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -9,23 +11,26 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Marks the current Spring transaction as fenced, and refuses to let it be suspended before the commit, as by
- * {@code REQUIRES_NEW}. Writes during a suspension would commit without a claim check.
+ * Marks the current Spring transaction as fenced. If its pool is not a {@link FencingDataSource}, it cannot be
+ * suspended before the commit, as by {@code REQUIRES_NEW}, because writes during the suspension would commit without a
+ * check.
  */
 final class FencedScope implements TransactionSynchronization, PriorityOrdered {
 
     private final FencedTransaction transaction;
     private final Connection connection;
+    private final boolean isWrapped;
     private boolean isCommitted;
 
-    FencedScope(FencedTransaction transaction, Connection connection) {
+    FencedScope(FencedTransaction transaction, Connection connection, boolean isWrapped) {
+        this.isWrapped = isWrapped;
         this.transaction = transaction;
         this.connection = connection;
     }
 
     /** Returns the scope of this thread's transaction, if that is fenced and still open. */
     static Optional<FencedScope> current() {
-        if (!JobThread.isCurrent() || !TransactionSynchronizationManager.isSynchronizationActive()) {
+        if (!WriteScope.isInJob() || !TransactionSynchronizationManager.isSynchronizationActive()) {
             return Optional.empty();
         }
         return TransactionSynchronizationManager.getSynchronizations().stream()
@@ -54,10 +59,6 @@ final class FencedScope implements TransactionSynchronization, PriorityOrdered {
         return HIGHEST_PRECEDENCE;
     }
 
-    /**
-     * Allows new transactions from now on, as in after-commit listeners. They present no epoch, so guards refuse their
-     * writes to fenced tables.
-     */
     @Override
     public void afterCommit() {
         isCommitted = true;
@@ -65,11 +66,10 @@ final class FencedScope implements TransactionSynchronization, PriorityOrdered {
 
     @Override
     public void suspend() {
-        if (!isCommitted) {
+        if (!isCommitted && !isWrapped) {
             throw new IllegalStateException(
-                    "This call would leave the fenced transaction and commit without a claim check. Replace"
-                            + " REQUIRES_NEW, NOT_SUPPORTED or the second transaction manager, or move the call out of"
-                            + " the transaction.");
+                    "This call would leave the fenced transaction and commit without a claim check. "
+                            + FencedTransactions.WRAP_THE_POOL);
         }
     }
 }

@@ -1,10 +1,13 @@
 package dev.fencing.runtime.spring;
 
+import dev.fencing.runtime.CurrentJob;
 import dev.fencing.runtime.Execution;
 import dev.fencing.runtime.ExecutionCancelledException;
 import dev.fencing.runtime.FencedTransaction;
+import dev.fencing.runtime.FencingDataSource;
 import dev.fencing.runtime.NonJobWrite;
 import dev.fencing.runtime.OutcomeUnknownException;
+import dev.fencing.runtime.WriteScope;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
@@ -19,6 +22,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.annotation.Isolation;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -28,11 +32,16 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 public final class FencedTransactions {
 
+    static final String WRAP_THE_POOL = "Define the pool as a bean and register FencingDataSourcePostProcessor, or wrap"
+            + " the pool with FencingDataSource.of.";
+
     private final SpringTransaction transaction;
+    private final boolean isWrapped;
     private final NonJobScope nonJobScope;
 
-    private FencedTransactions(SpringTransaction transaction, @Nullable NonJobScope registered) {
+    private FencedTransactions(SpringTransaction transaction, boolean isWrapped, @Nullable NonJobScope registered) {
         this.transaction = transaction;
+        this.isWrapped = isWrapped;
         this.nonJobScope = registered != null ? registered : new NonJobScope(this);
     }
 
@@ -43,11 +52,12 @@ public final class FencedTransactions {
      * @throws IllegalStateException if the manager does not manage that pool
      */
     public static FencedTransactions of(PlatformTransactionManager manager, DataSource dataSource) {
-        FencedTransactions transactions = new FencedTransactions(
-                new SpringTransaction(manager, dataSource, Isolation.DEFAULT, TransactionDefinition.TIMEOUT_DEFAULT),
-                null);
-        new TransactionTemplate(manager).executeWithoutResult(status -> transactions.transaction.connection());
-        if (manager instanceof ConfigurableTransactionManager configurable) {
+        SpringTransaction transaction =
+                new SpringTransaction(manager, dataSource, Isolation.DEFAULT, TransactionDefinition.TIMEOUT_DEFAULT);
+        boolean isWrapped =
+                Boolean.TRUE.equals(new TransactionTemplate(manager).execute(status -> transaction.isWrapped()));
+        FencedTransactions transactions = new FencedTransactions(transaction, isWrapped, null);
+        if (!isWrapped && manager instanceof ConfigurableTransactionManager configurable) {
             configurable.addListener(transactions.nonJobScope);
         }
         return transactions;
@@ -61,6 +71,7 @@ public final class FencedTransactions {
                         transaction.dataSource(),
                         Objects.requireNonNull(isolation),
                         transaction.timeoutSeconds()),
+                isWrapped,
                 nonJobScope);
     }
 
@@ -68,6 +79,7 @@ public final class FencedTransactions {
         return new FencedTransactions(
                 new SpringTransaction(
                         transaction.manager(), transaction.dataSource(), transaction.isolation(), seconds),
+                isWrapped,
                 nonJobScope);
     }
 
@@ -89,7 +101,8 @@ public final class FencedTransactions {
      * the work gets a new persistence context that bypasses the second-level and query caches.
      *
      * @throws ExecutionCancelledException if the claim was lost
-     * @throws IllegalStateException if a transaction is already open, or the work tries to suspend this one
+     * @throws IllegalStateException if a transaction is already open, or the work tries to suspend this one although
+     *     the pool is not a {@link FencingDataSource}
      * @throws DataAccessException in place of an {@link SQLException}
      * @throws HeuristicCompletionException if the answer to the commit was lost, and it may have taken effect
      */
@@ -111,13 +124,19 @@ public final class FencedTransactions {
 
     /**
      * Declares the rest of the current transaction a {@link NonJobWrite}, so that guards accept its writes. Only a
-     * {@code @NonJobWriter} that {@link NonJobWriterPostProcessor} does not proxy needs to call it.
+     * {@code @NonJobWriter} that {@link NonJobWriterPostProcessor} does not proxy needs to call it. It does nothing
+     * where a job fences the transaction.
      *
-     * @throws IllegalStateException if no transaction is open, or this thread is running a job
+     * @throws IllegalStateException if no transaction is open, or this thread is running job code that is not fenced
      */
     public void declareNonJobWrite() {
-        if (JobThread.isCurrent()) {
-            throw new IllegalStateException("A job called a non-job writer. Call a @FencedWrite method instead.");
+        if (CurrentJob.execution().isPresent()
+                && (isWrapped || FencedScope.current().isPresent())) {
+            return;
+        }
+        if (WriteScope.isInJob()) {
+            throw new IllegalStateException("A job called a non-job writer where its commits are not fenced."
+                    + " Run the job with @FencedJob or FencedJobs.executeFencedIfFree.");
         }
         if (!TransactionSynchronizationManager.isActualTransactionActive()) {
             throw new IllegalStateException(
@@ -149,12 +168,37 @@ public final class FencedTransactions {
         transaction.manager().commit(status);
     }
 
+    /** Whether the pool's connections come from a {@link FencingDataSource}. */
+    boolean isWrapped() {
+        return isWrapped;
+    }
+
+    /** Runs the task with each of its commits fenced, and begins no transaction. */
+    <X extends Exception> void fenceEach(Execution execution, FencedJobs.Task<X> task) throws X {
+        JobThread.<Boolean, X>run(() -> {
+            FencingDataSource.of(transaction.dataSource()).<X>runFenced(execution, () -> task.run(execution));
+            return true;
+        });
+    }
+
+    /** Runs the work while the thread's transaction, if it has one, is suspended. */
+    <T, X extends Exception> T outsideTransaction(JobThread.Body<T, X> work) throws SQLException, X {
+        TransactionStatus suspension = transaction
+                .manager()
+                .getTransaction(new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_NOT_SUPPORTED));
+        try {
+            return work.run();
+        } finally {
+            transaction.manager().commit(suspension);
+        }
+    }
+
     NonJobScope nonJobScope() {
         return nonJobScope;
     }
 
     boolean isWritableOutsideJob() {
-        return !JobThread.isCurrent()
+        return !WriteScope.isInJob()
                 && TransactionSynchronizationManager.isSynchronizationActive()
                 && TransactionSynchronizationManager.isActualTransactionActive()
                 && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
@@ -165,7 +209,7 @@ public final class FencedTransactions {
         if (FencedScope.current().isPresent()) {
             throw new IllegalStateException(
                     "A fenced transaction cannot start inside another transaction, and this thread is"
-                            + " already in that of a job. Call a @FencedWrite method instead, or start the job afterwards.");
+                            + " already in that of a job. Call a method without @FencedJob instead, or start the job afterwards.");
         }
         if (TransactionSynchronizationManager.isActualTransactionActive()) {
             String owner = TransactionSynchronizationManager.getCurrentTransactionName();

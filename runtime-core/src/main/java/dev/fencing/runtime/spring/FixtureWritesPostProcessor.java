@@ -2,21 +2,18 @@ package dev.fencing.runtime.spring;
 
 import dev.fencing.runtime.FencedTransaction;
 import dev.fencing.runtime.LeaseKeeper;
-import java.lang.reflect.Modifier;
+import dev.fencing.runtime.WriteScope;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Set;
-import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.framework.Advised;
-import org.springframework.aop.framework.ProxyFactory;
-import org.springframework.aop.scope.ScopedObject;
+import org.springframework.aop.Advisor;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.Ordered;
-import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /**
  * For tests: guards treat every connection that is borrowed outside a job as that of a non-job writer, so that fixtures
@@ -25,11 +22,12 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
  */
 public final class FixtureWritesPostProcessor implements BeanPostProcessor, Ordered {
 
-    /** The classes through which the runtime calls job code. A thread is in a job if one of them is on its stack. */
+    /** The classes through which the core calls job code. A thread is in a job if one of them is on its stack. */
     private static final Set<String> JOB_RUNNERS =
-            Set.of(LeaseKeeper.class.getName(), FencedTransaction.class.getName(), JobThread.class.getName());
+            Set.of(LeaseKeeper.class.getName(), FencedTransaction.class.getName());
 
-    private static final MethodInterceptor DECLARE = FixtureWritesPostProcessor::borrow;
+    private static final Advisor DECLARE =
+            new DefaultPointcutAdvisor((MethodInterceptor) FixtureWritesPostProcessor::borrow);
 
     /**
      * Creates the post-processor.
@@ -52,24 +50,7 @@ public final class FixtureWritesPostProcessor implements BeanPostProcessor, Orde
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
-        return bean instanceof DataSource dataSource && !(bean instanceof ScopedObject) ? declaring(dataSource) : bean;
-    }
-
-    private static DataSource declaring(DataSource dataSource) {
-        // Intercept the pool inside a DelegatingDataSource. The wrapper itself may fetch its connection lazily, or
-        // return one that is in a transaction.
-        if (dataSource instanceof DelegatingDataSource wrapper && wrapper.getTargetDataSource() != null) {
-            wrapper.setTargetDataSource(declaring(wrapper.getTargetDataSource()));
-            return wrapper;
-        }
-        if (dataSource instanceof Advised proxy && proxy.indexOf(DECLARE) >= 0) {
-            return dataSource;
-        }
-        Class<?> type = dataSource.getClass();
-        ProxyFactory factory = new ProxyFactory(dataSource);
-        factory.setProxyTargetClass(Modifier.isPublic(type.getModifiers()) && Proxies.canSubclass(type));
-        factory.addAdvice(DECLARE);
-        return (DataSource) factory.getProxy(type.getClassLoader());
+        return PoolProxies.advise(bean, DECLARE);
     }
 
     private static @Nullable Object borrow(MethodInvocation call) throws Throwable {
@@ -86,9 +67,20 @@ public final class FixtureWritesPostProcessor implements BeanPostProcessor, Orde
         return result;
     }
 
+    /** A job that has joined a test's transaction counts as a fixture, since that transaction is not fenced. */
     private static boolean isInJob() {
-        return StackWalker.getInstance()
-                .walk(frames -> frames.anyMatch(frame -> JOB_RUNNERS.contains(frame.getClassName())));
+        return WriteScope.isInJob()
+                || StackWalker.getInstance()
+                        .walk(frames -> frames.filter(
+                                        frame -> JOB_RUNNERS.contains(frame.getClassName()) || isJoinedTest(frame))
+                                .findFirst())
+                        .filter(frame -> !isJoinedTest(frame))
+                        .isPresent();
+    }
+
+    private static boolean isJoinedTest(StackWalker.StackFrame frame) {
+        return frame.getClassName().equals(FencedTransactions.class.getName())
+                && frame.getMethodName().equals("joinTestTransaction");
     }
 
     /**

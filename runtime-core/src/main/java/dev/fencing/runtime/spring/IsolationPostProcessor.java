@@ -7,16 +7,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.framework.Advised;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.Isolation;
+import org.springframework.transaction.interceptor.DelegatingTransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
 
 /**
  * Refuses a {@code @Transactional} method that would join a fenced transaction with a weaker isolation level than it
- * declares. Spring would ignore the declared level. Other transactions are not affected. Boot's auto-configuration
+ * declares. Spring would ignore the declared level. It also lets a {@code @FencedJob} method that declares
+ * {@code REQUIRES_NEW} join its job's transaction. Other transactions are not affected. Boot's auto-configuration
  * registers it.
  */
 public final class IsolationPostProcessor implements BeanPostProcessor {
@@ -71,12 +74,31 @@ public final class IsolationPostProcessor implements BeanPostProcessor {
         public @Nullable TransactionAttribute getTransactionAttribute(Method method, @Nullable Class<?> type) {
             TransactionAttribute attribute = source.getTransactionAttribute(method, type);
             if (attribute != null
+                    && attribute.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRES_NEW
+                    && type != null
+                    && FencedScope.current().isPresent()
+                    && JobMethods.of(type).contains(AopUtils.getMostSpecificMethod(method, type))) {
+                return joining(attribute);
+            }
+            if (attribute != null
                     && attribute.getIsolationLevel() != TransactionDefinition.ISOLATION_DEFAULT
                     && JOINING.contains(attribute.getPropagationBehavior())) {
                 FencedScope.current().ifPresent(scope -> require(attribute.getIsolationLevel(), scope, method));
             }
             return attribute;
         }
+    }
+
+    /** The job's own transaction is the new one that its method asks for, so that the work commits with the lease. */
+    private static TransactionAttribute joining(TransactionAttribute attribute) {
+        return new DelegatingTransactionAttribute(attribute) {
+            private static final long serialVersionUID = 1L;
+
+            @Override
+            public int getPropagationBehavior() {
+                return PROPAGATION_REQUIRED;
+            }
+        };
     }
 
     private static void require(int level, FencedScope scope, Method method) {

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.log.LogAccessor;
 import org.springframework.dao.DataAccessException;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Runs the {@code @FencedJob} methods of one bean under their leases, and passes other calls through. */
 final class JobInterceptor implements MethodInterceptor {
@@ -43,7 +44,7 @@ final class JobInterceptor implements MethodInterceptor {
         String name = job.name().evaluate(invocation.getArguments());
         FencedJobs jobs = job.configure(defaults.get());
         Call call = new Call(invocation);
-        if (run(jobs, name, call)) {
+        if (run(job, jobs, name, call)) {
             return call.result;
         }
         boolean skips = switch (job.ifTaken()) {
@@ -58,11 +59,17 @@ final class JobInterceptor implements MethodInterceptor {
         return job.skippedResult();
     }
 
-    private boolean run(FencedJobs jobs, String name, Call call) throws Exception {
+    private boolean run(JobMethod job, FencedJobs jobs, String name, Call call) throws Exception {
+        JobThread.Body<Boolean, Exception> run = () -> job.keepsTransactions()
+                ? jobs.<Exception>executeFencedIfFree(name, execution -> call.run())
+                : jobs.<Exception>runIfFree(name, transaction -> call.run());
         try {
+            if (job.suspendsCaller() && TransactionSynchronizationManager.isActualTransactionActive()) {
+                return jobs.transactions().outsideTransaction(run);
+            }
             return joinsTestTransaction.getAsBoolean()
                     ? jobs.<Exception>joinTestTransaction(name, execution -> call.run())
-                    : jobs.<Exception>runIfFree(name, transaction -> call.run());
+                    : run.run();
         } catch (DataAccessException translated) {
             // If the job's method threw an SQLException, its callers expect that exception, not Spring's translation.
             throw call.sqlFailure != null ? call.sqlFailure : translated;

@@ -25,6 +25,7 @@ record JobMethod(
         Optional<Duration> minInterval,
         Optional<Duration> maxRunTime,
         IfTaken ifTaken,
+        boolean keepsTransactions,
         TransactionDefinition transaction) {
 
     /** A copy of the constants of {@code FencedJob.IfTaken}, since the runtime does not depend on the annotations. */
@@ -51,13 +52,19 @@ record JobMethod(
                     + " to return. Return void, boolean or Optional, or set ifTaken = THROW.");
         }
         int propagation = transaction.getPropagationBehavior();
-        if (propagation == TransactionDefinition.PROPAGATION_REQUIRES_NEW
-                || propagation == TransactionDefinition.PROPAGATION_NOT_SUPPORTED
-                || propagation == TransactionDefinition.PROPAGATION_NEVER) {
+        if (!keepsTransactions
+                && (propagation == TransactionDefinition.PROPAGATION_NOT_SUPPORTED
+                        || propagation == TransactionDefinition.PROPAGATION_NEVER)) {
             throw new IllegalArgumentException(
-                    "The propagation of its @Transactional would leave the fenced transaction."
-                            + " Give the method a plain @Transactional; a job always has a transaction of its own.");
+                    "The propagation of its @Transactional asks for no transaction, but a job"
+                            + " runs in one by default. Set transactions = FencedJob.Transactions.EACH.");
         }
+    }
+
+    /** Whether a transaction of the method's caller is suspended, as Spring would do without the job. */
+    boolean suspendsCaller() {
+        return transaction.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRES_NEW
+                || transaction.getPropagationBehavior() == TransactionDefinition.PROPAGATION_NOT_SUPPORTED;
     }
 
     /**
@@ -76,6 +83,11 @@ record JobMethod(
                 duration("minInterval", attribute),
                 duration("maxRunTime", attribute),
                 IfTaken.valueOf(annotation.getValue("ifTaken").orElseThrow().toString()),
+                // An application may have the annotations of a release without this attribute.
+                annotation
+                        .getValue("transactions")
+                        .filter(mode -> mode.toString().equals("EACH"))
+                        .isPresent(),
                 transaction);
     }
 

@@ -1,6 +1,6 @@
 package dev.fencing.runtime.spring;
 
-import dev.fencing.runtime.Execution;
+import dev.fencing.runtime.WriteScope;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -10,34 +10,21 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Marks a thread as running a job. Meanwhile it unbinds the thread's open entity managers, so that the job does not see
- * entities that were loaded before the claim and may be outdated.
+ * Runs job code without the thread's open entity managers, so that the job does not see entities that were loaded
+ * before the claim and may be outdated.
  */
 final class JobThread {
-
-    /**
-     * The execution that this thread is running. It is not stored as a resource of Spring's transaction, because it
-     * must stay set for the listeners that run after the commit.
-     */
-    private static final ThreadLocal<Execution> JOB = new ThreadLocal<>();
-
     private JobThread() {}
 
-    static boolean isCurrent() {
-        return JOB.get() != null;
-    }
-
-    /** Runs the body as part of a job. No transaction may be open. */
-    static <T extends @Nullable Object, X extends Exception> T run(Execution execution, Body<T, X> body) throws X {
+    /** Runs the body as job code, which decides itself which of its commits are fenced. No transaction may be open. */
+    static <T extends @Nullable Object, X extends Exception> T run(Body<T, X> body) throws X {
         Runnable restore = hideOpenSessions();
-        Execution outer = JOB.get();
-        JOB.set(execution);
-        try {
+        WriteScope scope = WriteScope.unfenced();
+        try (scope) {
             return body.run();
         } catch (SQLException e) {
             throw FencedTransactions.translate(e);
         } finally {
-            JOB.set(outer);
             restore.run();
         }
     }

@@ -7,8 +7,9 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * While a {@code @NonJobWriter} method runs on the thread, sets the flag for non-job writes in each transaction that is
- * not read-only, so that guards accept its writes.
+ * Serves non-job writers on a pool that is not wrapped, as in an application that registers the post-processors itself.
+ * While a {@code @NonJobWriter} method runs on the thread, it sets the flag for non-job writes in each transaction that
+ * is not read-only, so that guards accept its writes.
  */
 final class NonJobScope implements TransactionExecutionListener {
 

@@ -55,11 +55,10 @@ public final class NonJobWriterPostProcessor implements BeanPostProcessor, Order
         if (declared.isEmpty()) {
             return bean;
         }
-        MethodInterceptor advice = call -> declared.covers(call.getMethod())
-                        && !ReflectionUtils.isObjectMethod(call.getMethod())
-                        && transactions.obtain().isPresent()
-                ? transactions.obtain().orElseThrow().nonJobScope().run(call::proceed)
-                : call.proceed();
+        MethodInterceptor advice =
+                call -> declared.covers(call.getMethod()) && !ReflectionUtils.isObjectMethod(call.getMethod())
+                        ? NonJobCall.proceed(call, transactions.obtain().orElse(null))
+                        : call.proceed();
         if (bean instanceof Advised proxy && !proxy.isFrozen()) {
             proxy.addAdvice(afterThreadSwitch(proxy.getAdvisors()), advice);
             return bean;

@@ -1,12 +1,16 @@
 package dev.fencing.runtime.spring;
 
+import dev.fencing.runtime.WriteScope;
 import jakarta.persistence.CacheRetrieveMode;
 import jakarta.persistence.CacheStoreMode;
 import jakarta.persistence.EntityManager;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.hibernate.Session;
 import org.hibernate.SessionEventListener;
+import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.orm.jpa.AbstractEntityManagerFactoryBean;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
@@ -35,7 +39,14 @@ final class PersistenceContexts {
      * another instance of the application.
      */
     static void bypassCaches() {
-        bound().values().forEach(holder -> Jpa.bypassCaches(holder));
+        bound().values().forEach(holder -> Jpa.bypassCachesOf(holder));
+    }
+
+    /** If the bean is an entity manager factory, makes those that job code creates bypass the second-level cache. */
+    static void bypassCachesInJobs(Object bean) {
+        if (HAS_JPA) {
+            Jpa.bypassCachesInJobs(bean);
+        }
     }
 
     /**
@@ -67,9 +78,28 @@ final class PersistenceContexts {
             return ((EntityManagerHolder) holder).getEntityManager();
         }
 
-        static void bypassCaches(Object holder) {
-            entityManager(holder).setProperty("jakarta.persistence.cache.retrieveMode", CacheRetrieveMode.BYPASS);
-            entityManager(holder).setProperty("jakarta.persistence.cache.storeMode", CacheStoreMode.BYPASS);
+        static void bypassCachesOf(Object holder) {
+            bypassCaches(entityManager(holder));
+        }
+
+        static void bypassCachesInJobs(Object bean) {
+            if (bean instanceof AbstractEntityManagerFactoryBean factory) {
+                // Spring has no getter for the initializer that the application may have set.
+                @SuppressWarnings("unchecked")
+                Consumer<EntityManager> own = (Consumer<EntityManager>)
+                        new DirectFieldAccessor(factory).getPropertyValue("entityManagerInitializer");
+                Consumer<EntityManager> bypass = entityManager -> {
+                    if (WriteScope.isInJob()) {
+                        bypassCaches(entityManager);
+                    }
+                };
+                factory.setEntityManagerInitializer(own == null ? bypass : own.andThen(bypass));
+            }
+        }
+
+        private static void bypassCaches(EntityManager entityManager) {
+            entityManager.setProperty("jakarta.persistence.cache.retrieveMode", CacheRetrieveMode.BYPASS);
+            entityManager.setProperty("jakarta.persistence.cache.storeMode", CacheStoreMode.BYPASS);
         }
     }
 

@@ -3,6 +3,8 @@ package dev.fencing.runtime.spring;
 import dev.fencing.runtime.Execution;
 import dev.fencing.runtime.ExecutionCancelledException;
 import dev.fencing.runtime.FencedTransaction;
+import dev.fencing.runtime.FencingDataSource;
+import dev.fencing.runtime.WriteScope;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -14,6 +16,7 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -29,8 +32,8 @@ record SpringTransaction(
             throws X {
         CommitProgress progress = new CommitProgress(execution.newFence());
         try {
-            return JobThread.run(execution, () -> attempt(progress, work));
-        } catch (DataAccessException failure) {
+            return JobThread.run(() -> attempt(execution, progress, work));
+        } catch (DataAccessException | UnexpectedRollbackException failure) {
             if (!progress.isCommitted()) {
                 throwIfSuperseded(execution, failure);
             }
@@ -48,14 +51,23 @@ record SpringTransaction(
                 + " Use a JDBC or JPA transaction manager for that pool, with transaction synchronization enabled.");
     }
 
+    /** Whether the connection of this thread's transaction comes from a {@link FencingDataSource}. */
+    boolean isWrapped() {
+        try {
+            return FencingDataSource.isWrapped(connection());
+        } catch (SQLException e) {
+            throw FencedTransactions.translate(e);
+        }
+    }
+
     private <T extends @Nullable Object, X extends Exception> T attempt(
-            CommitProgress progress, FencedTransaction.Work<T, X> work) throws SQLException, X {
+            Execution execution, CommitProgress progress, FencedTransaction.Work<T, X> work) throws SQLException, X {
         List<T> result = new ArrayList<>(1);
         try {
-            commit(progress, work, result);
+            commit(execution, progress, work, result);
         } catch (Exception failure) {
             if (progress.fence().restart()) {
-                return attempt(progress, work);
+                return attempt(execution, progress, work);
             }
             // If the commit has succeeded, the exception comes from an after-commit callback, and is rethrown.
             if (progress.isCommitted() || !progress.fence().resolve(failure)) {
@@ -69,18 +81,33 @@ record SpringTransaction(
     }
 
     private <T extends @Nullable Object, X extends Exception> void commit(
-            CommitProgress progress, FencedTransaction.Work<T, X> work, List<T> result) throws SQLException, X {
+            Execution execution, CommitProgress progress, FencedTransaction.Work<T, X> work, List<T> result)
+            throws SQLException, X {
         DefaultTransactionDefinition definition = new DefaultTransactionDefinition();
         definition.setIsolationLevel(isolation.value());
         definition.setTimeout(timeoutSeconds);
         TransactionStatus status = manager.getTransaction(definition);
+        // The scope fences the further transactions of the work and of Spring's callbacks. It opens only now, so that a
+        // statement with which the application prepares its connections does not start a second fence in this one.
+        WriteScope scope = WriteScope.job(execution);
+        try (scope) {
+            runWork(status, progress, work, result);
+            manager.commit(status);
+        }
+    }
+
+    private <T extends @Nullable Object, X extends Exception> void runWork(
+            TransactionStatus status, CommitProgress progress, FencedTransaction.Work<T, X> work, List<T> result)
+            throws SQLException, X {
         try {
             Connection connection = connection();
             TransactionSynchronizationManager.registerSynchronization(progress);
             GuardSetting.releaseAtEnd(manager, connection, progress.fence()::release);
             PersistenceContexts.bypassCaches();
+            boolean isWrapped = isWrapped();
             result.add(progress.fence().<T, X>run(connection, transaction -> {
-                TransactionSynchronizationManager.registerSynchronization(new FencedScope(transaction, connection));
+                TransactionSynchronizationManager.registerSynchronization(
+                        new FencedScope(transaction, connection, isWrapped));
                 T value = work.run(transaction);
                 // Flush before the claim check locks the job's row. A flush may wait for other row locks, and holding
                 // the job's row meanwhile would delay renewals and takeovers.
@@ -92,7 +119,6 @@ record SpringTransaction(
             rollBack(status, failure);
             throw failure;
         }
-        manager.commit(status);
     }
 
     void rollBack(TransactionStatus status, Throwable failure) {
@@ -113,9 +139,9 @@ record SpringTransaction(
      * After a database error, checks the claim in an empty fenced transaction, and throws if it is lost. A stale worker
      * often hits an optimistic lock or a unique key before its claim check, and must not retry because of that.
      */
-    private void throwIfSuperseded(Execution execution, DataAccessException failure) {
+    private void throwIfSuperseded(Execution execution, RuntimeException failure) {
         try {
-            JobThread.run(execution, () -> attempt(new CommitProgress(execution.newFence()), transaction -> true));
+            JobThread.run(() -> attempt(execution, new CommitProgress(execution.newFence()), transaction -> true));
         } catch (ExecutionCancelledException lost) {
             lost.addSuppressed(failure);
             throw lost;

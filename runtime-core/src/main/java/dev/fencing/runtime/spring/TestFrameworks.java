@@ -1,5 +1,6 @@
 package dev.fencing.runtime.spring;
 
+import dev.fencing.runtime.WriteScope;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +28,7 @@ final class TestFrameworks {
     /** Whether the thread is in the transaction of a {@code @Transactional} test. */
     static boolean isInTestTransaction() {
         return TransactionSynchronizationManager.isActualTransactionActive()
-                && !JobThread.isCurrent()
+                && !WriteScope.isInJob()
                 && method("org.springframework.test.context.transaction.TestTransaction", "isActive")
                         .map(isActive -> Boolean.TRUE.equals(ReflectionUtils.invokeMethod(isActive, null)))
                         .orElse(false);
