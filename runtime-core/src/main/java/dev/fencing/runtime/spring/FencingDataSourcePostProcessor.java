@@ -83,7 +83,7 @@ public final class FencingDataSourcePostProcessor implements BeanPostProcessor, 
             return call.proceed();
         }
         return call.getMethod().getName().equals("isWrapperFor")
-                ? Boolean.TRUE
+                ? (Object) true
                 : FencingDataSource.of((DataSource) Objects.requireNonNull(call.getThis()));
     }
 
