@@ -44,9 +44,14 @@ final class ConnectionFence {
 
     /** Returns the fence behind a connection, which may be another library's wrapper. */
     static Optional<ConnectionFence> of(Connection connection) throws SQLException {
-        return connection.isWrapperFor(ConnectionFence.class)
-                ? Optional.of(connection.unwrap(ConnectionFence.class))
-                : Optional.empty();
+        boolean isWrapped;
+        try {
+            isWrapped = connection.isWrapperFor(ConnectionFence.class);
+        } catch (SQLException unsupported) {
+            // Some drivers of other databases do not implement this call. A wrapper of ours would have answered it.
+            isWrapped = false;
+        }
+        return isWrapped ? Optional.of(connection.unwrap(ConnectionFence.class)) : Optional.empty();
     }
 
     /**
@@ -134,8 +139,9 @@ final class ConnectionFence {
         settings.readOnly(isReadOnly);
     }
 
-    /** Rolls back a protected transaction that is still open, since a pool or driver might commit it. */
+    /** Rolls back a fenced transaction that is still open, since a pool or driver might commit it. */
     void close() throws SQLException {
+        transaction.beforeClose();
         if (transaction.isOpen() || isBegunBySql) {
             rollback(this::rollBackConnection);
         }

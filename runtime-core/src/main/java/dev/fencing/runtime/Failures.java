@@ -36,6 +36,11 @@ final class Failures {
                         || cause.getErrorCode() == 50200);
     }
 
+    /** Whether PostgreSQL has refused the statement because an earlier one failed. It will not commit either. */
+    static boolean isAbortedTransaction(SQLException failure) {
+        return "25P02".equals(failure.getSQLState());
+    }
+
     static boolean isOutcomeUnknown(Throwable failure) {
         return sqlCauses(failure).anyMatch(OutcomeUnknownException.class::isInstance);
     }

@@ -12,6 +12,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Wrapper;
+import java.util.Arrays;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,11 @@ final class JdbcProxy {
 
     private static Object proxy(Class<?> type, InvocationHandler handler) {
         return Proxy.newProxyInstance(JdbcProxy.class.getClassLoader(), new Class<?>[] {type}, handler);
+    }
+
+    /** Whether the arguments of a new statement ask for result sets that can write. */
+    private static boolean isUpdatable(Object @Nullable [] arguments) {
+        return arguments != null && Arrays.asList(arguments).contains(ResultSet.CONCUR_UPDATABLE);
     }
 
     /** What all the objects have in common: their identity, unwrapping, and the way back to the connection. */
@@ -129,7 +135,9 @@ final class JdbcProxy {
                 case "createStatement", "prepareStatement", "prepareCall" -> {
                     String sql = arguments != null && arguments[0] instanceof String text ? text : null;
                     return call.proceed() instanceof Statement statement
-                            ? proxy(method.getReturnType(), new StatementHandler(statement, sql))
+                            ? proxy(
+                                    method.getReturnType(),
+                                    new StatementHandler(statement, sql, isUpdatable(arguments)))
                             : null;
                 }
                 case "getMetaData" -> {
@@ -158,11 +166,13 @@ final class JdbcProxy {
 
     private final class StatementHandler extends Handler<Statement> {
         private final @Nullable String preparedSql;
+        private final boolean isUpdatable;
         private @Nullable StatementKind preparedKind;
         private StatementKind batchKind = StatementKind.WRITE;
 
-        StatementHandler(Statement target, @Nullable String preparedSql) {
+        StatementHandler(Statement target, @Nullable String preparedSql, boolean isUpdatable) {
             super(target);
+            this.isUpdatable = isUpdatable;
             this.preparedSql = preparedSql;
         }
 
@@ -179,7 +189,7 @@ final class JdbcProxy {
             // Other result sets are not wrapped, since reading them is where a proxy would cost time.
             return method.getReturnType() == ResultSet.class
                             && result instanceof ResultSet rows
-                            && (fence.isProtecting() || target.getResultSetConcurrency() == ResultSet.CONCUR_UPDATABLE)
+                            && (fence.isProtecting() || isUpdatable)
                     ? proxy(ResultSet.class, new RowsHandler(rows, proxy))
                     : result;
         }

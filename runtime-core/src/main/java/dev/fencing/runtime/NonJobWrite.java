@@ -23,12 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NonJobWrite implements AutoCloseable {
 
-    /**
-     * PostgreSQL's SQLSTATE for a statement in a transaction that has already failed. It is ignored when the flag is
-     * cleared, because the rollback clears the flag too.
-     */
-    private static final String FAILED_TRANSACTION = "25P02";
-
     /** The statements that read, set and clear the flag by which guards recognise a non-job write. */
     private record Flag(String read, String set, String clear) {}
 
@@ -101,7 +95,8 @@ public final class NonJobWrite implements AutoCloseable {
         try {
             clear();
         } catch (SQLException e) {
-            if (!FAILED_TRANSACTION.equals(e.getSQLState())) {
+            // If the transaction has already failed, its rollback undoes the setting.
+            if (!Failures.isAbortedTransaction(e)) {
                 throw e;
             }
         }

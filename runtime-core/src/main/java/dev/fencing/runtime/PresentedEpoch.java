@@ -23,12 +23,6 @@ public final class PresentedEpoch implements AutoCloseable {
 
     private static final Logger LOGGER = System.getLogger(PresentedEpoch.class.getName());
 
-    /**
-     * PostgreSQL's SQLSTATE for a statement in a transaction that has already failed. It is ignored when the epoch is
-     * withdrawn, because the rollback undoes what was set in that transaction.
-     */
-    private static final String FAILED_TRANSACTION = "25P02";
-
     private final Jdbc.Cleanup withdrawal;
 
     private PresentedEpoch(Jdbc.Cleanup withdrawal) {
@@ -78,7 +72,8 @@ public final class PresentedEpoch implements AutoCloseable {
         try {
             withdrawal.close();
         } catch (SQLException e) {
-            if (!FAILED_TRANSACTION.equals(e.getSQLState())) {
+            // If the transaction has already failed, its rollback undoes the setting.
+            if (!Failures.isAbortedTransaction(e)) {
                 throw e;
             }
         }

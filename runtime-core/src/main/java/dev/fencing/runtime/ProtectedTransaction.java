@@ -159,6 +159,29 @@ final class ProtectedTransaction {
     }
 
     /**
+     * Prepares for a transaction that outlasts {@code close()}, as one does that a library below the wrapper manages
+     * and commits later. Such a library may ignore a rollback, so the claim is locked, or else the session is ended.
+     */
+    void beforeClose() {
+        TransactionFence open = fence;
+        NonJobWrite declared = declaration;
+        if (open != null) {
+            reset(() -> {
+                try {
+                    open.lockClaim();
+                } catch (SQLException e) {
+                    if (!Failures.isAbortedTransaction(e)) {
+                        throw e;
+                    }
+                }
+            });
+        } else if (declared != null) {
+            declaration = null;
+            reset(declared::close);
+        }
+    }
+
+    /**
      * Runs a step that restores the session, and discards the connection if it fails. An exception would hide the
      * outcome of the transaction, so none is thrown.
      */

@@ -2,6 +2,7 @@ package dev.fencing.runtime;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,12 @@ record Route(
 
     /** Whether the connection leads to the database in which the job table of this route is. */
     boolean isReachedBy(Connection connection, JobTable jobs) throws SQLException {
-        String other = connection.getMetaData().getURL();
+        String other;
+        try {
+            other = connection.getMetaData().getURL();
+        } catch (SQLFeatureNotSupportedException otherDriver) {
+            return false;
+        }
         boolean isSameUrl = Objects.equals(url, other);
         if (!isSameUrl && (url == null || other == null || !withoutOptions(url).equals(withoutOptions(other)))) {
             return false;

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.fencing.runtime.testing.TestClaims;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -268,6 +269,34 @@ class FencingDataSourceTest {
                 .isInstanceOf(FencedOutException.class);
 
         assertThat(service.quantity()).isEqualTo(3);
+    }
+
+    @Test
+    void aLibraryThatCommitsBehindItsConnectionsCommitsNothingStale() throws Exception {
+        start(TestDatabase.POSTGRESQL);
+        for (boolean isStale : new boolean[] {false, true}) {
+            Connection real = service.dataSource.getConnection();
+            real.setAutoCommit(false);
+            Connection managed = (Connection) Proxy.newProxyInstance(
+                    getClass().getClassLoader(),
+                    new Class<?>[] {Connection.class},
+                    (proxy, method, arguments) -> List.of("close", "rollback").contains(method.getName())
+                            ? null
+                            : method.invoke(real, arguments));
+            Throwable failure = catchThrowable(() -> run(() -> {
+                try (real) {
+                    try (Connection connection = FencingDataSource.wrap(managed)) {
+                        Jdbc.update(connection, ADD);
+                        if (isStale) {
+                            supersede();
+                        }
+                    }
+                    real.commit();
+                }
+            }));
+            assertThat(failure instanceof FencedOutException).isEqualTo(isStale);
+            assertThat(service.quantity()).isOne();
+        }
     }
 
     @Test
