@@ -16,8 +16,8 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.Ordered;
@@ -29,17 +29,20 @@ import org.springframework.util.function.SingletonSupplier;
  * Runs the {@code @FencedJob} methods of beans through the {@link FencedJobs} bean. It stops startup if such a method
  * could run unfenced. Every Boot application has it; in others, {@code @Import} this class.
  */
-public final class FencedJobPostProcessor implements BeanPostProcessor, SmartInitializingSingleton, Ordered {
+public final class FencedJobPostProcessor
+        implements SmartInstantiationAwareBeanPostProcessor, SmartInitializingSingleton, Ordered {
 
     private final ConfigurableApplicationContext context;
     private final ConfigurableListableBeanFactory beans;
     private final SingletonSupplier<FencedJobs> jobs;
+    private final EarlyProxies earlyProxies;
 
     /** Creates the post-processor. It looks up {@code FencedJobs} later, because it is created before other beans. */
     public FencedJobPostProcessor(ConfigurableApplicationContext context, ObjectProvider<FencedJobs> jobs) {
         this.context = context;
         this.beans = context.getBeanFactory();
         this.jobs = SingletonSupplier.of(jobs::getObject);
+        this.earlyProxies = new EarlyProxies(beans);
     }
 
     /** Returns whether the class declares or inherits a {@code @FencedJob} method. */
@@ -53,10 +56,43 @@ public final class FencedJobPostProcessor implements BeanPostProcessor, SmartIni
     }
 
     @Override
-    public Object postProcessAfterInitialization(Object bean, String name) {
+    public Object getEarlyBeanReference(Object bean, String name) {
         if (!isJob(bean)) {
             return bean;
         }
+        Object proxy = fence(bean, name);
+        earlyProxies.remember(name, proxy);
+        return proxy;
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        return isJob(bean) ? fence(earlyProxies.proxyOf(bean, name), name) : bean;
+    }
+
+    /**
+     * Stops startup if a bean with a {@code @FencedJob} method has bypassed this post-processor, or if there is such a
+     * bean but no {@code FencedJobs} bean.
+     */
+    @Override
+    public void afterSingletonsInstantiated() {
+        for (String name : beans.getSingletonNames()) {
+            Object bean = beans.getSingleton(name);
+            if (bean == null || !isJob(bean)) {
+                continue;
+            }
+            if (JobProxy.hasJobAdvice(bean)) {
+                jobs.obtain();
+            } else {
+                throw new IllegalStateException(
+                        "The @FencedJob methods of the bean " + name + " would run unfenced, because"
+                                + " it was registered as a finished object, or created early for a post-processor."
+                                + " Define it as an ordinary bean, and let post-processors inject it with @Lazy.");
+            }
+        }
+    }
+
+    private Object fence(Object bean, String name) {
         if (!ClassUtils.isPresent(
                 "org.springframework.transaction.TransactionDefinition",
                 getClass().getClassLoader())) {
@@ -85,28 +121,6 @@ public final class FencedJobPostProcessor implements BeanPostProcessor, SmartIni
         }
         proxy.add(new JobInterceptor(type, methods, jobs::obtain, this::joinsTestTransaction));
         return proxy.bean();
-    }
-
-    /**
-     * Stops startup if a bean with a {@code @FencedJob} method has bypassed this post-processor, or if there is such a
-     * bean but no {@code FencedJobs} bean.
-     */
-    @Override
-    public void afterSingletonsInstantiated() {
-        for (String name : beans.getSingletonNames()) {
-            Object bean = beans.getSingleton(name);
-            if (bean == null || !isJob(bean)) {
-                continue;
-            }
-            if (JobProxy.hasJobAdvice(bean)) {
-                jobs.obtain();
-            } else {
-                throw new IllegalStateException(
-                        "The @FencedJob methods of the bean " + name + " would run unfenced, because"
-                                + " it was registered as a finished object, or created early for a post-processor."
-                                + " Define it as an ordinary bean, and let post-processors inject it with @Lazy.");
-            }
-        }
     }
 
     /**

@@ -4,14 +4,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.interceptor.AsyncExecutionInterceptor;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.core.Ordered;
 import org.springframework.core.log.LogAccessor;
 import org.springframework.util.ReflectionUtils;
@@ -22,10 +27,14 @@ import org.springframework.util.function.SingletonSupplier;
  * called and in those that begin during the call. It does nothing on a thread that is running a job. Boot's
  * auto-configuration registers it.
  */
-public final class NonJobWriterPostProcessor implements BeanPostProcessor, Ordered {
+public final class NonJobWriterPostProcessor
+        implements SmartInstantiationAwareBeanPostProcessor, BeanFactoryAware, Ordered {
 
     private final SingletonSupplier<Optional<FencedTransactions>> transactions;
     private final Map<Class<?>, NonJobMethods> methods = new ConcurrentHashMap<>();
+
+    /** Absent if this post-processor is not a bean itself. It then does not support circular references. */
+    private Optional<EarlyProxies> earlyProxies = Optional.empty();
 
     /**
      * Creates the post-processor. The supplier is called on first use, because post-processors are created before other
@@ -46,19 +55,39 @@ public final class NonJobWriterPostProcessor implements BeanPostProcessor, Order
     }
 
     @Override
+    public void setBeanFactory(BeanFactory beans) {
+        earlyProxies = Optional.of(new EarlyProxies((ConfigurableBeanFactory) beans));
+    }
+
+    @Override
+    public Object getEarlyBeanReference(Object bean, String name) {
+        if (earlyProxies.isEmpty() || methodsOf(bean).isEmpty()) {
+            return bean;
+        }
+        Object proxy = advise(bean, name);
+        earlyProxies.get().remember(name, proxy);
+        return proxy;
+    }
+
+    @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
+        return methodsOf(bean).isEmpty()
+                ? bean
+                : advise(earlyProxies.map(early -> early.proxyOf(bean, name)).orElse(bean), name);
+    }
+
+    private NonJobMethods methodsOf(Object bean) {
         // Most proxied beans have the annotation on the target's class, but a Spring Data repository has it on the
         // proxy's interface.
         NonJobMethods onTarget = methods.computeIfAbsent(AopUtils.getTargetClass(bean), NonJobMethods::of);
-        NonJobMethods declared =
-                onTarget.isEmpty() ? methods.computeIfAbsent(bean.getClass(), NonJobMethods::of) : onTarget;
-        if (declared.isEmpty()) {
+        return onTarget.isEmpty() ? methods.computeIfAbsent(bean.getClass(), NonJobMethods::of) : onTarget;
+    }
+
+    private Object advise(Object bean, String name) {
+        if (bean instanceof Advised proxy && Stream.of(proxy.getAdvisors()).anyMatch(this::isOwn)) {
             return bean;
         }
-        MethodInterceptor advice =
-                call -> declared.covers(call.getMethod()) && !ReflectionUtils.isObjectMethod(call.getMethod())
-                        ? NonJobCall.proceed(call, transactions.obtain().orElse(null))
-                        : call.proceed();
+        NonJobAdvice advice = new NonJobAdvice(methodsOf(bean), transactions);
         if (bean instanceof Advised proxy && !proxy.isFrozen()) {
             proxy.addAdvice(afterThreadSwitch(proxy.getAdvisors()), advice);
             return bean;
@@ -76,11 +105,27 @@ public final class NonJobWriterPostProcessor implements BeanPostProcessor, Order
         return factory.getProxy(bean.getClass().getClassLoader());
     }
 
+    private boolean isOwn(Advisor advisor) {
+        return advisor.getAdvice() instanceof NonJobAdvice advice
+                && advice.transactions().equals(transactions);
+    }
+
     private static int afterThreadSwitch(Advisor[] advisors) {
         int position = advisors.length;
         while (position > 0 && !(advisors[position - 1].getAdvice() instanceof AsyncExecutionInterceptor)) {
             position--;
         }
         return position;
+    }
+
+    private record NonJobAdvice(NonJobMethods declared, SingletonSupplier<Optional<FencedTransactions>> transactions)
+            implements MethodInterceptor {
+
+        @Override
+        public @Nullable Object invoke(MethodInvocation call) throws Throwable {
+            return declared.covers(call.getMethod()) && !ReflectionUtils.isObjectMethod(call.getMethod())
+                    ? NonJobCall.proceed(call, transactions.obtain().orElse(null))
+                    : call.proceed();
+        }
     }
 }
