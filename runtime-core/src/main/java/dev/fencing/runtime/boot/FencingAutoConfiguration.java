@@ -114,6 +114,11 @@ public final class FencingAutoConfiguration {
         return FencedJobs.of(leases, transactions, properties.workerName(), properties.lease());
     }
 
+    @Bean
+    ShutdownOrder fencingShutdownOrder(ConfigurableApplicationContext context) {
+        return new ShutdownOrder(context);
+    }
+
     /**
      * Registers the post-processor if {@link FencingInitializer} has not, as in a context that was not created by
      * {@code SpringApplication}.
