@@ -56,6 +56,11 @@ public final class FencedJobPostProcessor
     }
 
     @Override
+    public Class<?> determineBeanType(Class<?> type, String name) {
+        return appliesTo(type) ? Proxies.subclassAheadOfTime(type) : type;
+    }
+
+    @Override
     public Object getEarlyBeanReference(Object bean, String name) {
         if (!isJob(bean)) {
             return bean;

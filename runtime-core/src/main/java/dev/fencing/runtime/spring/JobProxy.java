@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
-import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.interceptor.AsyncExecutionInterceptor;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
@@ -44,10 +43,8 @@ record JobProxy(Object bean, Advised advised) {
                     "A proxy cannot extend a record, or a class that is final or sealed, has a final"
                             + " method or has only private constructors. Change the class, or move the method to another bean.");
         }
-        ProxyFactory factory = new ProxyFactory(bean);
-        factory.setProxyTargetClass(true);
-        Object proxy = factory.getProxy(bean.getClass().getClassLoader());
-        return new JobProxy(proxy, (Advised) proxy);
+        Advised proxy = Proxies.subclass(bean);
+        return new JobProxy(proxy, proxy);
     }
 
     static boolean hasJobAdvice(Object bean) {

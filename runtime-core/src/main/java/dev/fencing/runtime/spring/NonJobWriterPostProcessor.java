@@ -10,7 +10,6 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.framework.Advised;
-import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.interceptor.AsyncExecutionInterceptor;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactory;
@@ -60,6 +59,11 @@ public final class NonJobWriterPostProcessor
     }
 
     @Override
+    public Class<?> determineBeanType(Class<?> type, String name) {
+        return appliesTo(type) ? Proxies.subclassAheadOfTime(type) : type;
+    }
+
+    @Override
     public Object getEarlyBeanReference(Object bean, String name) {
         if (earlyProxies.isEmpty() || methodsOf(bean).isEmpty()) {
             return bean;
@@ -99,10 +103,9 @@ public final class NonJobWriterPostProcessor
                             + " FencedTransactions.declareNonJobWrite() in each transaction.");
             return bean;
         }
-        ProxyFactory factory = new ProxyFactory(bean);
-        factory.setProxyTargetClass(true);
-        factory.addAdvice(advice);
-        return factory.getProxy(bean.getClass().getClassLoader());
+        Advised proxy = Proxies.subclass(bean);
+        proxy.addAdvice(advice);
+        return proxy;
     }
 
     private boolean isOwn(Advisor advisor) {

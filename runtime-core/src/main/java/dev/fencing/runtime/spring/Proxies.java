@@ -3,7 +3,10 @@ package dev.fencing.runtime.spring;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.stream.Stream;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.core.Ordered;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** What the post-processors that proxy beans have in common. */
@@ -17,6 +20,29 @@ final class Proxies {
     static final int ORDER = Ordered.LOWEST_PRECEDENCE - 100;
 
     private Proxies() {}
+
+    /** Returns a subclass proxy of a bean, as yet without advice. */
+    static Advised subclass(Object bean) {
+        ProxyFactory factory = new ProxyFactory(bean);
+        factory.setProxyTargetClass(true);
+        return (Advised) factory.getProxy(bean.getClass().getClassLoader());
+    }
+
+    /**
+     * Generates the class that {@link #subclass} will need for a bean of this type, because a native image cannot do so
+     * at run time. Returns the type itself if it is a proxy already, whose advice is then extended, or if the class of
+     * the proxy cannot be derived from it.
+     */
+    static Class<?> subclassAheadOfTime(Class<?> type) {
+        if (Advised.class.isAssignableFrom(type) || type.isInterface() || !canSubclass(type)) {
+            return type;
+        }
+        ProxyFactory factory = new ProxyFactory();
+        factory.setTargetClass(type);
+        factory.setInterfaces(ClassUtils.getAllInterfacesForClass(type));
+        factory.setProxyTargetClass(true);
+        return factory.getProxyClass(type.getClassLoader());
+    }
 
     /**
      * Whether a subclass proxy works for this class. Any final instance method rules it out, because that method would
