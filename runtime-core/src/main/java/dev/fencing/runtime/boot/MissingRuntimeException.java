@@ -1,10 +1,6 @@
 package dev.fencing.runtime.boot;
 
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
-import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
-import org.springframework.boot.diagnostics.FailureAnalysis;
-import org.springframework.core.Ordered;
-import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
@@ -48,15 +44,11 @@ final class MissingRuntimeException extends NoSuchBeanDefinitionException {
         return description + " " + remedy;
     }
 
-    /**
-     * Prints the cause and the remedy when startup fails. It must run before Boot's general analyzer for missing beans.
-     */
-    @Order(Ordered.HIGHEST_PRECEDENCE)
-    static final class Analyzer extends AbstractFailureAnalyzer<MissingRuntimeException> {
+    String description() {
+        return description;
+    }
 
-        @Override
-        protected FailureAnalysis analyze(Throwable rootFailure, MissingRuntimeException cause) {
-            return new FailureAnalysis(cause.description, cause.remedy, cause);
-        }
+    String remedy() {
+        return remedy;
     }
 }
