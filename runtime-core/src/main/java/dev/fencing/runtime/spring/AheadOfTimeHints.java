@@ -76,6 +76,11 @@ final class AheadOfTimeHints implements BeanFactoryInitializationAotProcessor {
     private static void registerRuntime(RuntimeHints hints, @Nullable ClassLoader loader) {
         hints.reflection().registerTypeIfPresent(loader, JobMethods.ANNOTATION, MemberCategory.INVOKE_PUBLIC_METHODS);
         OPTIONAL_TYPES.forEach(type -> hints.reflection().registerTypeIfPresent(loader, type));
+        hints.reflection()
+                .registerTypeIfPresent(
+                        loader,
+                        "org.springframework.orm.jpa.AbstractEntityManagerFactoryBean",
+                        MemberCategory.DECLARED_FIELDS);
         for (Class<?> type : JDBC_TYPES) {
             hints.proxies().registerJdkProxy(type);
             hints.reflection().registerType(type, MemberCategory.INVOKE_PUBLIC_METHODS);

@@ -1,5 +1,6 @@
 package dev.fencing.runtime.spring;
 
+import org.springframework.core.log.LogAccessor;
 import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -81,19 +82,25 @@ public final class FencedJobPostProcessor
      */
     @Override
     public void afterSingletonsInstantiated() {
+        boolean hasJobs = false;
         for (String name : beans.getSingletonNames()) {
             Object bean = beans.getSingleton(name);
             if (bean == null || !isJob(bean)) {
                 continue;
             }
             if (JobProxy.hasJobAdvice(bean)) {
-                jobs.obtain();
+                hasJobs = true;
             } else {
                 throw new IllegalStateException(
                         "The @FencedJob methods of the bean " + name + " would run unfenced, because"
                                 + " it was registered as a finished object, or created early for a post-processor."
                                 + " Define it as an ordinary bean, and let post-processors inject it with @Lazy.");
             }
+        }
+        if (hasJobs && !jobs.obtain().transactions().isWrapped()) {
+            new LogAccessor(getClass())
+                    .warn("Only the one transaction of each @FencedJob is fenced, and jobs with Transactions.EACH will"
+                            + " fail, because the pool is not wrapped. " + FencedTransactions.WRAP_THE_POOL);
         }
     }
 

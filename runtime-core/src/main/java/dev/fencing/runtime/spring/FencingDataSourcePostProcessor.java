@@ -13,7 +13,7 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
-import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.core.PriorityOrdered;
 
 /**
@@ -21,7 +21,7 @@ import org.springframework.core.PriorityOrdered;
  * entity managers of jobs bypass the second-level cache. Boot registers it if the application has a job or a non-job
  * writer; in other applications, {@code @Import} this class.
  */
-public final class FencingDataSourcePostProcessor implements BeanPostProcessor, PriorityOrdered {
+public final class FencingDataSourcePostProcessor implements SmartInstantiationAwareBeanPostProcessor, PriorityOrdered {
     /**
      * A pool such as Druid declares its own class of connection, so it has two methods {@code getConnection()}. Only a
      * pointcut can tell them apart: an interceptor always gets the one with the more specific type.
@@ -44,6 +44,11 @@ public final class FencingDataSourcePostProcessor implements BeanPostProcessor, 
     @Override
     public int getOrder() {
         return HIGHEST_PRECEDENCE;
+    }
+
+    @Override
+    public Class<?> determineBeanType(Class<?> type, String name) {
+        return PoolProxies.subclassAheadOfTime(type);
     }
 
     @Override

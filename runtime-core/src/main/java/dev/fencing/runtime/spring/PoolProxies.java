@@ -23,6 +23,15 @@ final class PoolProxies {
                 : bean;
     }
 
+    /** Generates the class of a pool's proxy, because a native image cannot do so at run time. */
+    static Class<?> subclassAheadOfTime(Class<?> type) {
+        boolean isSubclassed = DataSource.class.isAssignableFrom(type)
+                && !DelegatingDataSource.class.isAssignableFrom(type)
+                && !Advised.class.isAssignableFrom(type)
+                && canSubclass(type);
+        return isSubclassed ? Proxies.proxyClass(type) : type;
+    }
+
     private static DataSource advisePool(DataSource pool, Advisor advisor) {
         // Intercept the pool inside a DelegatingDataSource. The wrapper itself may fetch its connection lazily, or
         // return one that is in a transaction.
@@ -46,7 +55,7 @@ final class PoolProxies {
      * Whether a subclass can intercept the pool's connections. Other final methods are accepted, because pools use them
      * internally, and an application that injects the pool by its class would not start without a subclass.
      */
-    static boolean canSubclass(Class<?> type) {
+    private static boolean canSubclass(Class<?> type) {
         return !Modifier.isFinal(type.getModifiers())
                 && !type.isSealed()
                 && Stream.of(type.getDeclaredConstructors()).anyMatch(each -> !Modifier.isPrivate(each.getModifiers()))

@@ -37,6 +37,10 @@ final class Proxies {
         if (Advised.class.isAssignableFrom(type) || type.isInterface() || !canSubclass(type)) {
             return type;
         }
+        return proxyClass(type);
+    }
+
+    static Class<?> proxyClass(Class<?> type) {
         ProxyFactory factory = new ProxyFactory();
         factory.setTargetClass(type);
         factory.setInterfaces(ClassUtils.getAllInterfacesForClass(type));
