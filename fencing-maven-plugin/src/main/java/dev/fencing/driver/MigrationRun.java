@@ -66,7 +66,7 @@ public final class MigrationRun {
      * Adds a migration wherever the existing ones create a declared table. No file is changed.
      *
      * @param now the time for version numbers that are timestamps
-     * @throws ConfigurationException if no table is declared, or the database or the location is unknown
+     * @throws ConfigurationException if no table is declared, the database is unknown, or the location is ambiguous
      */
     public static Result of(List<BuildModule> modules, LocalDateTime now) {
         MigrationRun run =
@@ -118,11 +118,7 @@ public final class MigrationRun {
         List<Candidate> targets =
                 preferring(List.copyOf(byPath.values()), each -> !each.created().isEmpty());
         if (targets.isEmpty()) {
-            throw new ConfigurationException(
-                    "No Flyway migration, Liquibase changelog or schema.sql was found. Run the goal at the"
-                            + " root of the build, or name their folder with -Dfencing.migrations. Without such a tool,"
-                            + " mvn fencing:guards -Dfencing.dialect=<database> writes the guards, and the runtime's jar has the"
-                            + " lease table in dev/fencing/runtime/schema.");
+            return List.of(plainScript(declaring));
         }
         if (targets.size() > 1 && targets.get(0).created().isEmpty()) {
             throw new ConfigurationException("No migration creates a declared table, so it is unknown which of "
@@ -132,6 +128,23 @@ public final class MigrationRun {
                     + " to extend. Create the table in a migration first, or select one module with -pl.");
         }
         return targets;
+    }
+
+    /** A build without any schema gets one script for all its tables, in the last module that declares one. */
+    private Candidate plainScript(List<Loaded> declaring) {
+        Loaded last = declaring.get(declaring.size() - 1);
+        Map<TableName, GuardedTable> byName = new LinkedHashMap<>();
+        declaring.forEach(module -> module.declared().forEach(table -> byName.putIfAbsent(table.name(), table)));
+        List<GuardedTable> tables = List.copyOf(byName.values());
+        messages.add(
+                "No Flyway migration, Liquibase changelog or schema.sql was found, so this is a plain script. If"
+                        + " there are migrations, run the goal at the root of the build, or name their folder with -Dfencing.migrations.");
+        steps.add("Make sure that the declared tables exist, with any epoch column, before the script runs.");
+        return new Candidate(
+                new Loaded(last.module(), last.tools(), tables),
+                PlainScriptTarget.in(
+                        last.module().config().project(), last.module().config().folder()),
+                tables);
     }
 
     private static List<Candidate> candidates(Loaded module, boolean usesFlyway) {

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The folder for plain scripts, in an application that creates its tables with {@code schema.sql} and has no migration
- * tool. Nothing records what has been applied there, so each script is complete and can be run repeatedly.
+ * The folder for plain scripts, in an application that has no migration tool. Nothing records what has been applied
+ * there, so each script is complete and can be run repeatedly.
  */
 public record PlainScriptTarget(Path path) implements MigrationTarget {
 
@@ -29,6 +29,15 @@ public record PlainScriptTarget(Path path) implements MigrationTarget {
                 .filter(PlainScriptTarget::hasSchemaScript)
                 .findFirst()
                 .map(resources -> new PlainScriptTarget(resources.resolve(FOLDER)));
+    }
+
+    /** Returns the target in the first resource directory of the module in this folder. */
+    public static PlainScriptTarget in(Project project, Path folder) {
+        return new PlainScriptTarget(project.resources().stream()
+                .map(ResourceDirectory::path)
+                .findFirst()
+                .orElse(folder.resolve("src/main/resources"))
+                .resolve(FOLDER));
     }
 
     @Override

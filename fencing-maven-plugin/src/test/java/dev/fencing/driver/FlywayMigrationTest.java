@@ -148,8 +148,15 @@ class FlywayMigrationTest extends MigratedProject {
     }
 
     @Test
+    void withoutAnySchemaAPlainScriptIsWritten() {
+        MigrationRun.Result result = migrate("postgresql");
+
+        assertThat(written(result)).containsExactly("db/fencing/postgresql.sql");
+        assertThat(result.messages()).anyMatch(message -> message.contains("-Dfencing.migrations"));
+    }
+
+    @Test
     void errorsNameTheRemedy() throws IOException {
-        assertThatThrownBy(() -> migrate("postgresql")).hasMessageContaining("-Dfencing.migrations");
         resource("db/migration/V1__init.sql", CREATE);
         Dependencies onlyInTests = new Dependencies(
                 List.of(

@@ -1,6 +1,5 @@
 package dev.fencing.runtime.spring;
 
-import org.springframework.core.log.LogAccessor;
 import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,6 +21,7 @@ import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostP
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.Ordered;
+import org.springframework.core.log.LogAccessor;
 import org.springframework.expression.ExpressionException;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;

@@ -23,8 +23,8 @@ import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Makes guards accept the writes of {@code @NonJobWriter} beans, during the call and in the rest of the transaction
- * that is open when a method is called. It does nothing on a thread that is running a job. Boot's
- * auto-configuration registers it.
+ * that is open when a method is called. It does nothing on a thread that is running a job. Boot's auto-configuration
+ * registers it.
  */
 public final class NonJobWriterPostProcessor
         implements SmartInstantiationAwareBeanPostProcessor, BeanFactoryAware, Ordered {
@@ -37,7 +37,8 @@ public final class NonJobWriterPostProcessor
 
     /**
      * Creates the post-processor. The supplier is called on first use, because post-processors are created before other
-     * beans. It is needed only for a pool that {@link FencingDataSourcePostProcessor} does not wrap, and may return null.
+     * beans. It is needed only for a pool that {@link FencingDataSourcePostProcessor} does not wrap, and may return
+     * null.
      */
     public NonJobWriterPostProcessor(Supplier<@Nullable FencedTransactions> transactions) {
         this.transactions = SingletonSupplier.of(() -> Optional.ofNullable(transactions.get()));
