@@ -360,6 +360,12 @@
                 <version>${spring-retry.version}</version>
             </dependency>
             <dependency>
+                <!-- Spring Batch would bring an older version than Spring Data JPA needs. -->
+                <groupId>org.springframework.data</groupId>
+                <artifactId>spring-data-commons</artifactId>
+                <version>${spring-data-jpa.version}</version>
+            </dependency>
+            <dependency>
                 <groupId>org.springframework.data</groupId>
                 <artifactId>spring-data-jpa</artifactId>
                 <version>${spring-data-jpa.version}</version>
