@@ -16,6 +16,7 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
@@ -31,7 +32,7 @@ import org.springframework.util.function.SingletonSupplier;
  * could run unfenced. Every Boot application has it; in others, {@code @Import} this class.
  */
 public final class FencedJobPostProcessor
-        implements SmartInstantiationAwareBeanPostProcessor, SmartInitializingSingleton, Ordered {
+        implements BeanPostProcessor, SmartInstantiationAwareBeanPostProcessor, SmartInitializingSingleton, Ordered {
 
     private final ConfigurableApplicationContext context;
     private final ConfigurableListableBeanFactory beans;

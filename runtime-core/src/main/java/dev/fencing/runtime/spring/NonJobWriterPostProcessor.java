@@ -14,6 +14,7 @@ import org.springframework.aop.interceptor.AsyncExecutionInterceptor;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.core.Ordered;
@@ -27,7 +28,7 @@ import org.springframework.util.function.SingletonSupplier;
  * registers it.
  */
 public final class NonJobWriterPostProcessor
-        implements SmartInstantiationAwareBeanPostProcessor, BeanFactoryAware, Ordered {
+        implements BeanPostProcessor, SmartInstantiationAwareBeanPostProcessor, BeanFactoryAware, Ordered {
 
     private final SingletonSupplier<Optional<FencedTransactions>> transactions;
     private final Map<Class<?>, NonJobMethods> methods = new ConcurrentHashMap<>();
