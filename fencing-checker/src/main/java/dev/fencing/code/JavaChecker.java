@@ -5,36 +5,53 @@ import dev.fencing.code.checks.BudgetCheck;
 import dev.fencing.code.checks.ClaimEntityCheck;
 import dev.fencing.code.checks.EvaluatedMember;
 import dev.fencing.code.checks.FileEvaluator;
-import dev.fencing.code.checks.JobCalls;
+import dev.fencing.code.checks.FileFindings;
+import dev.fencing.code.checks.FileWrites;
 import dev.fencing.code.checks.JobStartCheck;
 import dev.fencing.code.checks.MemberChecker;
+import dev.fencing.code.checks.PathCheck;
 import dev.fencing.code.checks.Suppressions;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.orm.EntityQueries;
+import dev.fencing.code.paths.DeclaredWrites;
+import dev.fencing.code.paths.Paths;
+import dev.fencing.code.paths.Write;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.state.Allowance;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.summary.Demand;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.summary.WriteClassifier;
+import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.value.Callee;
 import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.check.UpdateCountRules;
 import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
 import java.time.LocalDate;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Checks Java source files in the context of their module. */
 public final class JavaChecker {
+
+    /** The result of the checks that need no other file's writes. */
+    private record Local(FileFindings findings, List<Allowance> allowances, boolean callsOtherModule) {}
 
     private final ProgramIndex module;
     private final Declarations declarations;
@@ -43,12 +60,20 @@ public final class JavaChecker {
     private final MethodSummaries summaries;
     private final Demand demand;
     private final OrmAnalysis orm;
-    private final JobCalls jobCalls;
+    private final PathCheck pathCheck;
+    private final DeclaredWrites declaredWrites;
+    private final boolean followsPaths;
     private final JobStartCheck jobStarts;
     private final ClaimEntityCheck claimEntities;
     private final LocalDate today;
     private final boolean suppressions;
     private final Set<String> answering;
+
+    /** A file is evaluated when it is checked or when a path leads into it, whichever comes first. */
+    private final IdentityHashMap<SourceFile, Local> pending = new IdentityHashMap<>();
+
+    private final IdentityHashMap<SourceFile, FileWrites> writes = new IdentityHashMap<>();
+    private final Map<String, List<EntryPoint>> entryPoints = new TreeMap<>();
 
     /**
      * Creates a checker without schema information.
@@ -73,8 +98,18 @@ public final class JavaChecker {
             LocalDate today,
             boolean suppressions,
             Set<String> answering) {
+        this(sources, declarations, checker, new Surroundings(answering, Map.of(), Set.of()), today, suppressions);
+    }
+
+    private JavaChecker(
+            Module sources,
+            Declarations declarations,
+            FenceChecker checker,
+            Surroundings surroundings,
+            LocalDate today,
+            boolean suppressions) {
         ProgramIndex module = sources.index();
-        this.answering = Set.copyOf(answering);
+        this.answering = surroundings.answering();
         this.module = module;
         this.declarations = declarations;
         this.checker = InternalAccess.engine(checker);
@@ -86,12 +121,26 @@ public final class JavaChecker {
                         new UpdateCountRules(declarations),
                         new UpdateCountRules(queries.declarations())));
         this.demand = new Demand(module, summaries, answering, declarations);
-        this.orm = new OrmAnalysis(module, declarations);
-        this.jobCalls = new JobCalls(orm, summaries);
-        this.jobStarts = new JobStartCheck(orm);
+        this.orm = new OrmAnalysis(module, declarations, surroundings.otherFiles());
+        this.declaredWrites = new DeclaredWrites(orm, surroundings.statements(), queries);
+        this.followsPaths = orm.isNeeded()
+                || module.files().stream().anyMatch(file -> file.text().contains("NonJobWriter"));
+        Paths paths = new Paths(orm, this::writesOf, this::allows);
+        this.pathCheck = new PathCheck(orm, paths);
+        this.jobStarts = new JobStartCheck(orm, paths);
         this.claimEntities = new ClaimEntityCheck(module, declarations);
         this.today = today;
         this.suppressions = suppressions;
+    }
+
+    /** Creates the checker of the Maven plugin, which applies {@code @SuppressWarnings} itself. */
+    static JavaChecker inProject(
+            Module sources,
+            Declarations declarations,
+            FenceChecker checker,
+            Surroundings surroundings,
+            LocalDate today) {
+        return new JavaChecker(sources, declarations, checker, surroundings, today, true);
     }
 
     /** Returns the findings of a file in source order. */
@@ -100,12 +149,9 @@ public final class JavaChecker {
             if (Diagnostics.evaluatesAll()) {
                 return checkEveryMember(file);
             }
-            // Entity changes and calls from jobs are found without evaluating any member.
-            return demand.in(file)
-                    .or(() -> jobCalls.isNeeded() || jobStarts.isNeeded() || claimEntities.isNeeded()
-                            ? Optional.of(member -> false)
-                            : Optional.empty())
-                    .map(members -> analyse(file, members))
+            return Optional.ofNullable(pending.remove(file))
+                    .or(() -> selected(file).map(members -> evaluate(file, members)))
+                    .map(local -> finish(file, local))
                     .orElseGet(CheckResult::empty);
         }
         // UnmediatedEffect is the only rule that needs no table, and it applies only to handlers.
@@ -123,14 +169,55 @@ public final class JavaChecker {
      * Returns the same as {@link #check}, but slowly: it also evaluates the members that cannot write. For diagnosis.
      */
     public CheckResult checkEveryMember(SourceFile file) {
-        return analyse(file, member -> true);
+        return finish(file, evaluate(file, member -> true));
     }
 
-    private CheckResult analyse(SourceFile file, Predicate<Span> members) {
-        return checker.acrossStatements(sql -> analyse(file, members, sql));
+    /** Returns the entry points in the files that have been checked. */
+    List<EntryPoint> entryPoints() {
+        return entryPoints.values().stream().flatMap(List::stream).toList();
     }
 
-    private CheckResult analyse(SourceFile file, Predicate<Span> members, SqlChecker sql) {
+    /** Entity changes and the paths to other files' writes are found without evaluating any member. */
+    private Optional<Predicate<Span>> selected(SourceFile file) {
+        return demand.in(file)
+                .or(() -> followsPaths || jobStarts.isNeeded() || claimEntities.isNeeded()
+                        ? Optional.of(member -> false)
+                        : Optional.empty());
+    }
+
+    private CheckResult finish(SourceFile file, Local local) {
+        if (followsPaths || local.callsOtherModule()) {
+            entryPoints.put(file.path(), pathCheck.check(file, local.findings()));
+        }
+        jobStarts.check(file, local.findings());
+        CheckResult result = local.findings().result(local.allowances());
+        return suppressions ? Suppressions.in(file).apply(result) : result;
+    }
+
+    private List<Write> writesOf(Member member) {
+        SourceFile file = member.in().file();
+        if (!member.isCompiled() && !writes.containsKey(file)) {
+            pending.put(file, evaluate(file, selected(file).orElse(any -> false)));
+        }
+        return declaredWrites.in(
+                member,
+                Optional.ofNullable(writes.get(file))
+                        .map(each -> each.in(member))
+                        .orElse(List.of()));
+    }
+
+    private boolean allows(Member member, FencedTable table) {
+        List<Annotation> annotations = orm.graph().annotations(member);
+        return Suppressions.cover(annotations, Rule.UnfencedWrite)
+                || Allowance.in(annotations, member.in(), module, declarations, today).stream()
+                        .anyMatch(each -> each.covers(table.name()));
+    }
+
+    private Local evaluate(SourceFile file, Predicate<Span> members) {
+        return checker.acrossStatements(sql -> evaluate(file, members, sql));
+    }
+
+    private Local evaluate(SourceFile file, Predicate<Span> members, SqlChecker sql) {
         FileEvaluator evaluator = new FileEvaluator(module, file, declarations, today, answering, members);
         List<EvaluatedMember> evaluated = evaluator.read();
         MemberChecker rules = new MemberChecker(module, file, declarations, sql, queries, summaries, orm, today);
@@ -141,15 +228,23 @@ public final class JavaChecker {
                 .flatMap(member -> member.bodies().stream())
                 .toList();
         rules.checkFile(bodies);
-        jobCalls.check(file, bodies, rules.found());
-        jobStarts.check(file, rules.found());
         claimEntities.check(file, bodies, rules.found());
         evaluated.forEach(new BudgetCheck(demand, rules.found())::check);
         Diagnostics.record(() -> evaluated.stream()
                 .filter(EvaluatedMember::hasCode)
                 .map(member -> Diagnostics.line(member.name(), member.budget()))
                 .collect(Collectors.joining()));
-        CheckResult result = rules.found().result(evaluator.allowances());
-        return suppressions ? Suppressions.in(file).apply(result) : result;
+        writes.put(file, rules.writes());
+        return new Local(
+                rules.found(),
+                evaluator.allowances(),
+                file.text().contains("dev.fencing.") && callsOtherModule(bodies));
+    }
+
+    private boolean callsOtherModule(List<MethodState> bodies) {
+        return bodies.stream()
+                .flatMap(MethodSummaries::callees)
+                .map(Callee::owner)
+                .anyMatch(owner -> module.type(owner).isEmpty() && orm.graph().isApplication(owner));
     }
 }

@@ -8,6 +8,7 @@ import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.Permissions;
 import dev.fencing.code.summary.ClaimContext;
 import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Bindings.Source;
@@ -16,9 +17,11 @@ import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.text.TextExpression;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Describes interface methods to the check of mapper files, which hold their SQL. */
 public final class MapperMethods {
@@ -38,6 +41,14 @@ public final class MapperMethods {
                     }
                 });
         return Map.copyOf(methods);
+    }
+
+    /** Returns the qualified names of the types in some files, as the namespace of a mapper file gives them. */
+    public static Set<String> types(List<SourceFile> files) {
+        return files.stream()
+                .flatMap(file -> Known.in(file).stream())
+                .map(in -> in.type().qualifiedName())
+                .collect(Collectors.toSet());
     }
 
     private static JavaPlace place(ProgramIndex module, Known known, Method method) {

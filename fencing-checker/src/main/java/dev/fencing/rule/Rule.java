@@ -33,7 +33,8 @@ public enum Rule {
     NonTransactionalTable(Severity.WARNING, "A declared table in a live database has an engine that cannot roll back"),
     JobInTransaction(Severity.WARNING, "A job starts inside another transaction, and therefore throws"),
     UnproxiedJob(Severity.WARNING, "A @FencedJob method runs without its proxy, and therefore without its lease"),
-    MergedTransactions(Severity.WARNING, "A @FencedJob method merges a loop of transactions into one");
+    MergedTransactions(Severity.WARNING, "A @FencedJob method merges a loop of transactions into one"),
+    UnknownEntryPoint(Severity.WARNING, "A fenced table is written from an entry point that may be a job");
 
     /** The command that prints a documentation page. Append the page's name. */
     public static final String EXPLAIN = "mvn fencing:explain -Dpage=";

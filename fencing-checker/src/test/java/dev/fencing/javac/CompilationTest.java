@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.BaseErrorProneJavaCompiler;
 import com.google.errorprone.scanner.ScannerSupplier;
-import dev.fencing.code.entity.TransactionScopes.Kind;
 import dev.fencing.table.TableIndex;
 import java.io.File;
 import java.io.IOException;

@@ -97,7 +97,7 @@ public final class CheckRun {
         progress.now("reading the schema from migrations");
         Schema schema = new MigrationCheck(inputs, checker).schema();
         notes.addAll(ClaimColumns.unknown(declarations, schema, config.frontEnd()));
-        CheckResult analysed = checker.acrossStatements(each -> check(
+        JavaSources.Checked checked = checker.acrossStatements(each -> check(
                 inputs,
                 sources,
                 declarations,
@@ -105,6 +105,7 @@ public final class CheckRun {
                 new MigrationCheck(inputs, each),
                 each.knowing(schema),
                 progress));
+        CheckResult analysed = checked.result();
         progress.now("preparing the report");
         InputAccount account = new InputAccount(
                 inputs, analysed, sources.ofUnknownEntities(inputs.entityWrites(), declarations, today));
@@ -120,7 +121,7 @@ public final class CheckRun {
         if (!config.allowEmpty()) {
             requireSomething(declarations, coverage);
         }
-        return Report.of(result, inputs.texts(), coverage);
+        return Report.of(result, inputs.texts(), coverage).withEntryPoints(checked.entryPoints(), inputs.texts());
     }
 
     static Inputs inputs(CheckConfig config) {
@@ -207,7 +208,7 @@ public final class CheckRun {
     }
 
     /** @param afterwards a checker that knows the schema after all migrations */
-    private static CheckResult check(
+    private static JavaSources.Checked check(
             Inputs inputs,
             JavaSources sources,
             Declarations declarations,
@@ -224,7 +225,10 @@ public final class CheckRun {
                 progress.counting("script", inputs.scripts().size())));
         progress.now("checking mappers and queries");
         MapperCheck.Result mappers = new MapperCheck(
-                        afterwards, declarations, inputs.statements().isEmpty() ? Map.of() : sources.mapperMethods())
+                        afterwards,
+                        declarations,
+                        inputs.statements().isEmpty() ? Map.of() : sources.mapperMethods(),
+                        sources.checkedTypes())
                 .check(inputs.statements());
         results.add(mappers.found());
         results.add(sources.checkMappers(
@@ -232,13 +236,16 @@ public final class CheckRun {
         results.add(sources.checkQueries(inputs.entityWrites(), declarations, today));
         results.add(sources.checkLookedUp(inputs.lookedUp(), declarations, afterwards, today));
         results.add(sources.checkRelations(inputs.mapped(), declarations, today));
-        results.add(migrations.inHistory(sources.check(
+        JavaSources.Checked java = sources.check(
                 declarations,
                 afterwards,
                 today,
                 mappers.methodsWithUpdateCount(),
-                progress.counting("Java file", sources.size()))));
-        return TemplateStatements.resolve(ResultMerger.all(results), inputs.texts());
+                mappers.leftToCallers(),
+                progress.counting("Java file", sources.size()));
+        results.add(migrations.inHistory(java.result()));
+        return new JavaSources.Checked(
+                TemplateStatements.resolve(ResultMerger.all(results), inputs.texts()), java.entryPoints());
     }
 
     /** Returns the sorted names of the declared tables. */

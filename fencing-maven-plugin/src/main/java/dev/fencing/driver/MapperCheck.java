@@ -8,7 +8,9 @@ import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.allowance.SharedAllowances;
+import dev.fencing.rule.check.JobStatements;
 import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.check.UpdateCountRules;
 import dev.fencing.rule.parse.ParsedSql;
@@ -16,9 +18,11 @@ import dev.fencing.rule.result.ResultMerger;
 import dev.fencing.rule.result.UnprovedWrites;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
+import dev.fencing.table.TableName;
 import dev.fencing.table.Wording;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,22 +38,29 @@ final class MapperCheck {
 
     private final SqlChecker checker;
     private final UpdateCountRules updateCounts;
+    private final JobStatements jobStatements;
     private final Map<String, JavaPlace> methods;
+    private final Set<String> checkedTypes;
 
     /**
      * The result for a list of mapper statements.
      *
      * @param methodsWithUpdateCount the mapper methods whose callers must test the update count, because the method's
      *     statement is correct and its count shows whether the worker was fenced out
+     * @param leftToCallers the tables that each method writes correctly if a fenced job or a non-job writer calls it
      */
-    record Result(CheckResult found, Set<String> methodsWithUpdateCount) {}
+    record Result(CheckResult found, Set<String> methodsWithUpdateCount, Map<String, List<TableName>> leftToCallers) {}
 
     /**
      * Creates a check.
      *
      * @param methods the mapper interface methods in the sources, by fully qualified name
+     * @param checkedTypes the types whose callers are checked with this module
      */
-    MapperCheck(FenceChecker checker, Declarations declarations, Map<String, JavaPlace> methods) {
+    MapperCheck(
+            FenceChecker checker, Declarations declarations, Map<String, JavaPlace> methods, Set<String> checkedTypes) {
+        this.jobStatements = new JobStatements(declarations);
+        this.checkedTypes = checkedTypes;
         this.checker = InternalAccess.engine(checker);
         this.updateCounts = new UpdateCountRules(declarations);
         this.methods = methods;
@@ -58,11 +69,28 @@ final class MapperCheck {
     Result check(List<MapperStatement> statements) {
         List<CheckResult> results = new ArrayList<>();
         Set<String> methodsWithUpdateCount = new HashSet<>();
+        Map<String, List<TableName>> leftToCallers = new HashMap<>();
         for (MapperStatement statement : statements) {
             List<ParsedSql> variants =
                     statement.variants().stream().map(ParsedSql::ofString).toList();
             JavaPlace method = methods.get(statement.method());
             CheckResult found = check(statement, variants, Optional.ofNullable(method));
+            String type = statement
+                    .method()
+                    .substring(0, Math.max(0, statement.method().lastIndexOf('.')));
+            // A method that takes the epoch is meant to check the claim itself.
+            if (method != null
+                    && checkedTypes.contains(type)
+                    && method.method()
+                            .filter(JavaPlace.InterfaceMethod::takesEpoch)
+                            .isEmpty()
+                    && jobStatements.needsJob(found)) {
+                CheckResult inJob = check(statement, variants, Optional.of(jobStatements.inJob(method, type)));
+                List<WriteSite> fenced = jobStatements.fenced(inJob);
+                fenced.forEach(site -> TableName.parse(site.table())
+                        .ifPresent(leftToCallers.computeIfAbsent(statement.method(), key -> new ArrayList<>())::add));
+                found = jobStatements.without(inJob, fenced);
+            }
             results.add(found);
             if (method != null
                     && UnprovedWrites.countMatters(found)
@@ -72,7 +100,7 @@ final class MapperCheck {
         }
         List<SqlSource> texts =
                 statements.stream().map(each -> each.variants().get(0)).toList();
-        return new Result(SharedAllowances.of(texts, results), Set.copyOf(methodsWithUpdateCount));
+        return new Result(SharedAllowances.of(texts, results), Set.copyOf(methodsWithUpdateCount), leftToCallers);
     }
 
     private CheckResult check(MapperStatement statement, List<ParsedSql> variants, Optional<JavaPlace> method) {

@@ -11,14 +11,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Writes the HTML page: an overview per table, findings by file, unread inputs and the list of writes. The page is
- * self-contained, readable without scripts and limited in size. Counts always include the rows that it leaves out.
+ * Writes the HTML page: an overview per table, findings by file, unread inputs, entry points and the list of writes.
+ * The page is self-contained, readable without scripts and limited in size. Counts always include the rows that it
+ * leaves out.
  */
 public final class HtmlReport {
 
     private static final int MAX_FINDINGS = 1_000;
     private static final int MAX_FINDINGS_PER_FILE = 50;
     private static final int MAX_WRITES = 3_000;
+    private static final int MAX_ENTRY_POINTS = 1_000;
     private static final int MAX_ITEMS = 500;
 
     private HtmlReport() {}
@@ -42,12 +44,17 @@ public final class HtmlReport {
             List<FileFindings> files,
             Optional<String> omitted,
             List<Section> sections,
+            List<TableEntries> entries,
             List<TableWrites> writes,
             List<RulePage> rules,
             boolean overridden) {
 
         boolean multiModule() {
             return modules.size() > 1;
+        }
+
+        boolean hasEntries() {
+            return !entries.isEmpty();
         }
 
         boolean clean() {
@@ -62,6 +69,8 @@ public final class HtmlReport {
     record FileFindings(String name, String summary, boolean open, List<FindingRow> rows, Optional<String> omitted) {}
 
     record TableWrites(TableOverview table, List<WriteRow> rows, Optional<String> omitted) {}
+
+    record TableEntries(String table, String total, List<EntryPointRow> rows, Optional<String> omitted) {}
 
     record WriteRow(WriteStatus status, String path, WriteGroup.Example write) {}
 
@@ -92,6 +101,7 @@ public final class HtmlReport {
                 files(findings, shown),
                 omitted(findings.size(), shown.size(), "finding"),
                 sections(report),
+                entries(report),
                 writes,
                 shown.stream()
                         .map(FindingRow::rule)
@@ -118,6 +128,20 @@ public final class HtmlReport {
                             omitted(inFile.size(), rows.size(), "finding")));
                 });
         return files;
+    }
+
+    private static List<TableEntries> entries(BuildReport report) {
+        Map<String, List<EntryPointRow>> byTable =
+                EntryPointRow.worstFirst(report.all(ModuleReport::entryPoints)).stream()
+                        .collect(Collectors.groupingBy(EntryPointRow::table, LinkedHashMap::new, Collectors.toList()));
+        int perTable = MAX_ENTRY_POINTS / Math.max(1, byTable.size());
+        return byTable.entrySet().stream()
+                .map(each -> new TableEntries(
+                        TableOverview.name(each.getKey()),
+                        Counted.of(each.getValue().size(), "entry point"),
+                        each.getValue().stream().limit(perTable).toList(),
+                        omitted(each.getValue().size(), perTable, "entry point")))
+                .toList();
     }
 
     /** Lists the tables with the worst writes first, and those without writes last. */

@@ -17,6 +17,7 @@ public record ModuleReport(
         String description,
         List<FindingRow> findings,
         List<WriteGroup> writes,
+        List<EntryPointRow> entryPoints,
         List<String> tables,
         Set<String> withoutEpochColumn,
         List<String> unread,
@@ -51,6 +52,7 @@ public record ModuleReport(
                                                 each, paths.apply(each.finding().path()), true)))
                         .toList(),
                 WriteGroup.in(report, paths),
+                report.entryPoints().stream().map(each -> each.in(paths)).toList(),
                 coverage.tables(),
                 coverage.withoutEpochColumn(),
                 Stream.concat(
@@ -72,6 +74,7 @@ public record ModuleReport(
                 Printable.clean(name),
                 state,
                 Printable.clean(reason),
+                List.of(),
                 List.of(),
                 List.of(),
                 List.of(),

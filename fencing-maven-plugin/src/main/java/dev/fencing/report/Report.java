@@ -5,6 +5,7 @@ import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.baseline.BaselineMatcher;
 import dev.fencing.baseline.Fingerprints;
 import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.Severity;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.sql.Chars;
@@ -26,15 +27,28 @@ import java.util.function.Predicate;
  * @param baselined the suppressed findings
  * @param stale baseline entries that match nothing, each with its unused count
  * @param sites every write to a declared table
+ * @param entryPoints the methods in which the paths to those writes begin
  */
 public record Report(
         List<ReportedFinding> findings,
         List<ReportedFinding> baselined,
         List<BaselineEntry> stale,
         List<ReportedSite> sites,
-        Coverage coverage) {
+        Coverage coverage,
+        List<EntryPointRow> entryPoints) {
+
+    /** Creates a report without entry points. */
+    public Report(
+            List<ReportedFinding> findings,
+            List<ReportedFinding> baselined,
+            List<BaselineEntry> stale,
+            List<ReportedSite> sites,
+            Coverage coverage) {
+        this(findings, baselined, stale, sites, coverage, List.of());
+    }
 
     public Report {
+        entryPoints = List.copyOf(entryPoints);
         findings = List.copyOf(findings);
         baselined = List.copyOf(baselined);
         stale = List.copyOf(stale);
@@ -70,6 +84,20 @@ public record Report(
         return new Report(findings, List.of(), List.of(), sites, coverage);
     }
 
+    /** Adds the entry points. {@code texts} holds the text of each file by its path. */
+    public Report withEntryPoints(List<EntryPoint> found, Map<String, ? extends CharSequence> texts) {
+        Function<String, Lines> lines = perFile(texts, (path, text) -> Lines.of(text));
+        return new Report(
+                findings,
+                baselined,
+                stale,
+                sites,
+                coverage,
+                found.stream()
+                        .map(each -> EntryPointRow.of(each, lines.apply(each.path())))
+                        .toList());
+    }
+
     /** Returns the baseline that suppresses all findings. */
     public Baseline toBaseline() {
         return new Baseline(
@@ -88,12 +116,12 @@ public record Report(
                 .map(entry -> entry.withCount(matcher.unused(entry)))
                 .filter(entry -> entry.count() > 0)
                 .toList();
-        return new Report(remaining, suppressed, unmatched, sites, coverage);
+        return new Report(remaining, suppressed, unmatched, sites, coverage, entryPoints);
     }
 
     /** Keeps only the stale entries that this check would have matched if their findings still existed. */
     public Report withStaleOnly(Predicate<BaselineEntry> checked) {
-        return new Report(findings, baselined, stale.stream().filter(checked).toList(), sites, coverage);
+        return new Report(findings, baselined, stale.stream().filter(checked).toList(), sites, coverage, entryPoints);
     }
 
     /** Whether nothing was read and there is nothing to print. */

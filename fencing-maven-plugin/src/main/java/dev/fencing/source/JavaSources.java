@@ -2,16 +2,18 @@ package dev.fencing.source;
 
 import dev.fencing.code.ConfiguredModule;
 import dev.fencing.code.FencedWriteTables;
-import dev.fencing.code.JavaChecker;
 import dev.fencing.code.MappedQueries;
 import dev.fencing.code.MappedRelations;
 import dev.fencing.code.MapperMethods;
 import dev.fencing.code.Module;
 import dev.fencing.code.Outside;
+import dev.fencing.code.ProjectChecker;
+import dev.fencing.code.Surroundings;
 import dev.fencing.code.TableDeclarations;
 import dev.fencing.code.UnseenStatements;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.JavaPlace;
@@ -32,6 +34,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -43,12 +46,19 @@ import java.util.stream.Stream;
 public final class JavaSources {
 
     private final List<SourceFile> read;
+    private final Set<String> others;
     private final List<Finding> unreadable;
     private final Module module;
     private final Optional<SourceParser> parser;
 
-    private JavaSources(List<SourceFile> read, List<Finding> unreadable, Module module, Optional<SourceParser> parser) {
+    private JavaSources(
+            List<SourceFile> read,
+            Set<String> others,
+            List<Finding> unreadable,
+            Module module,
+            Optional<SourceParser> parser) {
         this.parser = parser;
+        this.others = others;
         this.read = List.copyOf(read);
         this.unreadable = List.copyOf(unreadable);
         this.module = module;
@@ -97,6 +107,7 @@ public final class JavaSources {
         }
         return new JavaSources(
                 read,
+                others.stream().map(JavaFile::path).collect(Collectors.toSet()),
                 unreadable,
                 ConfiguredModule.of(all, all.isEmpty() ? Outside.unknown() : classPath.open(), mapped, sql),
                 parser);
@@ -142,6 +153,11 @@ public final class JavaSources {
     /** The methods of interfaces and where they stand, by fully qualified name: a mapper file may hold their text. */
     public Map<String, JavaPlace> mapperMethods() {
         return MapperMethods.in(module);
+    }
+
+    /** Returns the qualified names of the types that are checked, rather than only known. */
+    public Set<String> checkedTypes() {
+        return MapperMethods.types(read);
     }
 
     /**
@@ -193,20 +209,30 @@ public final class JavaSources {
      *     result says whether it was fenced out
      */
     public CheckResult check(Declarations declarations, FenceChecker checker, LocalDate today, Set<String> answering) {
-        return check(declarations, checker, today, answering, path -> {});
+        return check(declarations, checker, today, answering, Map.of(), path -> {})
+                .result();
     }
 
-    /** The same, passing each path to {@code progress} before its file is checked. */
-    public CheckResult check(
+    /** The findings and writes of the sources, and the entry points from which tables are written. */
+    public record Checked(CheckResult result, List<EntryPoint> entryPoints) {}
+
+    /**
+     * The same, passing each path to {@code progress} before its file is checked.
+     *
+     * @param statements the tables that the statements of mapper files leave to their callers to fence, by method
+     */
+    public Checked check(
             Declarations declarations,
             FenceChecker checker,
             LocalDate today,
             Set<String> answering,
+            Map<String, List<TableName>> statements,
             Consumer<String> progress) {
         if (declarations.isEmpty()) {
-            return CheckResult.empty();
+            return new Checked(CheckResult.empty(), List.of());
         }
-        JavaChecker java = new JavaChecker(module, declarations, checker, today, true, answering);
+        ProjectChecker java = new ProjectChecker(
+                module, declarations, checker, new Surroundings(answering, statements, others), today);
         List<Finding> findings = new ArrayList<>();
         List<WriteSite> sites = new ArrayList<>();
         for (SourceFile file : read) {
@@ -218,10 +244,10 @@ public final class JavaSources {
             }
         }
         findings.addAll(0, syntaxErrors());
-        return new CheckResult(findings, sites);
+        return new Checked(new CheckResult(findings, sites), java.entryPoints());
     }
 
-    private static CheckResult checked(JavaChecker checker, SourceFile file) {
+    private static CheckResult checked(ProjectChecker checker, SourceFile file) {
         try {
             return checker.check(file);
         } catch (RuntimeException | StackOverflowError e) {

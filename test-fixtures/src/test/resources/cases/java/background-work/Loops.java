@@ -66,7 +66,7 @@ class Loops {
     }
 
     // A request that continues on another thread ends with its input.
-    // expect: none
+    // expect: UnknownEntryPoint
     void bulkEdit(List<Long> ids, Iterator<Long> more) {
         pool.execute(() -> {
             for (long id : ids) {
@@ -78,7 +78,7 @@ class Loops {
         });
     }
 
-    // expect: none
+    // expect: UnknownEntryPoint
     @Async
     public void retry(long id) throws InterruptedException {
         while (true) {

@@ -44,7 +44,7 @@ class Seats {
         jdbc.update("UPDATE seat SET taken = false");
     }
 
-    // expect: UnfencedWrite
+    // expect: none
     @TransactionalEventListener
     @FencedWrite("seat")
     public void afterCommit(Lapsed event) {

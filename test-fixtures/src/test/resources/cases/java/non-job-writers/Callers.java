@@ -11,6 +11,7 @@ class Callers {
     JdbcTemplate jdbc;
 
     void request() {
+        // expect: UnknownEntryPoint
         admin.edit("a");
     }
 

@@ -120,8 +120,19 @@ public final class CallGraph {
         return module.outside().subtypes(Names.OBJECT, root(type));
     }
 
+    /** Returns the compiled methods that may call a compiled method. This searches the class path. */
+    public Stream<Member> compiledCallers(Member member) {
+        return module.outside().callers(member.method().name(), root(member.className())).stream()
+                .filter(type -> module.type(type).isEmpty())
+                .flatMap(type -> module.signature(type).stream()
+                        .flatMap(in -> in.type().methods().stream())
+                        .map(Method::name)
+                        .distinct()
+                        .flatMap(name -> declared(type, name).stream()));
+    }
+
     /** Returns the known subtypes of a type of the application. */
-    Stream<String> subtypes(String type) {
+    public Stream<String> subtypes(String type) {
         return !isApplication(type)
                 ? Stream.empty()
                 : Stream.concat(

@@ -4,16 +4,12 @@ import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds the methods in the sources that a call may reach through an event or the interface of a library. */
@@ -22,15 +18,21 @@ public final class FrameworkCalls {
     private final CallGraph graph;
     private final ProgramIndex module;
     private final List<Member> listeners;
-    private final Map<Member, List<CallGraph.Site>> publishers = new HashMap<>();
+    private final List<Member> aggregates;
+    private final boolean rerouted;
 
     private FrameworkCalls(CallGraph graph) {
         this.graph = graph;
         this.module = graph.module();
-        this.listeners = module.files().stream()
+        List<Member> members = module.files().stream()
                 .flatMap(file -> graph.members(file).stream())
-                .filter(each -> listenerAnnotations(each).findAny().isPresent())
                 .toList();
+        this.listeners = members.stream().filter(this::isListener).toList();
+        this.aggregates = members.stream()
+                .filter(each -> each.method().annotations().stream()
+                        .anyMatch(annotation -> ThreadTransactions.returnsEvents(Names.simple(annotation.type()))))
+                .toList();
+        this.rerouted = module.files().stream().anyMatch(file -> ThreadTransactions.reroutesEvents(file.text()));
     }
 
     public static FrameworkCalls of(CallGraph graph) {
@@ -52,21 +54,24 @@ public final class FrameworkCalls {
                     .filter(each -> events(each).anyMatch(events::contains))
                     .toList();
         }
-        // A field may hold any bean of its type, and a library may call what its argument overrides.
-        Stream<Member> injected =
-                body
-                        .field(body.receiver(call))
-                        .filter(field -> field.field().initializer().isEmpty())
-                        .stream()
-                        .flatMap(field -> module.implementations().named(body.owner(call)).stream())
-                        .flatMap(type -> graph.declared(type.type().qualifiedName(), call.name()).stream());
+        // A library may call what its argument overrides.
         Stream<Member> passed = arguments.stream()
                 .flatMap(type -> module.type(type).stream())
                 .flatMap(in -> in.type().methods().stream()
                         .filter(method -> method.annotations().stream().anyMatch(each -> each.is("Override")))
                         .flatMap(method -> graph.declared(in.type().qualifiedName(), method.name()).stream()))
                 .filter(each -> graph.overridden(each).findAny().isEmpty());
-        return Stream.concat(injected, passed).toList();
+        return Stream.concat(injected(body, call), passed).toList();
+    }
+
+    /** Returns the implementations of a library's method that is called on a field, which may hold any bean. */
+    public Stream<Member> injected(TypedBody body, Expression.Call call) {
+        return body
+                .field(body.receiver(call))
+                .filter(field -> field.field().initializer().isEmpty())
+                .stream()
+                .flatMap(field -> module.implementations().named(body.owner(call)).stream())
+                .flatMap(type -> graph.declared(type.type().qualifiedName(), call.name()).stream());
     }
 
     /** Returns the resolved targets of a call, or the listeners that it runs before the transaction commits. */
@@ -78,39 +83,40 @@ public final class FrameworkCalls {
                         .toList();
     }
 
-    /** Returns the calls that run a synchronous listener, or none if something else may run it too. */
-    public List<CallGraph.Site> publishers(Member listener) {
-        return listenerAnnotations(listener).findAny().isEmpty()
-                ? List.of()
-                : publishers.computeIfAbsent(listener, key -> {
-                    boolean known = isSynchronous(listener)
-                            && events(listener).allMatch(graph::isApplication)
-                            && module.files().stream().noneMatch(file -> ThreadTransactions.reroutesEvents(file.text()))
-                            // Spring publishes what a listener returns.
-                            && listeners.stream()
-                                    .allMatch(each -> each.method().isVoid()
-                                            || isUnrelated(
-                                                    listener,
-                                                    module.qualified(
-                                                            each.method().result(), each.in())))
-                            && calls(ThreadTransactions.DEFERRED_EVENTS, listener)
-                                    .isEmpty();
-                    return known ? calls(Set.of(ThreadTransactions.PUBLISH_EVENT), listener) : List.of();
-                });
+    /** Returns the listeners that may receive an argument of a call. */
+    public List<Member> receivers(TypedBody body, Expression.Call call) {
+        return listeners.stream().filter(each -> mayReceive(each, body, call)).toList();
     }
 
-    private List<CallGraph.Site> calls(Set<String> methods, Member listener) {
-        return methods.stream()
-                .flatMap(module.mentions()::find)
-                .map(NameIndex.Mention::member)
-                .distinct()
-                .map(graph::body)
-                .flatMap(body -> body.syntax().calls().stream()
-                        .filter(call -> methods.contains(call.name())
-                                && body.targets(call).isEmpty()
-                                && mayReceive(listener, body, call))
-                        .map(call -> new CallGraph.Site(body.member(), call)))
-                .toList();
+    public boolean isListener(Member member) {
+        return listenerAnnotations(member).findAny().isPresent()
+                || (ThreadTransactions.receivesEvent(member.method().name())
+                        && member.method().parameters().size() == 1);
+    }
+
+    /** Whether the application may deliver every event on another thread. */
+    public boolean isRerouted() {
+        return rerouted;
+    }
+
+    /** Whether a listener runs before its publisher commits, unless it is asynchronous. */
+    public boolean runsBeforeCommit(Member listener) {
+        return listenerAnnotations(listener)
+                .allMatch(each -> ThreadTransactions.listensInTransaction(
+                        Names.simple(each.type()), Attribute.constants(each, "phase")));
+    }
+
+    /** Whether Spring publishes the result of another listener, or of an aggregate's method, to a listener. */
+    public boolean receivesResults(Member listener) {
+        return Stream.concat(listeners.stream(), aggregates.stream())
+                .filter(each -> !each.method().isVoid())
+                .anyMatch(each -> !isUnrelated(
+                        listener,
+                        module.qualified(
+                                each.method().resultArguments().stream()
+                                        .findFirst()
+                                        .orElse(each.method().result()),
+                                each.in())));
     }
 
     private boolean mayReceive(Member listener, TypedBody body, Expression.Call call) {
@@ -129,12 +135,11 @@ public final class FrameworkCalls {
         return graph.annotations(listener).stream()
                         .flatMap(each -> graph.withMetaAnnotations(listener.in(), each))
                         .noneMatch(each -> BackgroundWork.isAsynchronous(Names.simple(each.type())))
-                && listenerAnnotations(listener)
-                        .allMatch(each -> ThreadTransactions.listensInTransaction(
-                                Names.simple(each.type()), Attribute.constants(each, "phase")));
+                && runsBeforeCommit(listener);
     }
 
-    private Stream<String> events(Member listener) {
+    /** Returns the types of the events that a listener receives. */
+    public Stream<String> events(Member listener) {
         return Stream.concat(
                         listener.method().parameters().stream().map(Parameter::type),
                         listenerAnnotations(listener)
@@ -144,7 +149,9 @@ public final class FrameworkCalls {
                 .map(type -> module.qualified(type, listener.in()));
     }
 
-    private static Stream<Annotation> listenerAnnotations(Member member) {
-        return member.method().annotations().stream().filter(each -> ThreadTransactions.isEventListener(each.type()));
+    private Stream<Annotation> listenerAnnotations(Member member) {
+        return member.method().annotations().stream()
+                .flatMap(each -> graph.withMetaAnnotations(member.in(), each))
+                .filter(each -> ThreadTransactions.isEventListener(Names.simple(each.type())));
     }
 }

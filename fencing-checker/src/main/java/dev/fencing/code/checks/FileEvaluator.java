@@ -52,15 +52,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Evaluates the fields, initializers, methods and annotations of a file. */
 public final class FileEvaluator {
-
-    private static final Pattern CLASS_MODIFIER =
-            Pattern.compile("(\\babstract\\s+(?:[\\w-]+\\s+){0,3})?(?<![.\\w])class\\s");
 
     private final ProgramIndex module;
     private final SourceFile file;
@@ -182,7 +177,7 @@ public final class FileEvaluator {
                         .anyMatch(use -> use.isRun() || SqlValues.isWrite(new Value.Text(use.text())));
         List<Known> receivers = perSubclass
                 ? Stream.concat(Stream.of(place.in()), module.implementations().subclasses(place.className()).stream())
-                        .filter(FileEvaluator::isConcrete)
+                        .filter(type -> !type.isAbstract())
                         .toList()
                 : List.of();
         return receivers.isEmpty()
@@ -191,12 +186,6 @@ public final class FileEvaluator {
                         .filter(type -> inherits(type, place))
                         .map(type -> evaluate(place, Optional.of(type), code))
                         .toList();
-    }
-
-    private static boolean isConcrete(Known type) {
-        Matcher modifier =
-                CLASS_MODIFIER.matcher(type.file().written(type.type().span()));
-        return type.type().kind() != TypeDeclaration.Kind.INTERFACE && !(modifier.find() && modifier.group(1) != null);
     }
 
     /**

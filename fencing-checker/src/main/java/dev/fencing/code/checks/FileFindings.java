@@ -58,6 +58,11 @@ public final class FileFindings {
                 (one, other) -> one.status() == WriteSite.Status.VIOLATING ? one : other);
     }
 
+    /** Adds a write, unless it is listed as a violation or with an allowance. */
+    void addUnlessListed(WriteSite site) {
+        sites.putIfAbsent(site.table() + "@" + site.start(), site);
+    }
+
     /** Adds a problem. If it is a write, also lists the write, so that its allowance appears in reports. */
     void add(EnclosingMember place, Problem problem) {
         Optional<Allowance> allowance = add(place, Set.of(), problem.in(file));
@@ -124,7 +129,7 @@ public final class FileFindings {
     }
 
     /** The allowances at the declaration of a constant. */
-    private List<Allowance> ofField(String qualified) {
+    List<Allowance> ofField(String qualified) {
 
         return module.field(Names.parent(qualified), Names.simple(qualified))
                 .map(field -> Allowance.in(field.field().annotations(), field.in(), module, declarations, today))

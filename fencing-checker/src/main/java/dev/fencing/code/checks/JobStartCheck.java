@@ -10,6 +10,7 @@ import dev.fencing.code.entity.JobStarts.Start;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.paths.Paths;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Annotation;
@@ -28,14 +29,16 @@ import java.util.stream.Stream;
 public final class JobStartCheck {
 
     private final OrmAnalysis orm;
+    private final Paths paths;
     private final CallGraph graph;
     private final JobMethods jobs;
     private final JobStarts starts;
     private final LostUpdateCheck lostUpdates;
     private final boolean isNeeded;
 
-    public JobStartCheck(OrmAnalysis orm) {
+    public JobStartCheck(OrmAnalysis orm, Paths paths) {
         this.orm = orm;
+        this.paths = paths;
         this.graph = orm.graph();
         this.jobs = new JobMethods(graph);
         this.starts = new JobStarts(graph);
@@ -95,14 +98,14 @@ public final class JobStartCheck {
 
     private void bypassed(Member member, Expression.Call call, Member job, Expression origin, FileFindings findings) {
         boolean fenced = orm.scopes().isFenced(member, call);
-        String message = "This call bypasses the proxy of the @FencedJob " + JobCalls.name(job)
+        String message = "This call bypasses the proxy of the @FencedJob " + PathMessages.name(job)
                 + ", which then runs without its lease";
         String fix = fenced
-                ? "Move what both jobs do into a private or @FencedWrite method, and call that."
+                ? "Move what both jobs do into another method, and call that."
                 : Trees.isItself(origin)
                         ? "Move the job to another bean, and call it there. Or move @FencedJob to the calling method."
                         : "Inject the bean instead of creating it with new.";
-        orm.writtenBy(job).stream()
+        paths.tables(job).stream()
                 .filter(any -> !fenced)
                 .min(Comparator.comparing(table -> table.name().toString()))
                 .ifPresentOrElse(
@@ -121,7 +124,7 @@ public final class JobStartCheck {
         return new Problem(
                 Rule.UnproxiedJob,
                 annotation.span(),
-                "No proxy can intercept the @FencedJob " + JobCalls.name(member) + ", so it never takes its lease.",
+                "No proxy can intercept the @FencedJob " + PathMessages.name(member) + ", so it never takes its lease.",
                 OrmMessages.allowProxy(member, graph));
     }
 
@@ -129,8 +132,8 @@ public final class JobStartCheck {
         Member member = body.member();
         boolean here = start.member().equals(member);
         String job = start.call()
-                .map(name -> name + (here ? "" : " in " + JobCalls.name(start.member())))
-                .orElse("The @FencedJob " + JobCalls.name(start.member()));
+                .map(name -> name + (here ? "" : " in " + PathMessages.name(start.member())))
+                .orElse("The @FencedJob " + PathMessages.name(start.member()));
         String transaction = switch (opener) {
             case METHOD_ANNOTATION -> "the transaction of this @Transactional method";
             case CLASS_ANNOTATION -> "the transaction that @Transactional on the class opens";

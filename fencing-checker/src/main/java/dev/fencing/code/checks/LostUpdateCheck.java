@@ -101,7 +101,7 @@ final class LostUpdateCheck {
                 site.at().span(),
                 table.name(),
                 "A job changes this " + name + " without a lock or a version, so it undoes what the @NonJobWriter "
-                        + JobCalls.name(writer) + " commits between the job's read and its write.",
+                        + PathMessages.name(writer) + " commits between the job's read and its write.",
                 "Add a @Version field to " + name + ", or load it with @Lock(LockModeType.PESSIMISTIC_WRITE) in the job"
                         + " and in the writer.");
     }

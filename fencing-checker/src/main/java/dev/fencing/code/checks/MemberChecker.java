@@ -70,6 +70,8 @@ public final class MemberChecker {
     private final FencedTransactions transactions;
     private final NonJobWriters nonJobWriters;
     private final OrmCheck orm;
+    private final FileWrites writes;
+    private final ThreadSql threadSql;
 
     public MemberChecker(
             ProgramIndex module,
@@ -87,8 +89,10 @@ public final class MemberChecker {
         this.queries = queries;
         this.transactions = new FencedTransactions(module, file);
         this.nonJobWriters = new NonJobWriters(module);
-        this.orm = new OrmCheck(analysis, file, inFile);
-        this.findings = new SqlCheck(module, file, declarations, checker, queries, transactions, orm);
+        this.writes = new FileWrites(analysis, file);
+        this.orm = new OrmCheck(analysis, inFile, writes);
+        this.findings = new SqlCheck(module, file, declarations, checker, queries, transactions, orm, false);
+        this.threadSql = new ThreadSql(analysis, findings, inFile, writes);
         this.messages = new MessageStrings(module);
         this.literals = new SqlLiterals(declarations);
         this.missingConstants = new MissingConstants(file);
@@ -104,6 +108,10 @@ public final class MemberChecker {
         return inFile;
     }
 
+    public FileWrites writes() {
+        return writes;
+    }
+
     /** Runs the checks that look at the whole file. */
     public void checkFile(List<MethodState> bodies) {
         orm.checkFile(file);
@@ -116,7 +124,7 @@ public final class MemberChecker {
 
     /** A fenced transaction throws when the claim is lost, so only an epoch predicate makes a result significant. */
     private boolean isFencedByTransaction(CallSite call, Span at) {
-        return (transactions.covers(at) || orm.needsTransaction(at))
+        return (transactions.covers(at) || orm.reliesOnJob(at))
                 && call.callee()
                         .filter(Callee::isFencedWrite)
                         .filter(callee -> {
@@ -139,6 +147,7 @@ public final class MemberChecker {
         for (SqlUse use : body.uses()) {
             Optional<WriteSite> byRecord = nonJobWriters.recordWrite(body, use, declarations);
             byRecord.ifPresent(inFile::add);
+            byRecord.ifPresent(site -> threadSql.ofNonJobWriter(use, site));
             if (byRecord.isEmpty()
                     && !isLeftToCallers(body, use)
                     && !isGeneratedText(use)
@@ -213,8 +222,8 @@ public final class MemberChecker {
                         .limit(SAMPLE_THRESHOLD)
                         .anyMatch(each -> use.isRun()
                                 && !each.atUse().hasHoles()
-                                && findings
-                                        .of(body, use, each, MapperScripts.notation(each, use.language()), false)
+                                && threadSql
+                                        .check(body, use, each, MapperScripts.notation(each, use.language()), false)
                                         .findings()
                                         .stream()
                                         .anyMatch(found -> found.rule().defaultSeverity() == Severity.ERROR));
@@ -327,7 +336,7 @@ public final class MemberChecker {
         }
         Notation notation = MapperScripts.notation(text, use.language());
         List<CheckResult> results = variants.get().stream()
-                .map(variant -> findings.of(body, use, variant, notation, knownTableOnly))
+                .map(variant -> threadSql.check(body, use, variant, notation, knownTableOnly))
                 .toList();
         CheckResult found = MapperScripts.merged(text, results);
         Map<String, Allowance> allowed = new HashMap<>();

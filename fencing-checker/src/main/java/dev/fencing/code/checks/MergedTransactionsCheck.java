@@ -38,12 +38,13 @@ record MergedTransactionsCheck(CallGraph graph) {
                 : member.method().span();
         String transaction = commit.isTemplate()
                 ? "a TransactionTemplate"
-                : "the @Transactional method " + JobCalls.name(commit.opener());
+                : "the @Transactional method " + PathMessages.name(commit.opener());
         return new Problem(
                 Rule.MergedTransactions,
                 at,
                 "This job runs in one transaction, so the loop in "
-                        + JobCalls.name(commit.loop().orElseThrow()) + " no longer commits each run of " + transaction
+                        + PathMessages.name(commit.loop().orElseThrow()) + " no longer commits each run of "
+                        + transaction
                         + ". All row locks are held until the job ends.",
                 "Add transactions = FencedJob.Transactions.EACH to keep the commits. If the job must be atomic, annotate"
                         + " it with @Transactional.");

@@ -32,6 +32,9 @@ import java.util.Optional;
 /** Applies {@code @NonJobWriter} declarations to SQL, and validates them. */
 final class NonJobWriters {
 
+    /** How the report begins the note of a non-job writer's write. */
+    static final String NOTE = "Not a job: ";
+
     private final ProgramIndex module;
 
     NonJobWriters(ProgramIndex module) {
@@ -66,7 +69,7 @@ final class NonJobWriters {
                                                 use.at().start(),
                                                 WriteSite.Status.FENCED,
                                                 "")
-                                        .allowed("Not a job: " + reason))));
+                                        .allowed(NOTE + reason))));
     }
 
     /** Returns the invalid declarations in a type and its members. */

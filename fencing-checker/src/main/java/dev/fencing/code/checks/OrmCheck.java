@@ -1,288 +1,262 @@
 package dev.fencing.code.checks;
 
-import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.OrmRules.Fault;
-import dev.fencing.code.checks.OrmRules.Write;
 import dev.fencing.code.entity.Change;
 import dev.fencing.code.entity.Change.Source;
 import dev.fencing.code.entity.EntityChanges;
+import dev.fencing.code.entity.JobCode;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.entity.Roles;
-import dev.fencing.code.entity.TransactionScopes.Kind;
-import dev.fencing.code.entity.TransactionScopes.Scope;
+import dev.fencing.code.entity.Start;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.FencedEntities;
 import dev.fencing.code.models.orm.ImplicitWrites;
 import dev.fencing.code.models.orm.RestExports;
+import dev.fencing.code.paths.Pools;
+import dev.fencing.code.paths.Reach;
+import dev.fencing.code.paths.Write;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.state.Allowance;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Finding;
-import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
-import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Checks that the JPA writes of a file happen in a fenced transaction or in a writer that is not a job. */
+/** Finds the writes of entities in a file, reports those that are wrong anywhere, and records the others. */
 final class OrmCheck {
+
+    /** How a write appears in the report and in a finding. */
+    private record Wording(String kind, Rule rule, String subject) {}
 
     private final OrmAnalysis orm;
     private final FencedEntities entities;
     private final Roles roles;
     private final OrmRules rules;
     private final FileFindings findings;
-    private final List<Member> members;
-    private final Map<Span, CallGraph.Site> calls = new HashMap<>();
+    private final FileWrites writes;
 
-    OrmCheck(OrmAnalysis orm, SourceFile file, FileFindings findings) {
+    OrmCheck(OrmAnalysis orm, FileFindings findings, FileWrites writes) {
         this.orm = orm;
         this.entities = orm.entities();
         this.roles = new Roles(orm.graph().module());
         this.rules = new OrmRules(orm, entities, roles);
         this.findings = findings;
-        this.members = orm.isNeeded() ? orm.graph().members(file) : List.of();
-        for (Member member : members) {
-            for (Expression.Call call : orm.graph().body(member).syntax().calls()) {
-                CallGraph.Site site = new CallGraph.Site(member, call);
-                calls.put(call.span(), site);
-                call.arguments().forEach(argument -> calls.putIfAbsent(argument.span(), site));
-            }
-        }
+        this.writes = writes;
     }
 
-    /**
-     * Checks REST exports, the changes to managed entities, and the calls of methods that need their caller's
-     * transaction.
-     */
+    /** Checks REST exports and the changes to managed entities. */
     void checkFile(SourceFile file) {
+        if (!orm.isNeeded()) {
+            return;
+        }
         RestExports exports = new RestExports(orm.graph().module(), entities);
-        for (Known type : orm.isNeeded() ? Known.in(file) : List.<Known>of()) {
+        for (Known type : Known.in(file)) {
             exports.at(type)
                     .forEach(export ->
                             findings.add(findings.allowances(type.type().annotations(), type), export.in(file)));
         }
-        for (Member member : members) {
+        for (Member member : orm.graph().members(file)) {
             orm.changesIn(member).forEach(site -> check(member, site));
-            TypedBody body = orm.graph().body(member);
-            for (Expression.Call call : body.syntax().calls()) {
-                for (FencedTable table : orm.requiredBy(body, call)) {
-                    Write write = new Write(member, call.span(), orm.scopes().at(member, call), table, true);
-                    record(write, "CALL", Rule.UnfencedWrite, call.name() + "() writes", rules.outside(write));
-                }
-            }
         }
     }
 
-    /** Whether SQL runs in a fenced Spring transaction. */
-    boolean covers(SqlUse use) {
-        CallGraph.Site site = calls.get(use.at());
-        return site != null
-                ? orm.runsSql(orm.graph().body(site.caller()), site.call())
-                        && orm.acceptsSql(site.caller(), site.call())
-                : use.generated().isEmpty()
-                        && declaration(use).filter(orm::isRepositoryWrite).isPresent();
+    /** Whether SQL runs only in fenced jobs, which makes an insert into a table with an epoch column safe. */
+    boolean isInJob(SqlUse use) {
+        return orm.isNeeded()
+                && use.isRun()
+                && orm.hasEpochFence()
+                && writes.at(use.at())
+                        .filter(at -> orm.scopes().isFenced(at.member(), at.at())
+                                && orm.scopes().at(at.member(), at.at()).stream()
+                                        .allMatch(each -> each.start() == Start.JOB)
+                                && Pools.of(orm.graph()).isOfJob(at.member(), at.at()))
+                        .isPresent();
     }
 
-    /** The callback of a fenced Spring transaction needs no annotation to write tables that have no epoch column. */
-    Permission permission(SqlUse use, Permission declared, Declarations declarations) {
-        CallGraph.Site site = calls.get(use.at());
-        if (site == null || declared instanceof Permission.FencedWrite || !covers(use)) {
-            return declared;
-        }
-        List<TableName> tables = declarations.fenced().stream()
-                .filter(table -> !table.hasEpochColumn())
-                .map(FencedTable::name)
-                .toList();
-        return tables.isEmpty()
-                ? declared
-                : new Permission.FencedWrite(tables, site.caller().className());
+    /** Whether a callee has no epoch to compare, so that its result says nothing about the claim. */
+    boolean reliesOnJob(Span call) {
+        return orm.isNeeded()
+                && writes.at(call).stream()
+                        .flatMap(at -> at.at() instanceof Expression.Call each
+                                ? orm.graph().body(at.member()).targets(each).stream()
+                                : Stream.empty())
+                        .anyMatch(callee -> !roles.takesEpoch(callee)
+                                && (!orm.changes().in(callee).isEmpty() || writesWithoutEpoch(callee)));
     }
 
-    /** Whether the callee is fenced by the thread's transaction, so that its result says nothing about the claim. */
-    boolean needsTransaction(Span call) {
-        CallGraph.Site site = calls.get(call);
-        return site != null
-                && (!orm.requiredBy(orm.graph().body(site.caller()), site.call())
-                                .isEmpty()
-                        || orm.graph().body(site.caller()).targets(site.call()).stream()
-                                .anyMatch(each -> !roles.takesEpoch(each)
-                                        && orm.scopes().needsCallersTransaction(each)
-                                        && !orm.changes().in(each).isEmpty()));
+    private boolean writesWithoutEpoch(Member callee) {
+        TypedBody body = orm.graph().body(callee);
+        return body.syntax().calls().stream().anyMatch(each -> orm.changes().saves(body, each))
+                || (orm.hasTransactionFence()
+                        && !JobCode.of(orm.graph().module()).hasClaim(callee));
     }
 
-    /** Checks the cascades of {@code save()} or a similar call, and returns whether the call itself is accepted. */
+    /**
+     * Records the cascades of {@code save()} or a similar call, and returns whether the call needs no check as SQL.
+     * That check handles a single table without an epoch column, and reports what is refused here.
+     */
     boolean accepts(SqlUse use) {
-        List<Write> writes = writes(use, own(use));
+        Optional<Mention> place = named(use).isEmpty() ? Optional.empty() : writes.at(use.at());
+        if (place.isEmpty()) {
+            return false;
+        }
+        Mention at = place.get();
+        List<FencedTable> own = entities.fenced(named(use));
+        boolean known = ImplicitWrites.table(use).isPresent();
+        boolean accepted = own.stream().allMatch(table -> fault(use, at, table).isEmpty());
         boolean deletes = use.generated().filter(ManagedEntities::deletes).isPresent();
-        List<FencedTable> cascaded = saved(use).stream()
-                .flatMap(entity -> entities.cascaded(entity, deletes).stream())
-                .distinct()
-                .toList();
-        boolean accepted = writes.stream().allMatch(write -> rules.fault(write).isEmpty());
-        for (Write write : writes(use, cascaded)) {
-            Write child = new Write(write.member(), write.at(), write.scopes(), write.table(), false);
-            if (accepted || !findings.allowances(write.member()).isEmpty()) {
-                record(
-                        child,
-                        "CASCADE",
-                        Rule.IndirectWrite,
-                        "A cascade or owning collection writes",
-                        rules.fault(child));
-            }
+        if (accepted || !findings.allowances(at.member()).isEmpty()) {
+            saved(use).stream()
+                    .flatMap(entity -> entities.cascaded(entity, deletes).stream())
+                    .distinct()
+                    .forEach(table -> record(
+                            at,
+                            use.at(),
+                            writes.reach(at, table, false),
+                            new Wording("CASCADE", Rule.IndirectWrite, "A cascade or owning collection writes"),
+                            rules.fault(at, table, false)));
         }
-        if (accepted) {
-            writes.forEach(
-                    write -> record(write, use.generated().orElseThrow(), Rule.UnfencedWrite, "", Optional.empty()));
+        if (!accepted || own.isEmpty() || (known && own.stream().noneMatch(FencedTable::hasEpochColumn))) {
+            return false;
         }
-        return accepted && !writes.isEmpty();
+        Wording wording = new Wording(
+                use.generated().orElseThrow(),
+                known ? Rule.UnfencedWrite : Rule.UnverifiableWrite,
+                known ? "This call writes" : "This call may write");
+        own.forEach(table -> record(at, use.at(), writes.reach(at, table, !known), wording, Optional.empty()));
+        return true;
     }
 
     /** Rewords the finding for a call or a repository method that was not accepted. */
     Finding explain(Finding finding, SqlUse use) {
         boolean generic = finding.rule() == Rule.UnverifiableWrite;
-        List<FencedTable> tables = generic
-                ? own(use)
-                : entities.fenced(finding.table().map(Names::table).stream().toList());
-        if ((finding.rule() != Rule.UnfencedWrite && !generic) || tables.isEmpty()) {
+        if ((finding.rule() != Rule.UnfencedWrite && !generic) || saved(use).isEmpty()) {
             return finding;
         }
-        FencedTable table = tables.get(0);
-        if (declaration(use).isPresent()) {
-            return table.hasEpochColumn()
-                            || roles.fencedWrite(declaration(use).get()).isPresent()
-                    ? finding
-                    : finding.saying(
-                            "This repository method writes the fenced table " + table.name()
-                                    + ", but is not a @FencedWrite method.",
-                            OrmMessages.markMethod(table));
-        }
-        return writes(use, saved(use).isEmpty() ? List.of() : tables).stream()
-                .flatMap(write -> rules.fault(write).stream())
+        List<FencedTable> tables = entities.fenced(
+                generic
+                        ? named(use)
+                        : finding.table().map(Names::table).stream().toList());
+        return writes.at(use.at()).stream()
+                .filter(at -> at.member().method().body().isPresent()
+                        || tables.stream().noneMatch(FencedTable::hasEpochColumn))
+                .flatMap(at -> tables.stream()
+                        .flatMap(table -> fault(use, at, table).stream()
+                                .map(fault -> finding.saying(
+                                        message(generic ? "This call may write" : "This call writes", table, fault),
+                                        fault.fix()))))
                 .findFirst()
-                .map(fault -> finding.saying(
-                        message(generic ? "This call may write" : "This call writes", table, fault), fault.fix()))
                 .orElse(finding);
     }
 
     private void check(Member member, EntityChanges.Site site) {
         Change change = site.origin().change();
-        Set<Scope> scopes = orm.scopes().at(member, site.at());
+        Mention at = new Mention(member, site.at());
         for (Entity entity : orm.changes().affected(change)) {
             String name = entity.in().type().name();
             for (FencedTable table : entities.changed(entity, change.attribute())) {
                 boolean own = entities.fenced(entity.rows()).contains(table);
-                Write write = new Write(member, site.at().span(), scopes, table, own && isLocked(site.origin()));
                 if (own && !entity.tracked()) {
                     findings.add(
                             member,
                             Rule.MutableFencedEntity,
-                            write.at(),
+                            site.at().span(),
                             table.name(),
                             "Hibernate discards this change, because " + name + " is @Immutable.",
                             OrmMessages.MUTABLE);
-                } else {
-                    boolean epoch = own
-                            && change.attribute()
-                                    .filter(each -> entities.isEpoch(each, table))
-                                    .isPresent();
-                    record(
-                            write,
-                            "DIRTY CHECK",
-                            Rule.UnfencedWrite,
-                            "This changes a managed " + name + ", so dirty checking writes",
-                            epoch
-                                    ? Optional.of(
-                                            new Fault("with an epoch that is set by hand", OrmMessages.KEEP_EPOCH))
-                                    : rules.fault(write));
+                    continue;
                 }
+                boolean epoch = own
+                        && change.attribute()
+                                .filter(each -> entities.isEpoch(each, table))
+                                .isPresent();
+                record(
+                        at,
+                        site.at().span(),
+                        new Reach(
+                                table,
+                                Reach.Cover.NONE,
+                                true,
+                                true,
+                                member.isGeneric()
+                                        && orm.changes().affected(change).size() > 1),
+                        new Wording(
+                                "DIRTY CHECK",
+                                Rule.UnfencedWrite,
+                                "This changes a managed " + name + ", so dirty checking writes"),
+                        epoch
+                                ? Optional.of(new Fault("with an epoch that is set by hand", OrmMessages.KEEP_EPOCH))
+                                : rules.fault(at, table, own && isLocked(site.origin())));
             }
         }
     }
 
-    private void record(Write write, String kind, Rule rule, String subject, Optional<Fault> fault) {
-        FencedTable table = write.table();
+    private void record(Mention at, Span span, Reach reach, Wording wording, Optional<Fault> fault) {
+        Member member = at.member();
+        FencedTable table = reach.table();
         WriteSite site = new WriteSite(
                 table.name().toString(),
-                kind,
-                write.member().in().file().path(),
-                write.at().start(),
+                wording.kind(),
+                member.in().file().path(),
+                span.start(),
                 fault.isEmpty() ? WriteSite.Status.FENCED : WriteSite.Status.VIOLATING,
-                fault.isEmpty() ? "" : rule.id());
-        Optional<String> reason = fault.isPresent()
-                ? findings.add(
-                                write.member(),
-                                rule,
-                                write.at(),
-                                table.name(),
-                                message(subject, table, fault.get()),
-                                fault.get().fix())
-                        .map(Allowance::reason)
-                : write.scopes().stream()
-                        .flatMap(scope -> scope.reason(table).stream())
-                        .sorted()
-                        .findFirst()
-                        .map(each -> "Not a job: " + each);
-        findings.add(reason.map(site::allowed).orElse(site));
+                fault.isEmpty() ? "" : wording.rule().id());
+        if (fault.isEmpty()) {
+            writes.add(
+                    member,
+                    new Write(at.at(), reach, wording.rule(), wording.subject(), Optional.of(site), Optional.empty()));
+            return;
+        }
+        String message = message(wording.subject(), table, fault.get());
+        findings.add(findings.add(
+                        member,
+                        wording.rule(),
+                        span,
+                        table.name(),
+                        message,
+                        fault.get().fix())
+                .map(allowance -> site.allowed(allowance.reason()))
+                .orElse(site));
     }
 
-    private List<Write> writes(SqlUse use, List<FencedTable> tables) {
-        CallGraph.Site site = calls.get(use.at());
-        if (tables.isEmpty()) {
-            return List.of();
-        } else if (site == null) {
-            return declaration(use).stream()
-                    .flatMap(member -> tables.stream()
-                            .map(table -> new Write(
-                                    member,
-                                    use.at(),
-                                    Set.of(new Scope(
-                                            orm.isRepositoryWrite(member) ? Kind.ASSUMED : Kind.OUTSIDE,
-                                            roles.nonJobTables(member))),
-                                    table,
-                                    false)))
-                    .toList();
+    private Optional<Fault> fault(SqlUse use, Mention at, FencedTable table) {
+        return rules.fault(at, table, table.hasEpochColumn() && savesLockedEntity(use, at));
+    }
+
+    private boolean savesLockedEntity(SqlUse use, Mention at) {
+        TypedBody body = orm.graph().body(at.member());
+        if (!(at.at() instanceof Expression.Call call)
+                || !orm.isManaged(body, call)
+                || !orm.changes().saves(body, call)) {
+            return false;
         }
-        TypedBody body = orm.graph().body(site.caller());
-        Set<Scope> scopes = orm.scopes().at(site.caller(), site.call()).stream()
-                .map(scope -> scope.isFenced()
-                                && !(orm.joins(body, site.call())
-                                        && orm.changes().saves(body, site.call()))
-                        ? new Scope(Kind.DETACHED, Map.of())
-                        : scope)
-                .collect(Collectors.toSet());
-        Set<Change.Origin> origins = orm.changes().saved(body, site.call());
+        Set<Change.Origin> origins = orm.changes().saved(body, call);
         // Merging a new object with an assigned id may overwrite a row whose epoch nobody checked.
-        boolean locked = origins.isEmpty()
-                ? site.call().name().startsWith("persist")
-                        || (site.call().name().startsWith("save")
+        return origins.isEmpty()
+                ? call.name().startsWith("persist")
+                        || (call.name().startsWith("save")
                                 && saved(use).stream().allMatch(entities::isInsertedWhenNew))
                 : origins.stream()
                         .allMatch(origin -> isLocked(origin)
-                                || orm.changes()
-                                        .isLeftToCallers(site.caller(), new EntityChanges.Site(site.call(), origin)));
-        return tables.stream()
-                .map(table -> new Write(site.caller(), use.at(), scopes, table, locked))
-                .toList();
+                                || orm.changes().isLeftToCallers(at.member(), new EntityChanges.Site(call, origin)));
     }
 
     private List<TableName> named(SqlUse use) {
-        if (members.isEmpty() || use.generated().isEmpty() || use.isAmongAll()) {
+        if (!orm.isNeeded() || use.generated().isEmpty() || use.isAmongAll()) {
             return List.of();
         }
         return ImplicitWrites.table(use)
@@ -294,10 +268,6 @@ final class OrmCheck {
                         : use.among());
     }
 
-    private List<FencedTable> own(SqlUse use) {
-        return entities.fenced(named(use));
-    }
-
     private List<Entity> saved(SqlUse use) {
         List<TableName> tables = named(use);
         return tables.isEmpty()
@@ -305,15 +275,6 @@ final class OrmCheck {
                 : entities.all().stream()
                         .filter(entity -> !Collections.disjoint(entity.rows(), tables))
                         .toList();
-    }
-
-    /** Returns the repository method that declares the SQL. */
-    private Optional<Member> declaration(SqlUse use) {
-        return members.stream()
-                .filter(member -> member.method().body().isEmpty()
-                        && member.method().span().contains(use.at())
-                        && orm.isRepository(member.className()))
-                .findFirst();
     }
 
     private static boolean isLocked(Change.Origin origin) {

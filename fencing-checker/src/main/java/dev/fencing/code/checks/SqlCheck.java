@@ -22,6 +22,7 @@ import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.check.JobStatements;
 import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.Placeholders;
@@ -42,7 +43,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks one SQL string with its bindings, and positions the findings in the Java source. */
+/**
+ * Checks one SQL string with its bindings, and positions the findings in the Java source.
+ *
+ * @param assumesJob whether the string is checked as if a fenced job ran it
+ */
 record SqlCheck(
         ProgramIndex module,
         SourceFile file,
@@ -50,7 +55,8 @@ record SqlCheck(
         SqlChecker checker,
         EntityQueries queries,
         FencedTransactions transactions,
-        OrmCheck orm) {
+        OrmCheck orm,
+        boolean assumesJob) {
 
     /** The rules that concern the statement itself, and are reported where it is written. */
     private static final Set<Rule> STATEMENT_RULES = EnumSet.of(
@@ -59,6 +65,10 @@ record SqlCheck(
             Rule.EpochNotAdvanced,
             Rule.UnparsableSql,
             Rule.UnfencedAcknowledgement);
+
+    SqlCheck inJob() {
+        return new SqlCheck(module, file, declarations, checker, queries, transactions, orm, true);
+    }
 
     /**
      * Returns the findings of a SQL string at their source positions.
@@ -175,14 +185,17 @@ record SqlCheck(
             Notation notation,
             Bindings bindings) {
         Budget.spend(500 + 10L * text.length());
-        JavaPlace place = new JavaPlace(
-                orm.permission(use, rights.permission(), declarations),
+        JavaPlace declared = new JavaPlace(
+                rights.permission(),
                 rights.claims(),
                 module.hasClaims(),
                 use.isRun(),
                 bindings,
                 StatementParameters.at(body.place()),
                 context(body, use));
+        JavaPlace place = assumesJob
+                ? new JobStatements(declarations).inJob(declared, body.place().className())
+                : declared;
         ParsedSql sql = module.sql().parse(text);
         return switch (use.language()) {
             case SQL, MAPPER -> checker.java(file.path(), sql, place, notation, MapperScripts.wordings(notation));
@@ -203,7 +216,7 @@ record SqlCheck(
                 body,
                 use,
                 new WriteContext(
-                        transactions.covers(body.place(), use) || orm.covers(use),
+                        transactions.covers(body.place(), use) || orm.isInJob(use),
                         use.generated().isPresent(),
                         unseen ? Map.of() : new NonJobWriters(module).at(body, use)));
     }

@@ -8,6 +8,7 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +36,13 @@ public final class Suppressions {
             in.type().methods().forEach(method -> found.add(method.annotations(), method.span()));
         }
         return found;
+    }
+
+    /** Whether one of some annotations suppresses a rule. */
+    public static boolean cover(List<Annotation> annotations, Rule rule) {
+        Suppressions found = new Suppressions();
+        found.add(annotations, new Span(0, 1));
+        return found.isSuppressed(rule.id(), 0);
     }
 
     public CheckResult apply(CheckResult result) {

@@ -9,9 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The constant pool and method code of a class file, as in chapter 4 of the JVM specification. */
 final class Bytecode {
+
+    private static final int STRING = 8;
+    private static final int METHOD = 10;
+    private static final int INTERFACE_METHOD = 11;
 
     private static final Pattern TYPE = Pattern.compile("\\[*(?:L[^;]+;|[A-Z])");
 
@@ -76,6 +82,25 @@ final class Bytecode {
     /** Returns the methods of this name, without bridge methods. */
     List<Code> methods(String name) {
         return methods.getOrDefault(name, List.of());
+    }
+
+    /** Returns the names of the methods that the class calls or refers to. */
+    Stream<String> calledMethods() {
+        return IntStream.range(1, constants.length)
+                .filter(i -> tag(i) == METHOD || tag(i) == INTERFACE_METHOD)
+                .mapToObj(i -> text(operand(operand(i, 2), 0)))
+                .distinct();
+    }
+
+    /** Returns the value of a constant, if it is a string. */
+    Optional<String> string(int constant) {
+        return tag(constant) == STRING ? Optional.of(text(operand(constant, 0))) : Optional.empty();
+    }
+
+    /** Returns the constant parts of a dynamic call that concatenates strings, with U+0001 for each other part. */
+    Optional<String> recipe(int constant) {
+        int bootstrap = bootstraps.get(operand(constant, 0));
+        return bytes.getChar(bootstrap + 2) > 0 ? string(bytes.getChar(bootstrap + 4)) : Optional.empty();
     }
 
     String className(int constant) {
@@ -153,6 +178,11 @@ final class Bytecode {
         return StandardCharsets.UTF_8
                 .decode(bytes.slice(constants[constant] + 2, operand(constant, 0)))
                 .toString();
+    }
+
+    /** The slot after a long or double has no constant. */
+    private int tag(int constant) {
+        return constants[constant] == 0 ? 0 : bytes.get(constants[constant] - 1);
     }
 
     private int operand(int constant, int offset) {

@@ -203,6 +203,11 @@ public final class ClassPath implements Outside {
     }
 
     @Override
+    public List<String> callers(String method, String rootPackage) {
+        return subtypes.callers(method, rootPackage);
+    }
+
+    @Override
     public boolean isPublic(String type) {
         return type(type)
                 .filter(found -> found.getModifiers().contains(Modifier.PUBLIC))

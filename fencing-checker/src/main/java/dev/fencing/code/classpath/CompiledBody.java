@@ -9,6 +9,7 @@ import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.sql.SqlText;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -132,6 +133,10 @@ final class CompiledBody {
     private void execute(Opcode opcode) {
         int code = opcode.code();
         switch (code) {
+            case Opcode.LDC, Opcode.LDC_W -> {
+                file.string(opcode.operand()).ifPresent(this::mention);
+                stack.add(OPAQUE);
+            }
             case Opcode.ALOAD -> stack.add(load(opcode.operand()));
             case Opcode.ASTORE -> locals.put(opcode.operand(), declare(pop(1)));
             case Opcode.AALOAD -> stack.add(new Expression.Element(ALL, pop(2), OPAQUE));
@@ -146,6 +151,7 @@ final class CompiledBody {
             case Opcode.INVOKEDYNAMIC -> {
                 Symbol call = file.dynamicCall(opcode.operand());
                 List<Expression> captured = arguments(call);
+                file.recipe(opcode.operand()).ifPresent(parts -> mention(parts.replace('\u0001', '?')));
                 push(
                         file.implementation(opcode.operand())
                                 .map(method -> closure(method, captured))
@@ -244,6 +250,11 @@ final class CompiledBody {
             lowest = stack.remove(stack.size() - 1);
         }
         return lowest;
+    }
+
+    /** Keeps a string as a statement of its own, which is enough to tell which tables a method may write. */
+    private void mention(String text) {
+        statements.add(new Statement.Run(ALL, new Expression.Text(ALL, SqlText.of(text))));
     }
 
     private void assign(Expression target, Expression value) {

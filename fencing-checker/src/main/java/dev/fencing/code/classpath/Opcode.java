@@ -13,6 +13,8 @@ import java.util.List;
 record Opcode(int code, int operand, List<Integer> targets) {
 
     static final int ACONST_NULL = 1;
+    static final int LDC = 18;
+    static final int LDC_W = 19;
     static final int ALOAD = 25;
     static final int ALOAD_0 = 42;
     static final int AALOAD = 50;

@@ -5,7 +5,9 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.entity.Change.Origin;
 import dev.fencing.code.entity.Change.Source;
+import dev.fencing.code.entity.Placements.Placement;
 import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.Attribute;
@@ -48,14 +50,14 @@ public final class EntityChanges {
 
     private final CallGraph graph;
     private final FencedEntities entities;
-    private final TransactionScopes scopes;
+    private final Contexts scopes;
     private final IdentityHashMap<Object, ReachingUses> variables = new IdentityHashMap<>();
     private final Fixpoint<Member, Integer> savedParameters = new Fixpoint<>(this::findSavedParameters);
     private final Fixpoint<Result, Origin> results = new Fixpoint<>(this::traceResult);
     private final Fixpoint<Passed, Boolean> loaded = new Fixpoint<>(this::isLoaded);
     private final Fixpoint<Member, Origin> summaries = new Fixpoint<>(this::summarize);
 
-    public EntityChanges(CallGraph graph, FencedEntities entities, TransactionScopes scopes) {
+    public EntityChanges(CallGraph graph, FencedEntities entities, Contexts scopes) {
         this.graph = graph;
         this.entities = entities;
         this.scopes = scopes;
@@ -100,13 +102,14 @@ public final class EntityChanges {
             return true;
         }
         return isPassedOn(member, site)
-                && !scopes.isEntryPoint(member)
+                && !EntryPoints.of(graph).isCalledByFramework(member)
                 && (member.isCompiled()
                         || isMapped(member.className())
                         || has(graph.annotations(member), "Generated")
                         || member.method().annotations().stream()
                                 .anyMatch(each -> ManagedEntities.isWriteCallback(Names.simple(each.type())))
-                        || scopes.needsCallersTransaction(member)
+                        || (new Roles(graph.module()).takes(member, FencingRuntime.TRANSACTION)
+                                && new Roles(graph.module()).fencedWrite(member).isPresent())
                         || !graph.callers(member).isEmpty()
                         // Another module may call it through its interface, and then finds it on the class path.
                         || graph.overridden(member)
@@ -142,7 +145,8 @@ public final class EntityChanges {
         } else if (isDeserialized(member, origin)) {
             return Set.of();
         }
-        boolean loads = scopes.isEntryPoint(member) || graph.callers(member).isEmpty();
+        boolean loads = EntryPoints.of(graph).isCalledByFramework(member)
+                || graph.callers(member).isEmpty();
         for (CallGraph.Site site : graph.callers(member)) {
             OriginTrace trace = trace(graph.body(site.caller()));
             trace.resume(site.call(), member, origin);
@@ -282,9 +286,21 @@ public final class EntityChanges {
 
     private boolean isPassedOn(Member member, Site site) {
         return site.origin().source() == Source.PARAMETER
-                && scopes.runsInCallersTransaction(member, site.at())
-                && (site.origin().change().entity().isEmpty()
-                        || !scopes.isDeclaredWriter(member, isMapped(member.className())));
+                && Placements.of(graph).of(member, site.at()).equals(Set.of(Placement.INLINE))
+                && (site.origin().change().entity().isEmpty() || !isDeclaredWriter(member));
+    }
+
+    /**
+     * Whether a member answers for its own changes. An allowance on an entity class does not cover the callers of its
+     * setters.
+     */
+    private boolean isDeclaredWriter(Member member) {
+        return has(
+                        isMapped(member.className()) ? member.method().annotations() : graph.annotations(member),
+                        "UnfencedWriteAllowed")
+                || new JobMethods(graph).isJob(member)
+                || (!member.method().isPrivate()
+                        && !new Roles(graph.module()).nonJobTables(member).isEmpty());
     }
 
     private static List<Origin> mappingTargets(Member member) {

@@ -7,7 +7,6 @@ import dev.fencing.code.dataflow.EpochFields;
 import dev.fencing.code.entity.Placements.Placement;
 import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.FencingRuntime;
-import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -38,6 +37,8 @@ public final class JobCode {
         CLAIM_HOLDER,
         SCHEDULED,
         LISTENER,
+        /** A part of a Spring Batch step. */
+        STEP,
         LOOP
     }
 
@@ -78,9 +79,11 @@ public final class JobCode {
         Member member = body.member();
         if (roles.isInExecution(body, code)) {
             return Optional.of(new Entry(Kind.DECLARED, member));
-        } else if (optsOut(member) || member.isCompiled()) {
+        } else if (optsOut(member)) {
             return Optional.empty();
-        } else if (mayHoldClaims && code.span().end() > firstClaims.computeIfAbsent(member, this::firstClaim)) {
+        } else if (mayHoldClaims
+                && !member.isCompiled()
+                && code.span().end() > firstClaims.computeIfAbsent(member, this::firstClaim)) {
             return Optional.of(new Entry(Kind.CLAIM_HOLDER, member));
         } else if ((code instanceof Expression.Call call && schedules(body, call))
                 || closures(body, code).anyMatch(closure -> isPassedTo(body, closure, call -> schedules(body, call)))) {
@@ -88,6 +91,7 @@ public final class JobCode {
         } else if (closures(body, code).anyMatch(closure -> isListener(body, closure))) {
             return Optional.of(new Entry(Kind.LISTENER, member));
         }
+        // Bytecode is converted without its loops.
         return loops.computeIfAbsent(member, key -> new EndlessLoops(body).all()).stream()
                 .filter(loop -> loop.span().contains(code.span()))
                 .flatMap(loop -> threadsThatRun(body, code, loop))
@@ -96,28 +100,48 @@ public final class JobCode {
                 .map(start -> new Entry(Kind.LOOP, start));
     }
 
-    private Optional<Kind> kind(Member member) {
-        Permissions permissions = Permissions.of(module);
+    /** Whether a method works under a claim: it takes or holds one, or handles a claimed job. */
+    public boolean hasClaim(Member member) {
+        return declaresClaim(member) || (!optsOut(member) && holdsClaim(member));
+    }
+
+    /** Returns the kind of job as which a framework calls a method, whatever else makes it job code. */
+    Optional<Kind> calledAs(Member member) {
         List<String> parameters =
                 module.methods().callee(member.in(), member.method()).parameterTypes();
-        if (new JobMethods(graph).annotation(member).isPresent()
-                || permissions.rights(member).permission() instanceof Permission.FencedWrite
-                || permissions.handles(member)
-                || roles.takesEpoch(member)
-                || parameters.stream().anyMatch(Roles.CLAIMS::contains)) {
-            return Optional.of(Kind.DECLARED);
-        } else if (optsOut(member)) {
+        if (optsOut(member)) {
             return Optional.empty();
-        } else if (graph.methodAnnotations(member).anyMatch(ThreadTransactions::isSchedule)
-                || parameters.stream().anyMatch(ThreadTransactions::isJobContext)) {
+        } else if (graph.methodAnnotations(member).anyMatch(BackgroundWork::isSchedule)
+                || parameters.stream().anyMatch(BackgroundWork::isJobContext)
+                || module.withSupertypes(member.className()).stream()
+                        .skip(1)
+                        .anyMatch(type -> BackgroundWork.isJobMethod(
+                                Names.simple(type), member.method().name()))) {
             return Optional.of(Kind.SCHEDULED);
+        } else if (new BatchParts(graph).isPart(member)) {
+            return Optional.of(Kind.STEP);
         } else if (graph.methodAnnotations(member).anyMatch(BackgroundWork::isListener)
                 || (BackgroundWork.delivers(member.method().name())
                         && module.withSupertypes(member.className()).stream()
                                 .anyMatch(BackgroundWork::isListenerType))) {
             return Optional.of(Kind.LISTENER);
         }
-        return holdsClaim(member) ? Optional.of(Kind.CLAIM_HOLDER) : Optional.empty();
+        return Optional.empty();
+    }
+
+    private Optional<Kind> kind(Member member) {
+        if (new JobMethods(graph).annotation(member).isPresent()
+                || Permissions.of(module).rights(member).permission() instanceof Permission.FencedWrite
+                || declaresClaim(member)) {
+            return Optional.of(Kind.DECLARED);
+        }
+        return calledAs(member).or(() -> Optional.of(Kind.CLAIM_HOLDER).filter(any -> hasClaim(member)));
+    }
+
+    private boolean declaresClaim(Member member) {
+        return Permissions.of(module).handles(member)
+                || roles.takesEpoch(member)
+                || Roles.CLAIMS.stream().anyMatch(type -> roles.takes(member, type));
     }
 
     /** Whether a method takes the application's own lease object, or belongs to an object that has one. */
@@ -218,8 +242,11 @@ public final class JobCode {
                         Stream.of(closure),
                         body.syntax().initialized(closure).stream()
                                 .flatMap(local -> body.syntax().uses(local).stream()))
-                .flatMap(each -> body.syntax().consumer(each).stream())
-                .anyMatch(consumer);
+                .flatMap(each -> body.syntax().container(each).stream())
+                .anyMatch(user -> user instanceof Expression.Call call
+                        ? consumer.test(call)
+                        : (user instanceof Expression.Cast || user instanceof Expression.New)
+                                && isPassedTo(body, (Expression) user, consumer));
     }
 
     private static boolean schedules(TypedBody body, Expression.Call call) {
@@ -227,7 +254,7 @@ public final class JobCode {
                 && body.syntax()
                         .chain(call)
                         .anyMatch(each -> each instanceof Expression.Call step
-                                && ThreadTransactions.schedules(body.owner(step), step.name()));
+                                && BackgroundWork.schedules(body.owner(step), step.name()));
     }
 
     private static Stream<Expression> closures(TypedBody body, Expression code) {
@@ -235,7 +262,8 @@ public final class JobCode {
                 .flatMap(closure -> Stream.concat(Stream.of(closure), closures(body, closure)));
     }
 
-    private static boolean optsOut(Member member) {
+    /** Whether the method itself, and not only its class, is a {@code @NonJobWriter}. */
+    public static boolean optsOut(Member member) {
         return member.method().annotations().stream().anyMatch(each -> each.is("NonJobWriter"));
     }
 }

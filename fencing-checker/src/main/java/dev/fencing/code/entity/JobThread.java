@@ -1,14 +1,12 @@
 package dev.fencing.code.entity;
 
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.entity.Placements.Placement;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Expression;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Finds the code that runs on the thread of a fenced Spring job, and the jobs that reach it. */
 public final class JobThread {
@@ -24,7 +22,8 @@ public final class JobThread {
 
     /** Returns the {@code @FencedJob} methods, and the members with a fenced callback, that may run some code. */
     public Set<Member> jobsAt(Member member, Expression code) {
-        if (placements.of(member, code).contains(Placement.FENCED)) {
+        if (placements.of(member, code).stream()
+                .anyMatch(each -> each == Placement.FENCED || each == Placement.LEASED)) {
             return Set.of(member);
         }
         return staysOnIt(member, code) ? reaching.get(member) : Set.of();
@@ -42,8 +41,9 @@ public final class JobThread {
         } else if (new DeclaredTransactions(graph).isAsynchronous(member)) {
             return Set.of();
         }
-        return Stream.concat(graph.callers(member).stream(), FrameworkCalls.of(graph).publishers(member).stream())
-                .flatMap(site -> jobsAt(site.caller(), site.call()).stream())
+        return Links.of(graph).to(member).stream()
+                .filter(Links.Link::certain)
+                .flatMap(link -> jobsAt(link.caller(), link.call()).stream())
                 .collect(Collectors.toSet());
     }
 }

@@ -3,6 +3,7 @@ package dev.fencing.code.entity;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.ThreadTransactions;
@@ -10,7 +11,9 @@ import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.WrittenType;
 import java.util.HashMap;
@@ -25,15 +28,24 @@ import java.util.stream.Stream;
 /**
  * Determines where the code in a lambda, method reference or anonymous class runs, relative to the enclosing member.
  */
-final class Placements {
+public final class Placements {
 
-    enum Placement {
+    /** Where code runs, relative to a call of its member. */
+    public enum Placement {
         /** In the transaction in which the member is called. */
         INLINE,
         /** During a call of the member, whose proxy leaves the caller's transaction. */
         SEPARATE,
         /** In a fenced Spring transaction that the member opens. */
         FENCED,
+        /** In a callback that another method runs on the same thread, outside the member's transaction. */
+        SUSPENDED,
+        /** In a job that the member starts, which opens no transaction itself. */
+        LEASED,
+        /** In the job that calls the member, if there is one, but later or on another thread. */
+        CARRIED,
+        /** Outside any job, on the same thread. */
+        UNFENCED,
         /** Under a claim that the member acquires, without a transaction. */
         CLAIMED,
         /** Later, on another thread, or where the analysis cannot tell. */
@@ -53,15 +65,70 @@ final class Placements {
         this.graph = graph;
     }
 
-    static Placements of(CallGraph graph) {
+    public static Placements of(CallGraph graph) {
         return graph.module().shared(Placements.class, "", () -> new Placements(graph));
     }
 
-    Set<Placement> of(Member member, Expression code) {
+    /** Returns each place in which some code of a member may run. */
+    public Set<Placement> of(Member member, Expression code) {
         Optional<Expression> closure = graph.body(member).syntax().enclosingClosure(code);
-        return closure.isPresent()
-                ? ofCallback(member, closure.get())
-                : Set.of(leaving.computeIfAbsent(member, this::leaves) ? Placement.SEPARATE : Placement.INLINE);
+        if (closure.isPresent()) {
+            return ofCallback(member, closure.get());
+        }
+        return new BatchParts(graph).runsAtStartup(member, code) ? ELSEWHERE : of(member);
+    }
+
+    /** Returns the place of a member's own statements. */
+    public Set<Placement> of(Member member) {
+        return Set.of(leaving.computeIfAbsent(member, this::leaves) ? Placement.SEPARATE : Placement.INLINE);
+    }
+
+    /** Whether code in this place may run on another thread than the member's caller. */
+    public boolean leavesThread(Member member, Placement place) {
+        return place == Placement.ELSEWHERE || (place == Placement.SEPARATE && isAsynchronous(member));
+    }
+
+    /** Whether some code is inside the callback of a job, however deeply. */
+    boolean isInJobCallback(Member member, Expression code) {
+        return graph.body(member)
+                .syntax()
+                .enclosingClosure(code)
+                .filter(closure -> ofCallback(member, closure).stream()
+                                .anyMatch(each -> each == Placement.FENCED || each == Placement.LEASED)
+                        || isInJobCallback(member, closure))
+                .isPresent();
+    }
+
+    /** Returns where a callback runs that has the place {@code inner} relative to a call. */
+    Stream<Placement> within(Member member, Expression call, Placement inner) {
+        return switch (inner) {
+            case INLINE -> of(member, call).stream();
+            case SEPARATE, SUSPENDED ->
+                of(member, call).stream().map(outer -> switch (outer) {
+                    case INLINE -> Placement.SUSPENDED;
+                    case FENCED -> Placement.LEASED;
+                    case SEPARATE, SUSPENDED, LEASED, CARRIED, UNFENCED, CLAIMED, ELSEWHERE -> outer;
+                });
+            case CARRIED ->
+                of(member, call).stream().map(outer -> switch (outer) {
+                    case INLINE, SEPARATE, SUSPENDED ->
+                        leavesThread(member, outer) ? Placement.ELSEWHERE : Placement.CARRIED;
+                    case FENCED -> Placement.LEASED;
+                    case LEASED, CARRIED, UNFENCED, CLAIMED, ELSEWHERE -> outer;
+                });
+            case FENCED, LEASED, UNFENCED, CLAIMED, ELSEWHERE -> Stream.of(inner);
+        };
+    }
+
+    private boolean isAsynchronous(Member member) {
+        return annotations(member).anyMatch(each -> BackgroundWork.isAsynchronous(Names.simple(each.type())));
+    }
+
+    private Stream<Annotation> annotations(Member member) {
+        return Stream.concat(Stream.of(member), graph.overridden(member))
+                .flatMap(each -> Stream.concat(
+                                each.method().annotations().stream(), each.in().type().annotations().stream())
+                        .flatMap(annotation -> graph.withMetaAnnotations(each.in(), annotation)));
     }
 
     /**
@@ -71,10 +138,7 @@ final class Placements {
         Set<String> seen = new HashSet<>();
         return !member.method().isPrivate()
                 && !new JobMethods(graph).isJob(member)
-                && Stream.concat(Stream.of(member), graph.overridden(member))
-                        .flatMap(each -> Stream.concat(
-                                        each.method().annotations().stream(), each.in().type().annotations().stream())
-                                .flatMap(annotation -> graph.withMetaAnnotations(each.in(), annotation)))
+                && annotations(member)
                         .filter(each -> seen.add(Names.simple(each.type())))
                         .anyMatch(each -> ThreadTransactions.leavesTransaction(
                                 Names.simple(each.type()),
@@ -102,6 +166,9 @@ final class Placements {
                 || (parent instanceof Expression.Call check && Containers.returnsArgument(check.name()))) {
             return ofCallback(member, parent);
         }
+        if (new BatchParts(graph).becomesPart(member, callback)) {
+            return of(member);
+        }
         if (!(parent instanceof Expression.Call call)) {
             return ELSEWHERE;
         }
@@ -114,6 +181,12 @@ final class Placements {
                     : of(member, call);
         } else if (ThreadTransactions.opensFencedTransaction(body.owner(call), call.name())) {
             return Set.of(Placement.FENCED);
+        } else if (ThreadTransactions.runsJob(body.owner(call), call.name())) {
+            return Set.of(Placement.LEASED);
+        } else if (ThreadTransactions.leavesJob(body.owner(call), call.name())) {
+            return Set.of(Placement.UNFENCED);
+        } else if (ThreadTransactions.carriesJob(body.owner(call), call.name())) {
+            return within(member, call, Placement.CARRIED).collect(Collectors.toSet());
         } else if (body.operations(call).stream().anyMatch(Operation.BeginsExecution.class::isInstance)) {
             return Set.of(Placement.CLAIMED);
         }
@@ -124,19 +197,21 @@ final class Placements {
             return runsInPlace(body, call) ? of(member, call) : ELSEWHERE;
         }
         return callees.stream()
-                .flatMap(callee -> holders
-                        .get(new Holder(
-                                callee,
-                                callee.method()
-                                        .parameters()
-                                        .get(Math.min(
-                                                position,
-                                                callee.method().parameters().size() - 1))))
-                        .stream())
-                .flatMap(each -> each == Placement.INLINE
-                        ? of(member, call).stream()
-                        : Stream.of(each == Placement.SEPARATE ? Placement.ELSEWHERE : each))
+                .flatMap(callee -> inCallee(body, call, callee, position))
+                .flatMap(inner -> within(member, call, inner))
                 .collect(Collectors.toSet());
+    }
+
+    /** Returns where a method of the application runs its argument, relative to the call. */
+    private Stream<Placement> inCallee(TypedBody body, Expression.Call call, Member callee, int position) {
+        List<Parameter> parameters = callee.method().parameters();
+        JobMethods jobs = new JobMethods(graph);
+        boolean startsJob = jobs.isJob(callee)
+                && jobs.withoutProxy(body.member(), body.receiver(call)).isEmpty();
+        return holders.get(new Holder(callee, parameters.get(Math.min(position, parameters.size() - 1)))).stream()
+                .map(each -> leavesThread(callee, each)
+                        ? Placement.ELSEWHERE
+                        : startsJob && each == Placement.INLINE ? Placement.LEASED : each);
     }
 
     boolean runsInPlace(TypedBody body, Expression.Call call) {

@@ -79,7 +79,7 @@ public final class Roles {
                 || takes(member, FencingRuntime.CLAIM);
     }
 
-    boolean takes(Member member, String type) {
+    public boolean takes(Member member, String type) {
         return module.methods()
                 .callee(member.in(), member.method())
                 .parameterTypes()

@@ -1,4 +1,4 @@
-/** Changes to managed entities, and the Spring transactions in which they happen. */
+/** Changes to managed entities, and the contexts in which code runs. */
 @NullMarked
 package dev.fencing.code.entity;
 

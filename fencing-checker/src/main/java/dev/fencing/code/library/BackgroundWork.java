@@ -4,11 +4,39 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** How brokers deliver messages, and how threads run and wait. Annotations are given by their simple names. */
+/**
+ * How schedulers start jobs, brokers deliver messages, and threads run and wait. Annotations are given by their simple
+ * names. An entry point that is missing here is reported as unknown.
+ */
 public final class BackgroundWork {
 
+    /** Spring Modulith's event listener, which is also {@code @Async}. */
+    static final String MODULE_LISTENER = "ApplicationModuleListener";
+
+    private static final Pattern SCHEDULE =
+            Pattern.compile("Schedule[ds]?|SchedulerLock|Job|Recurring|XxlJob|PowerJobHandler|JobWorker|ZeebeWorker");
+
     private static final Pattern LISTENER = Pattern.compile(
-            "(?:Kafka|Rabbit|Jms|Sqs|(?:Reactive)?Pulsar)(?:Listeners?|Handler)|DltHandler|PulsarReader");
+            "(?:Kafka|Rabbit|Jms|Sqs|Stream|(?:Reactive)?Pulsar)(?:Listeners?|Handler)|DltHandler|PulsarReader|Incoming");
+
+    private static final Pattern CALLED_BY_FRAMEWORK = Pattern.compile(
+            "\\w*(?:Job|Task|Cron|Schedul|Listener|Consume|Subscribe|Handler|Trigger|Worker|Activator)\\w*|PostLoad");
+
+    private static final Pattern INERT = Pattern.compile(
+            "Override|Deprecated|SuppressWarnings|SafeVarargs|SneakyThrows|\\w*Transactional|Async|Retryable|Recover"
+                    + "|Cach\\w+|(?:Pre|Post)(?:Authorize|Filter)|Secured|RolesAllowed|Valid(?:ated)?|\\w*Null\\w*|Nonnull"
+                    + "|Timed|Counted|Observed|WithSpan|Autowired|Inject|Generated|Fenced\\w+|Unfenced\\w+");
+
+    /** The interfaces and base classes of jobs, each with the method that its scheduler calls. */
+    private static final Set<String> JOB_METHODS = Set.of(
+            "JobRequestHandler.run",
+            "TimerTask.run",
+            "QuartzJobBean.executeInternal",
+            "IJobHandler.execute",
+            "SimpleJob.execute",
+            "DataflowJob.processData",
+            "BasicProcessor.process",
+            "JavaDelegate.execute");
 
     private static final List<String> BROKERS = List.of(
             "jakarta.jms.",
@@ -19,19 +47,72 @@ public final class BackgroundWork {
             "org.springframework.pulsar.",
             "org.apache.pulsar.",
             "com.rabbitmq.",
+            "org.apache.rocketmq.",
+            "org.springframework.data.redis.stream.",
             "io.awspring.cloud.sqs.");
 
-    private static final Set<String> DELIVERIES = Set.of("onMessage", "onMessageBatch", "received", "handleDelivery");
+    private static final Set<String> DELIVERIES =
+            Set.of("onMessage", "onMessageBatch", "received", "handleDelivery", "consumeMessage");
 
     private static final Set<String> SUBSCRIPTIONS =
             Set.of("setMessageListener", "setupMessageListener", "messageListener", "basicConsume");
 
     private static final Set<String> TASKS = Set.of("Runnable", "Thread", "Callable");
 
+    /** Behind a wildcard import, a name may be unqualified. */
+    private static final Pattern CALLBACK = Pattern.compile(
+            "(?:java\\.[a-z.]+)?(?:Runnable|Thread|Callable|\\w*Consumer"
+                    + "|\\w*Function|\\w*Supplier|\\w*Predicate)|org\\.springframework\\.(?:jdbc|transaction|retry)\\..*Callback\\w*");
+
     private static final Set<String> WAITS =
             Set.of("sleep", "take", "poll", "receive", "receiveMessage", "await", "wait", "park", "parkNanos");
 
     private BackgroundWork() {}
+
+    public static boolean isSchedule(String annotation) {
+        return SCHEDULE.matcher(annotation).matches();
+    }
+
+    /** Whether a scheduler calls this method of a type, which is given by its simple name. */
+    public static boolean isJobMethod(String type, String method) {
+        return JOB_METHODS.contains(type + "." + method);
+    }
+
+    /** Whether a scheduler runs the callback of this method as a job. */
+    public static boolean schedules(String type, String method) {
+        return (method.startsWith("schedule")
+                        && (type.endsWith("Scheduler")
+                                || type.endsWith("ScheduledExecutorService")
+                                || type.equals("java.util.Timer")))
+                || method.equals("scheduleAtFixedRate")
+                || method.equals("scheduleWithFixedDelay")
+                || type.endsWith("ScheduledTaskRegistrar")
+                || type.endsWith("LockingTaskExecutor")
+                || type.startsWith("org.springframework.scheduling.config.")
+                || type.startsWith("org.jobrunr.scheduling.")
+                || type.startsWith("com.github.kagkarlsson.scheduler.task.");
+    }
+
+    /** Whether a scheduler passes an object of this type to its jobs. */
+    public static boolean isJobContext(String type) {
+        return type.equals("org.quartz.JobExecutionContext")
+                || type.equals("com.github.kagkarlsson.scheduler.task.ExecutionContext");
+    }
+
+    /** Whether a method with this annotation runs when the application stops, to finish what is left. */
+    public static boolean isShutdown(String annotation) {
+        return annotation.equals("PreDestroy");
+    }
+
+    /** Whether the name of an annotation suggests that some framework calls the method, even if the sources do too. */
+    public static boolean suggestsEntryPoint(String annotation) {
+        return CALLED_BY_FRAMEWORK.matcher(annotation).matches() || ThreadTransactions.isLifecycleCallback(annotation);
+    }
+
+    /** Whether an annotation is known not to make a framework call the method. */
+    public static boolean isInert(String annotation) {
+        return INERT.matcher(annotation).matches();
+    }
 
     /** Whether a broker's messages are delivered to a method with this annotation. */
     public static boolean isListener(String annotation) {
@@ -61,8 +142,13 @@ public final class BackgroundWork {
         return TASKS.contains(type) && (method.equals("run") || method.equals("call"));
     }
 
+    /** Whether a library's type is a task or a function, which runs where the code that is given it decides. */
+    public static boolean isCallback(String type) {
+        return CALLBACK.matcher(type).matches();
+    }
+
     public static boolean isAsynchronous(String annotation) {
-        return annotation.equals("Async");
+        return annotation.equals("Async") || annotation.equals("Asynchronous") || annotation.equals(MODULE_LISTENER);
     }
 
     /** Whether a method waits for time to pass or for work to arrive. */

@@ -86,9 +86,9 @@ public final class FencingRuntime {
             .method(new Passes(EXECUTION), "run")
             .types(JOBS)
             .method(new Returns(JOBS), "withIsolation", "withLease", "withMaxRunTime", "withMinInterval")
-            .method(new BeginsExecution(), "runIfFree", "executeIfFree")
+            .method(new BeginsExecution(), "runIfFree", "executeIfFree", "executeFencedIfFree")
             .method(new Passes(TRANSACTION), "runIfFree")
-            .method(new Passes(EXECUTION), "executeIfFree")
+            .method(new Passes(EXECUTION), "executeIfFree", "executeFencedIfFree")
             .types(TRANSACTIONS)
             .method(new Returns(TRANSACTIONS), "withIsolation")
             .method(new Returns(TRANSACTION), "current")
@@ -106,7 +106,7 @@ public final class FencingRuntime {
             .types(EXECUTION, "dev.fencing.runtime.Arbiter", TRANSACTIONS)
             .method(new Operation.ChecksClaim(), "inTransaction", "runInTransaction")
             .types("dev.fencing.runtime.NamedLeases", JOBS)
-            .method(new Operation.TakesLease(), "tryAcquire", "runIfFree", "executeIfFree")
+            .method(new Operation.TakesLease(), "tryAcquire", "runIfFree", "executeIfFree", "executeFencedIfFree")
             .build();
 
     private FencingRuntime() {}

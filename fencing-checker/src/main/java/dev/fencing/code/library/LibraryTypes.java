@@ -125,4 +125,10 @@ public final class LibraryTypes {
     public static boolean hasFinalFields(Stream<String> annotations) {
         return annotations.anyMatch(Set.of("Value", "lombok.Value")::contains);
     }
+
+    /** Whether a method executes the statement of a mapper file whose id is its first argument. */
+    public static boolean runsMappedStatement(String type, String method) {
+        return (type.endsWith("SqlSession") || type.endsWith("SqlSessionTemplate"))
+                && (method.equals("insert") || method.equals("update") || method.equals("delete"));
+    }
 }

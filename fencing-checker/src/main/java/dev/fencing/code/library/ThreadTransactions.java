@@ -13,9 +13,10 @@ public final class ThreadTransactions {
     public static final Set<String> DEFERRED_EVENTS = Set.of("registerEvent", "andEvent");
 
     private static final String RUNTIME = "dev.fencing.runtime.spring.";
-    private static final Set<String> SCHEDULES = Set.of("Scheduled", "Schedules", "SchedulerLock", "Job", "Recurring");
-    private static final Pattern ENTRY_POINT = Pattern.compile(
-            "\\w+(?:Listener|Mapping|Operation)|ExceptionHandler|PostConstruct|PreDestroy|PostLoad|Bean|ModelAttribute|GET|POST|PUT|PATCH|DELETE");
+    private static final String CURRENT_JOB = "dev.fencing.runtime.CurrentJob";
+    private static final Pattern RUNS_IN_PLACE = Pattern.compile(
+            "(?:with|use)(?:Handle|Extension)|(?:in|use)Transaction|transaction(?:Result)?|do(?:Returning)?Work"
+                    + "|executeWithLock|executeBatch");
     private static final Set<String> SUSPENDING = Set.of("REQUIRES_NEW", "NOT_SUPPORTED", "NEVER");
 
     private ThreadTransactions() {}
@@ -28,6 +29,21 @@ public final class ThreadTransactions {
     public static boolean opensFencedTransaction(String type, String method) {
         return type.startsWith(RUNTIME)
                 && Libraries.ALL.operations(type, method).contains(new Operation.Passes(FencingRuntime.TRANSACTION));
+    }
+
+    /** Whether every commit in the callback of this method is fenced, although it opens no transaction. */
+    public static boolean runsJob(String type, String method) {
+        return type.equals(FencingRuntime.JOBS) && method.equals("executeFencedIfFree");
+    }
+
+    /** Whether the callback of this method stays in the caller's job on any thread. */
+    public static boolean carriesJob(String type, String method) {
+        return isCurrentJob(type) && method.equals("carry");
+    }
+
+    /** Whether the callback of this method runs outside the caller's job. */
+    public static boolean leavesJob(String type, String method) {
+        return isCurrentJob(type) && method.equals("runUnfenced");
     }
 
     /** Whether a method of the runtime throws if it is called in a transaction. */
@@ -47,14 +63,14 @@ public final class ThreadTransactions {
         return annotation.equals("Bean");
     }
 
-    /**
-     * Whether the callback runs in the caller's fenced transaction. The runtime refuses a template that would suspend
-     * it.
-     */
+    /** Whether a library runs the callback of this method on the calling thread, before it returns. */
     public static boolean runsCallbackInPlace(String type, String method) {
         return Transactions.bindsToThread(type, method)
                 || Transactions.joins(type)
+                || RUNS_IN_PLACE.matcher(method).matches()
+                || (type.startsWith("dev.fencing.runtime.") && method.endsWith("nTransaction"))
                 || type.endsWith(".RetryTemplate")
+                || (type.startsWith("io.github.resilience4j.retry.") && method.startsWith("execute"))
                 || type.startsWith("io.micrometer.");
     }
 
@@ -64,17 +80,6 @@ public final class ThreadTransactions {
                 && types.stream().noneMatch(type -> type.contains(".reactive.") || type.contains(".r2dbc."));
     }
 
-    public static boolean isSchedule(String annotation) {
-        return SCHEDULES.contains(annotation);
-    }
-
-    /** Whether a framework calls a method with this annotation. */
-    public static boolean isEntryPoint(String annotation) {
-        return isSchedule(annotation)
-                || BackgroundWork.isListener(annotation)
-                || ENTRY_POINT.matcher(annotation).matches();
-    }
-
     /** Whether a method with this annotation and these enum values runs outside its caller's transaction. */
     public static boolean leavesTransaction(String annotation, List<String> values) {
         return BackgroundWork.isAsynchronous(annotation)
@@ -82,28 +87,23 @@ public final class ThreadTransactions {
                         && values.stream().anyMatch(SUSPENDING::contains));
     }
 
-    /** Whether a scheduler runs the callback of this method as a job. */
-    public static boolean schedules(String type, String method) {
-        return (method.startsWith("schedule")
-                        && (type.endsWith("Scheduler") || type.endsWith("ScheduledExecutorService")))
-                || type.endsWith("ScheduledTaskRegistrar")
-                || type.startsWith("org.jobrunr.scheduling.")
-                || type.startsWith("com.github.kagkarlsson.scheduler.task.");
-    }
-
-    /** Whether a scheduler passes an object of this type to its jobs. */
-    public static boolean isJobContext(String type) {
-        return type.equals("org.quartz.JobExecutionContext")
-                || type.equals("com.github.kagkarlsson.scheduler.task.ExecutionContext");
-    }
-
     public static boolean publishesEvent(String method) {
         return method.equals(PUBLISH_EVENT);
     }
 
-    /** Whether source code may publish events in a way that no call shows, or deliver them on other threads. */
+    /** Whether source code may deliver events on other threads. */
     public static boolean reroutesEvents(String source) {
-        return source.contains("ApplicationEventMulticaster") || source.contains("@DomainEvents");
+        return source.contains("ApplicationEventMulticaster");
+    }
+
+    /** Whether Spring Data publishes what a method with this annotation returns. */
+    public static boolean returnsEvents(String annotation) {
+        return annotation.equals("DomainEvents");
+    }
+
+    /** Whether a method of this name, with one parameter, is that of Spring's listener interface. */
+    public static boolean receivesEvent(String method) {
+        return method.equals("onApplicationEvent");
     }
 
     /** Whether a listener with this annotation and these enum values runs before its publisher commits. */
@@ -113,6 +113,10 @@ public final class ThreadTransactions {
     }
 
     public static boolean isEventListener(String annotation) {
-        return annotation.endsWith("EventListener");
+        return annotation.endsWith("EventListener") || annotation.equals(BackgroundWork.MODULE_LISTENER);
+    }
+
+    private static boolean isCurrentJob(String type) {
+        return type.equals(CURRENT_JOB) || type.equals("CurrentJob");
     }
 }

@@ -31,6 +31,11 @@ public interface ClasspathLookup {
         return List.of();
     }
 
+    /** Returns the compiled classes below a package that call a method of this name. It reads the same classes. */
+    default List<String> callers(String method, String rootPackage) {
+        return List.of();
+    }
+
     /** Whether a class with this qualified name exists. */
     default boolean exists(String type) {
         return !supertypes(type).isEmpty();

@@ -75,6 +75,11 @@ public record Member(Known in, Method method, Optional<Field> field) {
         return in.type().qualifiedName();
     }
 
+    /** Whether the method or its class has type parameters. */
+    public boolean isGeneric() {
+        return !in.type().parameters().isEmpty() || !method.variables().isEmpty();
+    }
+
     public boolean isCompiled() {
         return in.file().text().isEmpty();
     }

@@ -21,6 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,9 @@ public final class ProgramIndex {
 
     /** A type and its file. */
     public record Known(SourceFile file, TypeDeclaration type) {
+        private static final Pattern CLASS_MODIFIER =
+                Pattern.compile("(\\babstract\\s+(?:[\\w-]+\\s+){0,3})?(?<![.\\w])class\\s");
+
         /** Returns the named types of a file, each before its member types. */
         public static List<Known> in(SourceFile file) {
             return file.types().stream()
@@ -41,6 +46,12 @@ public final class ProgramIndex {
         private Stream<Known> withMembers() {
             return Stream.concat(
                     Stream.of(this), type.types().stream().flatMap(inner -> new Known(file, inner).withMembers()));
+        }
+
+        /** Whether it is an interface, or a class in the sources that is declared abstract. */
+        public boolean isAbstract() {
+            Matcher modifier = CLASS_MODIFIER.matcher(file.written(type.span()));
+            return type.kind() == TypeDeclaration.Kind.INTERFACE || (modifier.find() && modifier.group(1) != null);
         }
 
         public boolean isSame(Known other) {

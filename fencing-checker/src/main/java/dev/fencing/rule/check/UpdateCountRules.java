@@ -10,9 +10,11 @@ import dev.fencing.rule.context.ConfiguredTables;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
@@ -40,6 +42,18 @@ public final class UpdateCountRules {
     /** Whether any statement writes a fenced table, including by a plain insert. */
     public boolean areFenced(ParsedSql sql) {
         return anyWrite(sql, (write, table) -> declarations.fenced(table).isPresent());
+    }
+
+    /** Returns the fenced tables that the statements write, unless their update count shows a lost claim. */
+    public List<FencedTable> writtenWithoutCheck(ParsedSql sql) {
+        return declarations.fenced().stream()
+                .filter(table -> anyWrite(
+                        sql,
+                        (write, name) ->
+                                declarations.fenced(name).filter(table::equals).isPresent()
+                                        && !(ClaimCheck.of(write, ProofRules.CODE, declarations)
+                                                instanceof ClaimCheck.Checked)))
+                .toList();
     }
 
     /** Whether any statement may insert rows into a fenced table. */

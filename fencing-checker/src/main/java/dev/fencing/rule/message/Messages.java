@@ -68,8 +68,7 @@ public final class Messages {
         } else if (method.isEmpty() && !table.hasEpochColumn()) {
             advice = "Move it into " + (table.repository().isEmpty() ? "a @FencedJob method, or " : "") + "a @"
                     + annotation + " method" + ofRepository
-                    + " that takes a FencedTransaction. If no job runs this code, declare it with @NonJobWriter, and run it in a"
-                    + " transaction (in Spring, add @Transactional), or guards will refuse it.";
+                    + " that takes a FencedTransaction. If no job runs this code, declare it with @NonJobWriter.";
         } else {
             advice = "Move it into a method annotated @" + annotation + ofRepository + " that takes " + EPOCH_PARAMETER
                     + (kind.equals("INSERT") ? "." : " and returns the update count.");

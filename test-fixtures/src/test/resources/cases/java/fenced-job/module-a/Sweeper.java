@@ -80,7 +80,7 @@ public class Sweeper {
         executor.execute(() -> tickets.deleteAll());
     }
 
-    // expect: UnfencedWrite
+    // expect: none
     @FencedJob("edit")
     public void throughTheForm() {
         editor.close(1);

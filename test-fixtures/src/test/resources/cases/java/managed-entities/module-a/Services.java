@@ -18,6 +18,7 @@ class Admin {
 class Facade {
     Admin admin;
 
+    // expect: UnknownEntryPoint
     void tidy() { admin.rename(1); }
 }
 

@@ -62,7 +62,7 @@ class Jobs {
     }
 
     private void shared() {
-        // expect: UnfencedWrite
+        // expect: none
         products.getReferenceById(1L).retire();
     }
 
@@ -96,6 +96,7 @@ class Jobs {
     private void store(Stock stock) { stocks.save(stock); }
 
     void leaving(javax.sql.DataSource pool) {
+        // expect: UnfencedWrite
         shared();
 
         // expect: UnfencedWrite
@@ -125,13 +126,13 @@ class Jobs {
             // expect: UnfencedWrite
             runner.later(() -> products.deleteAll());
 
-            // expect: UnfencedWrite
+            // expect: none
             admin.rename(1);
 
-            // expect: UnfencedWrite
+            // expect: none
             facade.tidy();
 
-            // expect: UnfencedWrite
+            // expect: none
             admin.reset();
         });
 
@@ -159,16 +160,16 @@ class Steps {
     // expect: UnfencedWrite
     @FencedWrite("product") @Async void async() { products.deleteAll(); }
 
-    // expect: UnfencedWrite
+    // expect: none
     @FencedWrite("product") @Transactional(propagation = Propagation.REQUIRES_NEW) void separate() { retire(); }
 
     // expect: UnfencedWrite
     @FencedWrite("product") @Scheduled(fixedRate = 1) void scheduled() { products.deleteAll(); }
 
-    // expect: UnfencedWrite
+    // expect: UnknownEntryPoint
     @FencedWrite("product") void neverCalled() { products.deleteAll(); }
 
-    // expect: UnfencedWrite
+    // expect: none
     void unmarked() { products.deleteAll(); }
 }
 

@@ -92,7 +92,10 @@ class Correct {
         Invoice invoice = new Invoice(customers.require(request.customer()));
         invoice.setStatus(request.status());
         request.amounts().forEach(invoice::add);
+
+        // expect: UnknownEntryPoint
         office.file(invoice);
+
         office.pay(invoices.require(1));
         new Invoice.Builder().status(Status.SENT).build().add(1);
         request.amounts().forEach(amount -> {

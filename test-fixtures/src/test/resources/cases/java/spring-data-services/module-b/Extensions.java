@@ -27,7 +27,7 @@ interface Lines extends JpaRepository<Line, Long>, Archiving {
     // expect: UnfencedWrite
     default void zeroAll() { findAll().forEach(line -> line.amount = 0); }
 
-    // expect: UnfencedWrite
+    // expect: none
     void deleteByAmount(long amount);
 }
 
@@ -102,7 +102,7 @@ class Extensions implements org.springframework.batch.item.ItemProcessor<Line, L
     // expect: UnfencedWrite
     @Override public Line process(Line line) { line.amount++; return line; }
 
-    // expect: UnfencedWrite
+    // expect: none
     @FencedWrite @Separate void separate() { lines.deleteAll(); }
 
     // expect: UnfencedWrite

@@ -136,7 +136,7 @@ class Mistakes {
         // expect: UnfencedWrite
         jobs.runIfFree("a", tx -> invoices.findAll().stream().peek(Invoice::remind).parallel().count());
 
-        // expect: UnfencedWrite
+        // expect: none
         jobs.runIfFree("a", tx -> office.pay(current));
 
         // expect: UnfencedWrite
@@ -148,7 +148,7 @@ class Mistakes {
     // expect: UnfencedWrite
     private void handOff(Invoice invoice) { executor.execute(invoice::remind); }
 
-    // expect: UnfencedWrite
+    // expect: none
     private void ownSession() { factory.createEntityManager().find(Invoice.class, 1).remind(); }
 
     private void fill(List<Invoice> all) { all.addAll(invoices.findAll()); }

@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 public final class SqlProviders {
     private final Map<String, List<Member>> users = new HashMap<>();
 
+    private final Map<Member, List<String>> providers = new HashMap<>();
+
     private SqlProviders(ProgramIndex module) {
         module.allTypes().forEach(in -> {
             for (Method method : in.type().methods()) {
@@ -40,6 +42,11 @@ public final class SqlProviders {
         return users.getOrDefault(in.type().qualifiedName() + "#" + method.name(), List.of());
     }
 
+    /** Returns the qualified names of the methods that may return the SQL of a mapper method, as {@code Type#name}. */
+    public List<String> providersOf(Member mapperMethod) {
+        return providers.getOrDefault(mapperMethod, List.of());
+    }
+
     private void add(ProgramIndex module, Annotation annotation, Member user) {
         List<String> methods = annotation
                 .value("method")
@@ -48,8 +55,10 @@ public final class SqlProviders {
         Stream.of("type", "value")
                 .flatMap(element -> Attribute.constants(annotation, element).stream())
                 .flatMap(provider -> module.withSupertypes(module.qualified(provider, user.in())).stream())
-                .forEach(type ->
-                        methods.forEach(method -> users.computeIfAbsent(type + "#" + method, any -> new ArrayList<>())
-                                .add(user)));
+                .flatMap(type -> methods.stream().map(method -> type + "#" + method))
+                .forEach(provider -> {
+                    users.computeIfAbsent(provider, any -> new ArrayList<>()).add(user);
+                    providers.computeIfAbsent(user, any -> new ArrayList<>()).add(provider);
+                });
     }
 }

@@ -166,6 +166,11 @@ public final class EntityQueries {
         return forDeletes.declarations();
     }
 
+    /** Returns the fenced table to which the entity of this name is mapped. */
+    public Optional<FencedTable> table(TableName entity) {
+        return Optional.ofNullable(forDeletes.tables().get(entity));
+    }
+
     /** Checks a JPQL or HQL query. Its findings name the table that an entity is mapped to, not the entity. */
     public CheckResult check(String path, ParsedSql query, JavaPlace place) {
         EntityTables mapping = UPDATE_OR_INSERT.matcher(query.text().text()).lookingAt() ? forUpdates : forDeletes;

@@ -1,0 +1,29 @@
+package dev.fencing.code;
+
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.EntryPoint;
+import dev.fencing.rule.FenceChecker;
+import dev.fencing.table.Declarations;
+import java.time.LocalDate;
+import java.util.List;
+
+/** A {@link JavaChecker} that knows the other inputs of its project, and lists entry points. This type is internal. */
+public final class ProjectChecker {
+
+    private final JavaChecker checker;
+
+    public ProjectChecker(
+            Module sources, Declarations declarations, FenceChecker sql, Surroundings surroundings, LocalDate today) {
+        this.checker = JavaChecker.inProject(sources, declarations, sql, surroundings, today);
+    }
+
+    public CheckResult check(SourceFile file) {
+        return checker.check(file);
+    }
+
+    /** Returns the entry points in the files that have been checked. */
+    public List<EntryPoint> entryPoints() {
+        return checker.entryPoints();
+    }
+}

@@ -1,0 +1,23 @@
+package dev.fencing.code;
+
+import dev.fencing.table.TableName;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What the other inputs of a project say about its Java sources. This type is internal.
+ *
+ * @param answering the qualified names of the mapper methods whose update count must be tested
+ * @param statements the tables that each statement of a mapper file leaves to its callers to fence, by the qualified
+ *     name of its method
+ * @param otherFiles the paths of the sources that are known but not checked
+ */
+public record Surroundings(Set<String> answering, Map<String, List<TableName>> statements, Set<String> otherFiles) {
+
+    public Surroundings {
+        answering = Set.copyOf(answering);
+        statements = Map.copyOf(statements);
+        otherFiles = Set.copyOf(otherFiles);
+    }
+}

@@ -1,0 +1,93 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.paths.Pools;
+import dev.fencing.code.paths.Reach;
+import dev.fencing.code.paths.Write;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.table.FencedTable;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Collects the writes of a file that are judged by the paths that lead to them. */
+public final class FileWrites {
+
+    private record Key(Span at, FencedTable table, String subject) {}
+
+    private final OrmAnalysis orm;
+    private final CallGraph graph;
+    private final NavigableMap<Integer, Member> members = new TreeMap<>();
+    private final Map<Span, Optional<Mention>> places = new HashMap<>();
+    private final Map<Member, List<Write>> writes = new HashMap<>();
+    private final Set<Key> added = new HashSet<>();
+
+    FileWrites(OrmAnalysis orm, SourceFile file) {
+        this.orm = orm;
+        this.graph = orm.graph();
+        graph.members(file).forEach(member -> members.put(member.method().span().start(), member));
+    }
+
+    public List<Write> in(Member member) {
+        return writes.getOrDefault(member, List.of());
+    }
+
+    /** Returns the member at a position with its innermost expression there. A class's annotations are in none. */
+    Optional<Mention> at(Span span) {
+        return places.computeIfAbsent(
+                span,
+                key -> Optional.ofNullable(members.floorEntry(span.start()))
+                        .map(Map.Entry::getValue)
+                        .filter(member -> member.method().span().contains(span))
+                        .map(member -> new Mention(member, innermost(member, span))));
+    }
+
+    /** Returns how the member of a write sees it. {@code generic} is whether its table is one of several. */
+    Reach reach(Mention write, FencedTable table, boolean generic) {
+        Member member = write.member();
+        boolean managed = member.method().body().isEmpty()
+                ? orm.isRepository(member.className())
+                : graph.body(member)
+                        .syntax()
+                        .chain(write.at())
+                        .anyMatch(each ->
+                                each instanceof Expression.Call call && orm.isManaged(graph.body(member), call));
+        return new Reach(
+                table,
+                Reach.Cover.NONE,
+                Pools.of(graph).isOfJob(member, write.at()),
+                managed,
+                generic && member.isGeneric());
+    }
+
+    /** Adds a write, unless another value of the same string has. */
+    void add(Member member, Write write) {
+        if (added.add(new Key(write.at().span(), write.reach().table(), write.subject()))) {
+            writes.computeIfAbsent(member, key -> new ArrayList<>()).add(write);
+        }
+    }
+
+    private Expression innermost(Member member, Span span) {
+        BodySyntax syntax = graph.body(member).syntax();
+        // Calls come first, so that a method reference is found as the call that it makes.
+        return Stream.concat(syntax.calls().stream(), syntax.expressions().stream())
+                .filter(each -> each.span().contains(span))
+                .min(Comparator.comparingInt(
+                        each -> each.span().end() - each.span().start()))
+                .orElse(new Expression.Value(span, ""));
+    }
+}

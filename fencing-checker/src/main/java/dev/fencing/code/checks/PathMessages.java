@@ -1,0 +1,220 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.checks.PathCheck.Path;
+import dev.fencing.code.entity.Contexts;
+import dev.fencing.code.entity.JobCode;
+import dev.fencing.code.entity.JobMethods;
+import dev.fencing.code.entity.Roles;
+import dev.fencing.code.entity.Start;
+import dev.fencing.code.paths.Pools;
+import dev.fencing.code.paths.Reach;
+import dev.fencing.code.paths.Reach.Cover;
+import dev.fencing.code.paths.Step;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Field;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Describes a path to a write that is not accepted: where it begins, its calls, and the annotation to add. */
+record PathMessages(CallGraph graph, Contexts contexts) {
+
+    private static final String CARRY =
+            "In a job, write on the job's thread, or pass the task through CurrentJob.carry(task).";
+    private static final String USE_POOL =
+            "In a job, use the application's own DataSource, and take each connection inside the job.";
+
+    /** {@code subject} is the beginning of the sentence, such as "This call writes". */
+    String message(Path path, List<Step> chain, String subject) {
+        String calls = chain.size() < 2
+                ? ""
+                : ": " + chain.stream().map(step -> name(step.member())).collect(Collectors.joining(" -> "));
+        String writer = path.step().reach().isCovered() && path.verdict() == Reach.Verdict.REJECTED
+                ? " The @NonJobWriter on the way checks no lease."
+                : "";
+        return subject + " the fenced table " + path.step().reach().table().name() + " " + problem(path, chain) + calls
+                + "." + writer;
+    }
+
+    String fix(Path path, List<Step> chain) {
+        Member member = path.step().member();
+        Reach reach = path.step().reach();
+        if (reach.isCovered() && reach.table().hasEpochColumn()) {
+            return path.start() == Start.JOB || path.start().hasClaim()
+                    ? "Call a @FencedWrite method instead."
+                    : startJob(path) + " Call a @FencedWrite method instead of the writer, with the token of"
+                            + " FencedTransactions.current()." + optOut(path);
+        }
+        return switch (path.start()) {
+            case JOB -> isOnOtherPool(chain) ? USE_POOL : CARRY;
+            case ESCAPED ->
+                (isOnOtherPool(chain) ? USE_POOL : CARRY)
+                        + (isReachedByJob(path.step()) ? "" : " If no job runs this code, " + declare(member, reach));
+            case UNFENCED -> "Write only tables that are not fenced here, or move the write out of runUnfenced.";
+            case UNPROXIED -> OrmMessages.allowProxy(member, graph);
+            case CLAIMED, ASSUMED ->
+                "Run it in a @FencedJob method, or replace FencedJobs.executeIfFree with executeFencedIfFree."
+                        + " Without Spring, write on tx.connection() of a FencedTransaction.";
+            case SCHEDULED, LISTENER, STEP, LOOP, SHUTDOWN -> startJob(path) + optOut(path);
+            case NON_JOB, REQUEST, EVENT -> capitalize(declare(writer(chain), reach)) + orWriter(chain);
+            case UNCALLED ->
+                "If its callers are in other modules, they are checked there: add"
+                        + " @SuppressWarnings(\"UnknownEntryPoint\"). Otherwise, " + uncapitalize(startJob(path));
+            case UNKNOWN ->
+                "If it is a job, " + uncapitalize(startJob(path)) + " If it is not, "
+                        + declare(reach.isCovered() ? member : writer(chain), reach);
+        };
+    }
+
+    /** Returns the name of a member as messages show it, such as {@code Stock.reserve}. */
+    static String name(Member member) {
+        String method = member.field().map(Field::name).orElse(member.method().name());
+        return member.in().type().name() + (method.equals(BodySyntax.CONSTRUCTOR) ? "" : "." + method);
+    }
+
+    /** Returns the kind of an entry point as the report shows it. */
+    static String kind(Start start) {
+        return switch (start) {
+            case JOB -> "fenced job";
+            case ASSUMED -> "method that takes a fenced transaction";
+            case UNCALLED -> "@FencedWrite method without a caller in this module";
+            case NON_JOB -> "non-job writer";
+            case REQUEST -> "request handler";
+            case EVENT -> "event listener";
+            case SCHEDULED -> "scheduled job";
+            case LISTENER -> "message listener";
+            case STEP -> "batch step";
+            case LOOP -> "background loop";
+            case SHUTDOWN -> "shutdown callback";
+            case CLAIMED -> "holder of a claim";
+            case UNPROXIED -> "@FencedJob method that no proxy can intercept";
+            case ESCAPED -> "callback or other thread";
+            case UNFENCED -> "callback of CurrentJob.runUnfenced";
+            case UNKNOWN -> "unknown entry point";
+        };
+    }
+
+    private String problem(Path path, List<Step> chain) {
+        Reach reach = path.step().reach();
+        String a = (path.start() == Start.EVENT ? "an " : "a ")
+                + kind(path.start())
+                + (path.foreign() ? " of another module" : "");
+        return switch (path.start()) {
+            case JOB, ESCAPED -> {
+                if (path.start() == Start.JOB && reach.onJobConnection()) {
+                    yield "in a job, without the epoch predicate";
+                }
+                yield isOnOtherPool(chain)
+                        ? "on a connection that no job fences"
+                        : "in code that may run on another thread, outside any job";
+            }
+            case CLAIMED, ASSUMED -> "under a claim, but not in a fenced job or transaction";
+            case UNPROXIED, UNFENCED, UNCALLED -> "in " + a;
+            case SCHEDULED, LISTENER, STEP, LOOP, SHUTDOWN -> "in " + a + " that has no lease";
+            case NON_JOB, REQUEST, EVENT ->
+                path.start() == Start.NON_JOB && reach.cover() == Cover.NONE
+                        ? "in a @NonJobWriter for other tables"
+                        : "for " + a + ", outside a @NonJobWriter";
+            case UNKNOWN ->
+                reach.isCovered()
+                        ? "from an entry point that is neither a known request handler nor annotated"
+                        : "outside a fenced job or a @NonJobWriter";
+        };
+    }
+
+    private String startJob(Path path) {
+        Member member = path.step().member();
+        boolean whole = !path.foreign()
+                && (path.step().start().isEmpty()
+                        || JobCode.of(graph.module())
+                                .at(graph.body(member), path.step().at())
+                                .isEmpty());
+        if (path.start() == Start.STEP) {
+            return "Launch the batch job in a method with " + annotation(member, false)
+                    + ", and run its steps on that thread.";
+        } else if (!whole && !path.foreign()) {
+            return "Move one unit of the work to a method of another bean with " + annotation(member, false) + ".";
+        }
+        JobMethods jobs = new JobMethods(graph);
+        if (jobs.isLifecycleCallback(member)) {
+            return path.start() == Start.SHUTDOWN
+                    ? "Move the write into a @FencedJob method."
+                    : "Move the work into a @FencedJob method with @EventListener(ApplicationReadyEvent.class).";
+        }
+        // A skipped run would acknowledge its message, and has no result to return.
+        boolean throwing = !member.method().isVoid() || path.start() == Start.LISTENER;
+        return "Annotate " + name(member) + " with " + annotation(member, throwing) + "."
+                + (jobs.canBeProxied(member) ? "" : " " + OrmMessages.allowProxy(member, graph));
+    }
+
+    private static String annotation(Member member, boolean throwing) {
+        String lease = Names.snakeCase(name(member).replace(".", "_")).replace('_', '-');
+        return "@FencedJob(value = \"" + lease + "\", transactions = FencedJob.Transactions.EACH"
+                + (throwing ? ", ifTaken = FencedJob.IfTaken.THROW" : "") + ")";
+    }
+
+    private String optOut(Path path) {
+        Member member = path.step().member();
+        Member entry = JobCode.of(graph.module())
+                .at(graph.body(member), path.step().at())
+                .map(JobCode.Entry::member)
+                .orElse(member);
+        return path.foreign()
+                ? ""
+                : " If a stale run can do no harm, annotate " + name(entry) + " itself with @NonJobWriter.";
+    }
+
+    private String declare(Member member, Reach reach) {
+        String table = "\"" + reach.table().name() + "\"";
+        return new Roles(graph.module()).nonJobTables(member).isEmpty() || reach.isCovered()
+                ? "annotate " + name(member)
+                        + (reach.isCovered()
+                                        || JobCode.of(graph.module()).of(member).isPresent()
+                                ? ""
+                                : " or its class")
+                        + " with @NonJobWriter(tables = " + table + ", reason = \"…\")."
+                : "add " + table + " to the tables of the @NonJobWriter on " + name(member) + ".";
+    }
+
+    /** Returns the first method of a path on which {@code @NonJobWriter} would cover the write. */
+    private static Member writer(List<Step> chain) {
+        return chain.stream()
+                .filter(step -> step.reach().cover() == Cover.NONE)
+                .findFirst()
+                .orElse(chain.get(chain.size() - 1))
+                .member();
+    }
+
+    /** One annotation on a service is less work than one on each of its callers. */
+    private static String orWriter(List<Step> chain) {
+        return chain.size() > 1
+                        && writer(chain).equals(chain.get(0).member())
+                        && chain.get(1).member().method().body().isPresent()
+                ? " It may go on " + name(chain.get(1).member()) + " instead."
+                : "";
+    }
+
+    private boolean isReachedByJob(Step step) {
+        return new JobMethods(graph).isJob(step.member())
+                || contexts.at(step.member(), step.at()).stream().anyMatch(each -> each.start() == Start.ESCAPED);
+    }
+
+    private boolean isOnOtherPool(List<Step> chain) {
+        return chain.stream()
+                .anyMatch(step -> step.next() instanceof Step.Call call
+                        ? call.callee().method().body().isEmpty()
+                                && !Pools.of(graph).isOfJob(step.member(), step.at())
+                        : step.next() instanceof Step.Own own
+                                && !own.write().reach().onJobConnection());
+    }
+
+    private static String capitalize(String sentence) {
+        return Character.toUpperCase(sentence.charAt(0)) + sentence.substring(1);
+    }
+
+    private static String uncapitalize(String sentence) {
+        return Character.toLowerCase(sentence.charAt(0)) + sentence.substring(1);
+    }
+}

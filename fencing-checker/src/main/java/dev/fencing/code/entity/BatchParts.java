@@ -1,0 +1,55 @@
+package dev.fencing.code.entity;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.library.BatchSteps;
+import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+
+/** Finds the code that the steps of a Spring Batch job run. */
+record BatchParts(CallGraph graph) {
+
+    /** Whether a step calls the method, or the method declares the bean of a step or of one of its parts. */
+    boolean isPart(Member member) {
+        return isBean(member)
+                || graph.module().withSupertypes(member.className()).stream()
+                        .skip(1)
+                        .anyMatch(type ->
+                                BatchSteps.isCalledByStep(type, member.method().name())
+                                        && (type.contains(".") || !graph.isApplication(type)));
+    }
+
+    boolean isBean(Member member) {
+        return member.method().annotations().stream()
+                        .anyMatch(each -> ThreadTransactions.declaresBean(Names.simple(each.type())))
+                && BatchSteps.isStepOrPart(
+                        graph.module().qualified(member.method().result(), member.in()));
+    }
+
+    /** Whether a bean method returns a callback as a part of a step, or passes it to the step's builder. */
+    boolean becomesPart(Member member, Expression callback) {
+        BodySyntax syntax = graph.body(member).syntax();
+        return isBean(member)
+                && (BodySyntax.position(syntax.results(member.method()), callback) >= 0
+                        || syntax.consumer(callback)
+                                .filter(call -> BatchSteps.addsPart(call.name()))
+                                .isPresent());
+    }
+
+    /** Whether code in such a bean method runs when the bean is created, rather than configuring a later write. */
+    boolean runsAtStartup(Member member, Expression code) {
+        if (!isBean(member)) {
+            return false;
+        }
+        TypedBody body = graph.body(member);
+        return body.syntax()
+                .chain(
+                        code instanceof Expression.Call
+                                ? code
+                                : body.syntax().parent(code).orElse(code))
+                .noneMatch(each -> BatchSteps.isWriter(body.type(each).name()));
+    }
+}

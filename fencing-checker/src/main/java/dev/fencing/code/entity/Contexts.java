@@ -1,0 +1,136 @@
+package dev.fencing.code.entity;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.entity.Placements.Placement;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.rule.WriteContext;
+import dev.fencing.table.FencedTable;
+import dev.fencing.table.TableName;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Gives each member the contexts that reach it, as a least fixed point over the call graph. A context names only the
+ * kind of its entry point and its nearest non-job writer, so there are finitely many.
+ */
+public final class Contexts {
+
+    /**
+     * One way in which code comes to run.
+     *
+     * @param nonJobTables the tables of the nearest {@code @NonJobWriter} on this thread, each with its reason
+     * @param foreign whether the path starts in another module, whose findings are not reported now
+     */
+    public record Context(Start start, Map<TableName, String> nonJobTables, boolean foreign) {
+
+        public boolean isFenced() {
+            return start == Start.JOB || start == Start.ASSUMED;
+        }
+
+        /** Returns the reason of the non-job writer that may write a table here. */
+        public Optional<String> reason(FencedTable table) {
+            return start.isBackground()
+                    ? Optional.empty()
+                    : new WriteContext(false, false, nonJobTables).nonJobReason(table.name());
+        }
+
+        private Context as(Start other) {
+            return new Context(other, Map.of(), foreign);
+        }
+    }
+
+    private final CallGraph graph;
+    private final Roles roles;
+    private final Placements placements;
+    private final Set<String> otherFiles;
+    private final Fixpoint<Member, Context> reaching = new Fixpoint<>(this::reachingContexts);
+
+    /** {@code otherFiles} holds the paths of the sources that are known but not checked. */
+    Contexts(CallGraph graph, Set<String> otherFiles) {
+        this.graph = graph;
+        this.roles = new Roles(graph.module());
+        this.placements = Placements.of(graph);
+        this.otherFiles = otherFiles;
+    }
+
+    /** Returns the contexts in which a member is called. There are none if no path from an entry point reaches it. */
+    public Set<Context> of(Member member) {
+        return reaching.get(member);
+    }
+
+    /** Returns the contexts in which some code of a member runs. */
+    public Set<Context> at(Member member, Expression code) {
+        return at(member, code, placements.of(member, code));
+    }
+
+    /** Returns the contexts in which an edge runs its callee. */
+    public Set<Context> at(Links.Link link) {
+        return at(link.caller(), link.call(), link.places());
+    }
+
+    /** Whether every path to some code starts in a fenced job and stays on its thread. */
+    public boolean isFenced(Member member, Expression code) {
+        return areFenced(at(member, code));
+    }
+
+    /** Whether there are contexts, and each is that of a fenced job. */
+    public static boolean areFenced(Set<Context> contexts) {
+        return !contexts.isEmpty() && contexts.stream().allMatch(Context::isFenced);
+    }
+
+    /** Whether the findings of a member are reported now, rather than when another module is built. */
+    public boolean isChecked(Member member) {
+        return !member.isCompiled() && !otherFiles.contains(member.in().file().path());
+    }
+
+    private Set<Context> reachingContexts(Member member) {
+        Optional<Start> start = EntryPoints.of(graph).of(member);
+        Set<Context> contexts = new HashSet<>();
+        start.ifPresent(each -> contexts.add(startingIn(member, each)));
+        // A job has its own lease, whoever calls it. JobStartCheck reports the calls that bypass its proxy.
+        if (!start.equals(Optional.of(Start.JOB))) {
+            Links.of(graph).to(member).forEach(link -> contexts.addAll(at(link)));
+        }
+        return contexts;
+    }
+
+    private Set<Context> at(Member member, Expression code, Set<Placement> places) {
+        Set<Context> contexts = new HashSet<>();
+        for (Placement place : places) {
+            EntryPoints.of(graph)
+                    .at(member, code, place)
+                    .ifPresentOrElse(
+                            start -> contexts.add(startingIn(member, start)),
+                            () -> contexts.addAll(inherited(member, code, place)));
+        }
+        return contexts;
+    }
+
+    private Set<Context> inherited(Member member, Expression code, Placement place) {
+        Optional<Start> inferred =
+                JobCode.of(graph.module()).at(graph.body(member), code).map(entry -> Start.of(entry.kind()));
+        Map<TableName, String> declared = roles.nonJobTables(member);
+        boolean leaves = placements.leavesThread(member, place);
+        return reaching.get(member).stream()
+                .map(context -> {
+                    if (context.isFenced()) {
+                        return leaves ? context.as(Start.ESCAPED) : context;
+                    } else if (inferred.isPresent()) {
+                        return startingIn(member, inferred.get());
+                    } else if (!declared.isEmpty()) {
+                        return new Context(context.start(), declared, context.foreign());
+                    }
+                    return leaves || place == Placement.CARRIED ? context.as(context.start()) : context;
+                })
+                .collect(Collectors.toSet());
+    }
+
+    private Context startingIn(Member member, Start start) {
+        return new Context(start, start == Start.JOB ? Map.of() : roles.nonJobTables(member), !isChecked(member));
+    }
+}

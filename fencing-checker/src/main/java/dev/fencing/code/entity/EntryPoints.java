@@ -1,0 +1,214 @@
+package dev.fencing.code.entity;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.FrameworkCalls;
+import dev.fencing.code.entity.Links.Link;
+import dev.fencing.code.entity.Placements.Placement;
+import dev.fencing.code.library.BackgroundWork;
+import dev.fencing.code.library.BatchSteps;
+import dev.fencing.code.library.FencingRuntime;
+import dev.fencing.code.library.RequestHandlers;
+import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.mapping.SqlProviders;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.tree.Expression;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Decides where paths of calls begin. A method that nothing is known to call is an entry point too, so a framework that
+ * is missing from the lists gives an unknown entry point rather than none.
+ */
+public final class EntryPoints {
+
+    private final CallGraph graph;
+    private final ProgramIndex module;
+    private final Roles roles;
+    private final JobMethods jobs;
+    private final Links links;
+    private final FrameworkCalls frameworks;
+    private final boolean stepsLeaveThread;
+    private final Map<Member, Optional<Start>> starts = new HashMap<>();
+
+    private EntryPoints(CallGraph graph) {
+        this.graph = graph;
+        this.module = graph.module();
+        this.roles = new Roles(module);
+        this.jobs = new JobMethods(graph);
+        this.links = Links.of(graph);
+        this.frameworks = FrameworkCalls.of(graph);
+        this.stepsLeaveThread = module.files().stream().anyMatch(file -> BatchSteps.mayUseOtherThreads(file.text()));
+    }
+
+    public static EntryPoints of(CallGraph graph) {
+        return graph.module().shared(EntryPoints.class, "", () -> new EntryPoints(graph));
+    }
+
+    /** Returns how a member is entered, unless its known callers are its only ones. */
+    public Optional<Start> of(Member member) {
+        return starts.computeIfAbsent(member, this::find);
+    }
+
+    /** Returns the start of code in a callback whose place does not depend on the member's callers. */
+    public Optional<Start> at(Member member, Expression code, Placement place) {
+        return switch (place) {
+            case FENCED, LEASED -> Optional.of(Start.JOB);
+            case UNFENCED -> Optional.of(Start.UNFENCED);
+            case CLAIMED -> Optional.of(Start.CLAIMED);
+            case ELSEWHERE ->
+                Optional.of(Start.ESCAPED).filter(any -> Placements.of(graph).isInJobCallback(member, code));
+            case INLINE, SEPARATE, SUSPENDED, CARRIED -> Optional.empty();
+        };
+    }
+
+    /** Returns how to treat a member that no path from an entry point reaches. */
+    public Start ofUncalled(Member member) {
+        boolean marked = roles.fencedWrite(member).isPresent();
+        if (marked && roles.takes(member, FencingRuntime.TRANSACTION)) {
+            return Start.ASSUMED;
+        } else if (JobCode.of(module).hasClaim(member)) {
+            return Start.CLAIMED;
+        } else if (hasUnknownAnnotation(member)) {
+            return isInHandlerClass(member) ? Start.REQUEST : Start.UNKNOWN;
+        }
+        return marked ? Start.UNCALLED : unlessDeclared(member, Start.UNKNOWN);
+    }
+
+    /** Whether a method runs in a job of its own. */
+    public boolean isJob(Member member) {
+        return jobs.isJob(member);
+    }
+
+    /** Whether a method only declares SQL, which does nothing until a mapper or repository is called. */
+    public boolean isDeclaration(Member member) {
+        List<Member> mappers = SqlProviders.of(module).usersOf(member.in(), member.method());
+        return member.method().body().isEmpty()
+                ? !JobCode.of(module).hasClaim(member)
+                : !mappers.isEmpty()
+                        && mappers.stream()
+                                .allMatch(each -> roles.fencedWrite(each).isPresent() && isDeclaration(each));
+    }
+
+    /** Whether the declaration of a method shows that a framework or library may call it. */
+    boolean isCalledByFramework(Member member) {
+        return jobs.annotation(member).isPresent()
+                || graph.methodAnnotations(member)
+                        .anyMatch(each -> RequestHandlers.isHandler(each)
+                                || BackgroundWork.isSchedule(each)
+                                || BackgroundWork.isListener(each)
+                                || BackgroundWork.suggestsEntryPoint(each))
+                || isCallback(member);
+    }
+
+    private Optional<Start> find(Member member) {
+        Optional<JobCode.Kind> kind = JobCode.of(module).calledAs(member);
+        if (member.method().body().isEmpty()) {
+            // A declaration that takes a claim must check it, unless a job is known to call it.
+            return Optional.of(Start.CLAIMED).filter(any -> !isDeclaration(member) && !isCalled(member));
+        } else if (isDeclaration(member)) {
+            return Optional.empty();
+        } else if (jobs.annotation(member).isPresent()) {
+            return Optional.of(jobs.canBeProxied(member) ? Start.JOB : Start.UNPROXIED);
+        } else if (module.names(member.in().file()).has(member.method().annotations(), "FencedHandler")) {
+            return Optional.of(Start.CLAIMED);
+        } else if (kind.isPresent()) {
+            boolean launched = kind.get() == JobCode.Kind.STEP && !stepsLeaveThread && isCalled(member);
+            return launched ? Optional.empty() : kind.map(Start::of);
+        }
+        Optional<Start> start = frameworks.isListener(member) ? ofListener(member) : byFramework(member);
+        return start.or(() -> isCalled(member) ? Optional.empty() : Optional.of(ofUncalled(member)))
+                .map(each -> JobCode.optsOut(member) && !roles.isJob(member) ? Start.NON_JOB : each);
+    }
+
+    private Optional<Start> byFramework(Member member) {
+        List<String> annotations = graph.methodAnnotations(member).toList();
+        if (annotations.stream().anyMatch(RequestHandlers::isHandler)) {
+            return Optional.of(Start.REQUEST);
+        } else if (annotations.stream().anyMatch(BackgroundWork::isShutdown)) {
+            return Optional.of(unlessDeclared(member, Start.SHUTDOWN));
+        } else if (annotations.stream().anyMatch(ThreadTransactions::isLifecycleCallback)) {
+            return Optional.of(
+                    RequestHandlers.isPartOfRequest(
+                                    module.qualified(member.method().result(), member.in()))
+                            ? Start.REQUEST
+                            : roles.nonJobTables(member).isEmpty() ? Start.UNKNOWN : Start.NON_JOB);
+        } else if (annotations.stream().anyMatch(BackgroundWork::suggestsEntryPoint)) {
+            return Optional.of(Start.UNKNOWN);
+        }
+        // A framework can find a bean, but a plain task runs only where the sources hand it over.
+        boolean handedOver =
+                links.isTask(member) && member.in().type().annotations().isEmpty();
+        return isCallback(member) && !handedOver
+                ? Optional.of(unlessDeclared(member, Start.UNKNOWN))
+                : Optional.empty();
+    }
+
+    private Optional<Start> ofListener(Member listener) {
+        List<String> foreign = frameworks
+                .events(listener)
+                .filter(event -> !graph.isApplication(event))
+                .toList();
+        if (!foreign.isEmpty()) {
+            return Optional.of(
+                    foreign.stream().allMatch(RequestHandlers::isPartOfRequest)
+                            ? Start.REQUEST
+                            : unlessDeclared(listener, Start.UNKNOWN));
+        }
+        boolean deferred = links.to(listener).stream()
+                .anyMatch(link ->
+                        ThreadTransactions.DEFERRED_EVENTS.contains(link.call().name()));
+        boolean published = links.to(listener).stream()
+                .anyMatch(link -> ThreadTransactions.publishesEvent(link.call().name()));
+        if (deferred) {
+            return Optional.of(Start.EVENT);
+        } else if (!published || frameworks.receivesResults(listener)) {
+            return Optional.of(unlessDeclared(listener, Start.UNKNOWN));
+        }
+        return Optional.of(Start.EVENT).filter(any -> frameworks.isRerouted());
+    }
+
+    /** Returns what the class of an entry point says about it, or else the fallback. */
+    private Start unlessDeclared(Member member, Start fallback) {
+        if (!roles.nonJobTables(member).isEmpty()) {
+            return Start.NON_JOB;
+        }
+        boolean inRequest = isInHandlerClass(member)
+                || module.withSupertypes(member.className()).stream()
+                        .anyMatch(type -> !graph.isApplication(type) && RequestHandlers.isPartOfRequest(type));
+        return inRequest && fallback == Start.UNKNOWN ? Start.REQUEST : fallback;
+    }
+
+    private boolean isInHandlerClass(Member member) {
+        return member.in().type().annotations().stream()
+                .flatMap(each -> graph.withMetaAnnotations(member.in(), each))
+                .anyMatch(each -> RequestHandlers.isHandlerClass(Names.simple(each.type())));
+    }
+
+    /** An annotation of a library may be that of a scheduler, which the annotation of the class does not cover. */
+    private boolean hasUnknownAnnotation(Member member) {
+        return member.method().annotations().stream()
+                .anyMatch(each -> !BackgroundWork.isInert(Names.simple(each.type()))
+                        && !graph.isApplication(module.qualified(each.type(), member.in())));
+    }
+
+    /** The methods of an entity or a repository are called by the application, even if a library declares them. */
+    private boolean isCallback(Member member) {
+        return links.overridesLibrary(member)
+                && Entities.of(module).below(member.className()).isEmpty()
+                && graph.body(member).stored(StaticType.of(member.className())).isEmpty();
+    }
+
+    private boolean isCalled(Member member) {
+        return links.to(member).stream().anyMatch(link -> isOutside(link, member));
+    }
+
+    private static boolean isOutside(Link link, Member member) {
+        return link.certain() && !link.caller().equals(member);
+    }
+}

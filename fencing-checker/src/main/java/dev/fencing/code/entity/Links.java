@@ -1,0 +1,232 @@
+package dev.fencing.code.entity;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.FrameworkCalls;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.entity.Placements.Placement;
+import dev.fencing.code.library.BackgroundWork;
+import dev.fencing.code.library.BatchSteps;
+import dev.fencing.code.library.RequestHandlers;
+import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.models.mapping.SqlProviders;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Methods;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The edges along which one member makes another run: calls, events, tasks and the launch of a batch job. The callers
+ * of a member are found by inverting the same edges, so both directions agree.
+ */
+public final class Links {
+
+    /**
+     * One edge.
+     *
+     * @param places where the callee runs, relative to a call of the caller
+     * @param certain whether the edge explains how the callee comes to run; a guessed one only adds a path
+     */
+    public record Link(Member caller, Expression.Call call, Member callee, Set<Placement> places, boolean certain) {}
+
+    private final CallGraph graph;
+    private final ProgramIndex module;
+    private final Placements placements;
+    private final FrameworkCalls frameworks;
+    private final BatchParts batch;
+    private final List<Member> members;
+    private final Map<String, List<Member>> byName;
+    private final IdentityHashMap<Method, List<Link>> outgoing = new IdentityHashMap<>();
+    private final Map<Member, List<Link>> fromCompiled = new HashMap<>();
+    private @Nullable Map<Member, List<Link>> incoming;
+
+    private Links(CallGraph graph) {
+        this.graph = graph;
+        this.module = graph.module();
+        this.placements = Placements.of(graph);
+        this.frameworks = FrameworkCalls.of(graph);
+        this.batch = new BatchParts(graph);
+        this.members = module.files().stream()
+                .flatMap(file -> graph.members(file).stream())
+                .toList();
+        this.byName = members.stream()
+                .collect(Collectors.groupingBy(each -> each.method().name()));
+    }
+
+    public static Links of(CallGraph graph) {
+        return graph.module().shared(Links.class, "", () -> new Links(graph));
+    }
+
+    /** Returns the edges that start in a member, in the order of its calls. */
+    public List<Link> from(Member member) {
+        return outgoing.computeIfAbsent(member.method(), key -> {
+            TypedBody body = graph.body(member);
+            return body.syntax().calls().stream()
+                    .flatMap(call -> Stream.concat(called(body, call), tasks(body, call)))
+                    .toList();
+        });
+    }
+
+    /** Returns the edges that end in a member, including those from the compiled code of other modules. */
+    public List<Link> to(Member member) {
+        if (incoming == null) {
+            incoming =
+                    members.stream().flatMap(each -> from(each).stream()).collect(Collectors.groupingBy(Link::callee));
+        }
+        List<Link> all = new ArrayList<>(incoming.getOrDefault(member, List.of()));
+        all.addAll(fromCompiled.computeIfAbsent(
+                member,
+                key -> Stream.concat(Stream.of(member), graph.overridden(member))
+                        .filter(Member::isCompiled)
+                        .flatMap(graph::compiledCallers)
+                        .distinct()
+                        .flatMap(caller -> from(caller).stream())
+                        .filter(link -> link.callee().equals(member))
+                        .toList()));
+        return all;
+    }
+
+    /** Whether a method is that of a task or function, such as {@code Runnable.run}. */
+    boolean isTask(Member member) {
+        return overridesLibrary(member)
+                && module.withSupertypes(member.className()).stream().skip(1).anyMatch(BackgroundWork::isCallback);
+    }
+
+    boolean overridesLibrary(Member member) {
+        return member.method().body().isPresent()
+                && member.method().annotations().stream().anyMatch(each -> each.is("Override"))
+                && graph.overridden(member).findAny().isEmpty();
+    }
+
+    private Stream<Link> called(TypedBody body, Expression.Call call) {
+        List<Member> targets = body.targets(call);
+        if (!targets.isEmpty()) {
+            boolean isRepository = body.stored(body.type(body.receiver(call))).isPresent();
+            return targets.stream()
+                    .flatMap(each -> Stream.of(
+                                    Stream.of(each),
+                                    providers(each),
+                                    isRepository ? Stream.<Member>empty() : graph.compiledImplementations(each))
+                            .flatMap(callees -> callees))
+                    // Calling the method of a step's bean only fetches the bean.
+                    .filter(callee -> !batch.isBean(callee))
+                    .map(callee -> link(body, call, callee, Placement.INLINE, true));
+        } else if (ThreadTransactions.publishesEvent(call.name())) {
+            return frameworks.receivers(body, call).stream()
+                    .map(listener -> link(body, call, listener, delivery(listener), true));
+        } else if (ThreadTransactions.DEFERRED_EVENTS.contains(call.name())) {
+            return frameworks.receivers(body, call).stream()
+                    .map(listener -> link(body, call, listener, delivery(listener), false));
+        } else if (BatchSteps.launches(body.owner(call), call.name())) {
+            // Which job is launched is not tracked, so each launch reaches every step.
+            return members.stream().filter(batch::isPart).map(part -> link(body, call, part, Placement.INLINE, true));
+        }
+        return Stream.concat(frameworks.injected(body, call), namesakes(body, call))
+                .map(callee -> link(body, call, callee, Placement.INLINE, false));
+    }
+
+    /** After the commit, the publisher's job still runs, but its non-job writer may have returned. */
+    private Placement delivery(Member listener) {
+        return frameworks.runsBeforeCommit(listener) ? Placement.INLINE : Placement.CARRIED;
+    }
+
+    private Stream<Member> providers(Member mapperMethod) {
+        return mapperMethod.method().body().isPresent()
+                ? Stream.empty()
+                : SqlProviders.of(module).providersOf(mapperMethod).stream()
+                        .map(name -> name.split("#", -1))
+                        .flatMap(name -> graph.declared(name[0], name[1]).stream());
+    }
+
+    /** Without a compiler, a receiver of unknown type may be of any class that the file names. */
+    private Stream<Member> namesakes(TypedBody body, Expression.Call call) {
+        StaticType receiver = body.type(body.receiver(call));
+        if (call.facts().owner().isPresent()
+                || receiver.isKnown()
+                || !body.operations(call).isEmpty()
+                || call.name().equals(BodySyntax.CONSTRUCTOR)) {
+            return Stream.empty();
+        }
+        return byName.getOrDefault(call.name(), List.of()).stream()
+                .filter(each -> !each.method().isPrivate()
+                        && !each.className().equals(body.member().className())
+                        && (body.syntax().isReference(call)
+                                || Methods.takes(each.method(), call.arguments().size()))
+                        && module.withSupertypes(each.className()).stream()
+                                .filter(graph::isApplication)
+                                .anyMatch(type -> names(body.member(), Names.simple(type))));
+    }
+
+    /** Whether a member, or a field of its class, names a type. */
+    private static boolean names(Member member, String type) {
+        return member.in().file().written(member.method().span()).contains(type)
+                || member.in().type().fields().stream()
+                        .anyMatch(field -> field.arguments().contains(type));
+    }
+
+    /** An object of a named class that implements {@code Runnable} or the like runs where a lambda would. */
+    private Stream<Link> tasks(TypedBody body, Expression.Call call) {
+        Member member = body.member();
+        Stream<Link> passed = call.arguments().stream()
+                .filter(argument -> !(argument instanceof Expression.New)
+                        && body.targets(call).isEmpty())
+                .flatMap(argument -> callbacks(body, argument)
+                        .map(each ->
+                                new Link(member, call, each, placements.ofCallback(member, argument), isTask(each))));
+        Stream<Link> created = body.syntax().container(call).stream()
+                .flatMap(node -> node instanceof Expression.New object && !keepsItsType(body, object)
+                        ? callbacks(body, object)
+                                .filter(this::isTask)
+                                .map(task -> new Link(
+                                        member,
+                                        body.syntax().consumer(object).orElse(call),
+                                        task,
+                                        placements.ofCallback(member, object),
+                                        true))
+                        : Stream.empty())
+                .filter(any -> call.name().equals(BodySyntax.CONSTRUCTOR));
+        return Stream.concat(passed, created);
+    }
+
+    /** The calls on such an object, and those to which it is passed, have edges of their own. */
+    private static boolean keepsItsType(TypedBody body, Expression.New object) {
+        return body.syntax()
+                        .initialized(object)
+                        .filter(local ->
+                                local.type().equals("var") || local.type().equals(object.type()))
+                        .isPresent()
+                || (body.syntax().parent(object).orElse(null) instanceof Expression.Call call
+                        && body.syntax().consumer(object).isEmpty()
+                        && !body.targets(call).isEmpty());
+    }
+
+    /** Returns the methods that a library may call on an object, other than later for a request. */
+    private Stream<Member> callbacks(TypedBody body, Expression object) {
+        return module.type(body.type(object).name()).stream()
+                .filter(in -> !in.type().supertypes().isEmpty()
+                        && body.stored(body.type(object)).isEmpty()
+                        && module.withSupertypes(in.type().qualifiedName()).stream()
+                                .skip(1)
+                                .noneMatch(RequestHandlers::isPartOfRequest))
+                .flatMap(in -> module.hierarchy(in).stream())
+                .flatMap(in -> in.type().methods().stream().map(method -> new Member(in, method)))
+                .filter(this::overridesLibrary);
+    }
+
+    private Link link(TypedBody body, Expression.Call call, Member callee, Placement inner, boolean certain) {
+        Set<Placement> places = placements.within(body.member(), call, inner).collect(Collectors.toSet());
+        return new Link(body.member(), call, callee, places, certain);
+    }
+}

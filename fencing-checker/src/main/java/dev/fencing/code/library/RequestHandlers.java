@@ -1,0 +1,53 @@
+package dev.fencing.code.library;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * How frameworks hand a request to the application. Annotations are given by their simple names. These lists only
+ * remove the warning about an unknown entry point, so they need not be complete.
+ */
+public final class RequestHandlers {
+
+    private static final Pattern METHOD = Pattern.compile(
+            "\\w+Mapping|(?:Read|Write|Delete)Operation|(?:Message|GraphQl)?ExceptionHandler|ModelAttribute|InitBinder"
+                    + "|GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS|(?:Get|Post|Put|Patch|Delete)(?:Exchange)?|PayloadRoot"
+                    + "|On(?:Open|Message|Close|Error)|Dgs(?:Query|Mutation|Data)|WebMethod|ManagedOperation|ShellMethod"
+                    + "|Handle(?:Before|After)\\w+");
+
+    private static final Pattern CLASS = Pattern.compile(
+            "(?:Rest|RepositoryRest)?Controller(?:Advice)?|Path|WebService|(?:Grpc|GRpc|Dubbo)Service|Route|Aspect");
+
+    private static final Pattern TYPE = Pattern.compile(
+            "(?:OncePerRequest|Web|Http)?Filter|GenericFilterBean|HttpServlet|HandlerInterceptor|RouterFunction"
+                    + "|SecurityFilterChain|UserDetailsService|AuthenticationProvider|\\w+(?:Success|Failure)Handler"
+                    + "|\\w*WebSocketHandler|\\w+ImplBase|Authentication\\w+Event");
+
+    private static final List<String> PACKAGES = List.of(
+            "org.springframework.web.",
+            "org.springframework.security.",
+            "org.springframework.graphql.",
+            "org.apache.shiro.",
+            "jakarta.servlet.http.",
+            "javax.servlet.http.",
+            "jakarta.ws.rs.",
+            "javax.ws.rs.");
+
+    private RequestHandlers() {}
+
+    /** Whether a method with this annotation handles requests. */
+    public static boolean isHandler(String annotation) {
+        return METHOD.matcher(annotation).matches();
+    }
+
+    /** Whether a framework calls a class with this annotation only on behalf of a request or of another method. */
+    public static boolean isHandlerClass(String annotation) {
+        return CLASS.matcher(annotation).matches();
+    }
+
+    /** Whether a library's type is a callback or an event that belongs to a request. */
+    public static boolean isPartOfRequest(String type) {
+        return PACKAGES.stream().anyMatch(type::startsWith)
+                || TYPE.matcher(type.substring(type.lastIndexOf('.') + 1)).matches();
+    }
+}

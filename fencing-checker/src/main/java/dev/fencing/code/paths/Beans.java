@@ -1,0 +1,111 @@
+package dev.fencing.code.paths;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.library.DataSources;
+import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.tree.Annotation;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Finds the {@code @Bean} methods whose result Spring injects. Each method here returns the expressions that create the
+ * bean, or nothing if the bean is, or may be on, a pool other than the application's own.
+ */
+final class Beans {
+
+    private final CallGraph graph;
+    private final List<Member> declared;
+
+    Beans(CallGraph graph) {
+        this.graph = graph;
+        this.declared = graph.module().files().stream()
+                .filter(file -> file.text().contains("Bean"))
+                .flatMap(file -> graph.members(file).stream())
+                .filter(each ->
+                        annotation(each, ThreadTransactions::declaresBean).isPresent())
+                .toList();
+    }
+
+    /** Traces what Spring injects into a field or parameter. */
+    Optional<Stream<Mention>> injected(Known in, String type, String name, List<Annotation> annotations) {
+        Optional<String> qualifier = annotations.stream()
+                .flatMap(each -> DataSources.qualifier(Names.simple(each.type())).stream()
+                        .map(element -> graph.module().string(each, element, in)))
+                .filter(each -> !each.isEmpty())
+                .findFirst();
+        if (qualifier.isPresent()) {
+            return named(qualifier.get());
+        }
+        List<Member> candidates = declared.stream()
+                .filter(each -> Names.simple(each.method().result()).equals(Names.simple(type))
+                        || (DataSources.isPool(type) && isPool(each)))
+                .toList();
+        List<Member> primary = candidates.stream().filter(this::isPrimary).toList();
+        List<Member> byName =
+                candidates.stream().filter(each -> hasName(each, name)).toList();
+        boolean nameFirst = !byName.isEmpty()
+                && (primary.isEmpty()
+                        || annotations.stream().anyMatch(each -> DataSources.injectsByName(Names.simple(each.type()))));
+        return results(nameFirst ? byName : primary.isEmpty() ? candidates : primary);
+    }
+
+    /** Traces the bean of a name. One that the sources do not declare is on another pool, unless Boot creates it. */
+    Optional<Stream<Mention>> named(String name) {
+        List<Member> found =
+                declared.stream().filter(each -> hasName(each, name)).toList();
+        return found.isEmpty() && !DataSources.isDefaultBean(name) ? Optional.empty() : results(found);
+    }
+
+    /** Traces the results of methods, which need not declare beans. */
+    Optional<Stream<Mention>> results(List<Member> methods) {
+        List<Member> pools = declared.stream().filter(Beans::isPool).toList();
+        boolean other = methods.stream()
+                .filter(pools::contains)
+                .anyMatch(pool -> pools.size() > 1 && !isPrimary(pool) && !hasDefaultName(pool));
+        return other
+                ? Optional.empty()
+                : Optional.of(methods.stream()
+                        .filter(each -> !pools.contains(each))
+                        .flatMap(each -> graph.body(each).syntax().results(each.method()).stream()
+                                .map(result -> new Mention(each, result))));
+    }
+
+    private static boolean isPool(Member bean) {
+        return DataSources.isPool(bean.method().result());
+    }
+
+    private boolean isPrimary(Member bean) {
+        return annotation(bean, DataSources::isPrimary).isPresent();
+    }
+
+    private boolean hasName(Member bean, String name) {
+        return names(bean).anyMatch(name::equals);
+    }
+
+    private boolean hasDefaultName(Member bean) {
+        return names(bean).anyMatch(DataSources::isDefaultBean);
+    }
+
+    private Stream<String> names(Member bean) {
+        return Stream.concat(
+                Stream.of(bean.method().name()),
+                bean.method().annotations().stream()
+                        .filter(each -> ThreadTransactions.declaresBean(Names.simple(each.type()))
+                                || DataSources.qualifier(Names.simple(each.type()))
+                                        .isPresent())
+                        .flatMap(each -> Stream.of("value", "name")
+                                .flatMap(element -> graph.module().strings(each, element, bean.in()).stream())));
+    }
+
+    private static Optional<Annotation> annotation(Member member, Predicate<String> wanted) {
+        return member.method().annotations().stream()
+                .filter(each -> wanted.test(Names.simple(each.type())))
+                .findFirst();
+    }
+}

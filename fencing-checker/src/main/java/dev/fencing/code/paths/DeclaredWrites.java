@@ -1,0 +1,214 @@
+package dev.fencing.code.paths;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.entity.JobCode;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.entity.Roles;
+import dev.fencing.code.library.LibraryTypes;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.QueryResults;
+import dev.fencing.code.library.SqlAnnotations;
+import dev.fencing.code.library.Transactions;
+import dev.fencing.code.models.orm.EntityQueries;
+import dev.fencing.code.paths.Reach.Cover;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.check.UpdateCountRules;
+import dev.fencing.rule.classify.Sentences;
+import dev.fencing.rule.classify.SqlShapes;
+import dev.fencing.table.FencedTable;
+import dev.fencing.table.TableName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds the writes that evaluating the sources does not: those of mapper files, of compiled code, and those that only
+ * an annotation declares.
+ *
+ * @param statements the tables that each statement of a mapper file writes without a claim check, by the statement's id
+ */
+public record DeclaredWrites(OrmAnalysis orm, Map<String, List<TableName>> statements, EntityQueries queries) {
+
+    /** Returns all writes of a member, given those that its evaluation has found. */
+    public List<Write> in(Member member, List<Write> evaluated) {
+        List<Write> all = new ArrayList<>(evaluated);
+        all.addAll(ofMapperFiles(member));
+        if (member.isCompiled()) {
+            all.addAll(ofBytecode(member));
+        }
+        // An annotation on the method says that it writes, even if the write itself cannot be seen.
+        if (all.isEmpty() && (JobCode.optsOut(member) || hasUnseenWrite(member))) {
+            annotated(member)
+                    .forEach(table -> all.add(write(whole(member), table, orm.isRepository(member.className()))));
+        }
+        return all;
+    }
+
+    private List<Write> ofMapperFiles(Member member) {
+        if (statements.isEmpty()) {
+            return List.of();
+        }
+        List<Write> found = new ArrayList<>();
+        for (FencedTable table : fenced(statements.getOrDefault(
+                member.className() + "." + member.method().name(), List.of()))) {
+            Write write = write(whole(member), table, false);
+            WriteSite site = new WriteSite(
+                    table.name().toString(),
+                    "MAPPER",
+                    member.in().file().path(),
+                    member.method().span().start(),
+                    WriteSite.Status.FENCED,
+                    "");
+            found.add(new Write(
+                    write.at(), write.reach(), write.rule(), write.subject(), Optional.of(site), Optional.empty()));
+        }
+        TypedBody body = orm.graph().body(member);
+        for (Expression.Call call : body.syntax().calls()) {
+            if (!call.arguments().isEmpty() && LibraryTypes.runsMappedStatement(body.owner(call), call.name())) {
+                List<String> ids = orm.graph().module().strings(call.arguments().get(0), member.in());
+                statements.entrySet().stream()
+                        .filter(each -> ids.isEmpty()
+                                || ids.stream()
+                                        .anyMatch(id ->
+                                                id.isEmpty() || each.getKey().endsWith(id)))
+                        .flatMap(each -> fenced(each.getValue()).stream())
+                        .forEach(table -> found.add(write(call, table, false)));
+            }
+        }
+        return found;
+    }
+
+    private List<Write> ofBytecode(Member member) {
+        TypedBody body = orm.graph().body(member);
+        List<Write> found = new ArrayList<>();
+        // Bytecode does not show that the field of an entity's builder holds a new object.
+        boolean inEntity = !orm.entities().of(Names.parent(member.className())).isEmpty();
+        orm.changesIn(member).stream()
+                .filter(any -> !inEntity)
+                .forEach(site -> orm.tables(site).forEach(table -> found.add(write(site.at(), table, true))));
+        for (Expression.Call call : body.syntax().calls()) {
+            orm.saved(body, call)
+                    .forEach(table ->
+                            found.add(new Write(call, new Reach(table, Cover.NONE, true, true, member.isGeneric()))));
+        }
+        boolean isRepository = orm.isRepository(member.className());
+        Stream.concat(usesOwnFence(member) ? Stream.empty() : strings(body), derived(body))
+                .filter(table -> !table.hasEpochColumn() || nonJobTables(member).contains(table))
+                .forEach(table -> found.add(write(whole(member), table, isRepository)));
+        return found;
+    }
+
+    private Stream<FencedTable> strings(TypedBody body) {
+        return Trees.find(body.member().method(), Expression.Text.class)
+                .map(Expression.Text::text)
+                .filter(text -> SqlShapes.mayContainWrite(text.text().toLowerCase(Locale.ROOT)))
+                .map(orm.graph().module().sql()::parse)
+                .filter(sql -> !Sentences.isSentence(sql))
+                .flatMap(sql -> Stream.concat(
+                        new UpdateCountRules(orm.declarations()).writtenWithoutCheck(sql).stream(),
+                        new UpdateCountRules(queries.declarations())
+                                .writtenWithoutCheck(sql).stream()
+                                        .flatMap(entity -> queries.table(entity.name()).stream())));
+    }
+
+    private Stream<FencedTable> derived(TypedBody body) {
+        Member member = body.member();
+        return member.method().body().isEmpty()
+                        && !holdsSql(member)
+                        && LibraryTypes.isDerivedWrite(
+                                orm.graph().module().withSupertypes(member.className()),
+                                member.method().name(),
+                                false)
+                ? stored(member).stream()
+                : Stream.empty();
+    }
+
+    /** Whether a method is abstract, or compiled, and may run SQL that is not among its strings. */
+    private boolean hasUnseenWrite(Member member) {
+        CallGraph graph = orm.graph();
+        TypedBody body = graph.body(member);
+        if (member.method().body().isPresent()) {
+            return member.isCompiled() && body.syntax().calls().stream().anyMatch(call -> executesWrite(body, call));
+        }
+        boolean declared = new Roles(graph.module()).fencedWrite(member).isPresent()
+                || (!nonJobTables(member).isEmpty()
+                        && !QueryResults.isQuery(member.method().name()));
+        return declared
+                && !holdsSql(member)
+                && graph.subtypes(member.className())
+                        .flatMap(type -> graph.declared(type, member.method().name()).stream())
+                        .noneMatch(each -> each.method().body().isPresent());
+    }
+
+    /** Returns the tables of a method's {@code @NonJobWriter}, or else those for which its callers must be checked. */
+    private List<FencedTable> annotated(Member member) {
+        if (!nonJobTables(member).isEmpty()) {
+            return nonJobTables(member);
+        }
+        return new Roles(orm.graph().module())
+                        .fencedWrite(member)
+                        .filter(any -> !usesOwnFence(member))
+                        .map(named -> !named.isEmpty()
+                                ? fenced(named)
+                                : stored(member).isEmpty() ? orm.declarations().fenced() : stored(member))
+                        .orElse(List.of())
+                        .stream()
+                        .filter(table -> !table.hasEpochColumn())
+                        .toList();
+    }
+
+    /** SQL in such a method may run on the connection of a fenced transaction, which bytecode does not show. */
+    private boolean usesOwnFence(Member member) {
+        return JobCode.of(orm.graph().module()).hasClaim(member)
+                || member.method().parameters().stream()
+                        .anyMatch(each -> member.method().isPrivate() && Transactions.isSession(each.type()));
+    }
+
+    private boolean holdsSql(Member member) {
+        return member.method().annotations().stream()
+                .anyMatch(each -> SqlAnnotations.holding(
+                                orm.graph().module().qualified(each.type(), member.in()), false)
+                        .isPresent());
+    }
+
+    private List<FencedTable> nonJobTables(Member member) {
+        return fenced(
+                List.copyOf(new Roles(orm.graph().module()).nonJobTables(member).keySet()));
+    }
+
+    private List<FencedTable> stored(Member member) {
+        return fenced(orm.graph().body(member).stored(StaticType.of(member.className())).stream()
+                .flatMap(type -> orm.entities().of(type.name()).stream())
+                .flatMap(entity -> entity.tables().stream())
+                .toList());
+    }
+
+    private List<FencedTable> fenced(List<TableName> tables) {
+        return orm.entities().fenced(tables);
+    }
+
+    private static Write write(Expression at, FencedTable table, boolean managed) {
+        return new Write(at, new Reach(table, Cover.NONE, true, managed, false));
+    }
+
+    /** Returns a stand-in for a write that has no place of its own in a member. */
+    private static Expression whole(Member member) {
+        return new Expression.Value(member.method().span(), "");
+    }
+
+    private static boolean executesWrite(TypedBody body, Expression.Call call) {
+        return body.operations(call).stream()
+                .anyMatch(each -> (each instanceof Operation.Runs runs && runs.outcome() != Operation.Outcome.ROWS)
+                        || (each instanceof Operation.Executes executes
+                                && executes.outcome() != Operation.Outcome.ROWS));
+    }
+}

@@ -1,0 +1,252 @@
+package dev.fencing.code.paths;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.entity.Contexts;
+import dev.fencing.code.entity.EntryPoints;
+import dev.fencing.code.entity.JobCode;
+import dev.fencing.code.entity.Links;
+import dev.fencing.code.entity.Links.Link;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.entity.Placements;
+import dev.fencing.code.entity.Placements.Placement;
+import dev.fencing.code.entity.Start;
+import dev.fencing.code.paths.Reach.Cover;
+import dev.fencing.code.paths.Reach.Verdict;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.table.FencedTable;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Carries each write up the call graph to where its paths begin, because that is where the user must act. A path that
+ * is rejected goes no further, so it is reported once.
+ */
+public final class Paths {
+
+    private static final Comparator<Reach> ORDER = Comparator.comparing(
+                    (Reach each) -> each.table().name().toString())
+            .thenComparing(Reach::cover)
+            .thenComparing(Reach::onJobConnection)
+            .thenComparing(Reach::managed)
+            .thenComparing(Reach::generic);
+
+    private final CallGraph graph;
+    private final Contexts contexts;
+    private final Writers writers;
+    private final TypeArguments types;
+    private final Function<Member, List<Write>> writes;
+    private final BiPredicate<Member, FencedTable> allows;
+    private final Fixpoint<Member, Reach> reached = new Fixpoint<>(this::leftToCallers);
+    private final IdentityHashMap<Object, List<Step>> steps = new IdentityHashMap<>();
+
+    /**
+     * Creates the analysis.
+     *
+     * @param writes the writes of each member itself
+     * @param allows whether a member has an allowance for a table, or suppresses the finding
+     */
+    public Paths(OrmAnalysis orm, Function<Member, List<Write>> writes, BiPredicate<Member, FencedTable> allows) {
+        this.graph = orm.graph();
+        this.contexts = orm.scopes();
+        this.types = new TypeArguments(graph);
+        this.writers = new Writers(graph, types);
+        this.writes = writes;
+        this.allows = allows;
+    }
+
+    /** Returns the places in a member from which a write is reached. */
+    public List<Step> steps(Member member) {
+        return steps.computeIfAbsent(member.method(), key -> find(member));
+    }
+
+    /** Returns the tables that a member writes in its own job, or in its caller's. */
+    public Set<FencedTable> tables(Member member) {
+        return steps(member).stream()
+                .filter(step -> step.start().isEmpty())
+                .map(step -> step.reach().table())
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns how the path of a step begins, unless that is up to the callers of its member. */
+    public Optional<Start> start(Step step) {
+        Member member = step.member();
+        EntryPoints entries = EntryPoints.of(graph);
+        return step.start().or(() -> entry(member, step.reach())).or(() -> {
+            // Members that only call each other have no entry point. Nor can callers answer for a write that only
+            // the compiler's types reveal, if it had not analysed this file when they were checked.
+            boolean orphan = contexts.of(member).isEmpty() && !entries.isDeclaration(member);
+            return orphan || !reached.get(member).contains(step.reach())
+                    ? Optional.of(entries.ofUncalled(member))
+                    : Optional.empty();
+        });
+    }
+
+    /** Returns a shortest path from a step to its write. The last step is the write itself. */
+    public List<Step> path(Step first) {
+        Map<Step.Next, Step> before = new HashMap<>();
+        Step last = first;
+        for (Deque<Step> pending = new ArrayDeque<>(List.of(first)); !pending.isEmpty(); ) {
+            last = pending.pop();
+            if (!(last.next() instanceof Step.Call call)) {
+                break;
+            } else if (before.putIfAbsent(call, last) == null) {
+                steps(call.callee()).stream()
+                        .filter(each -> each.start().isEmpty() && each.reach().equals(call.reach()))
+                        .forEach(pending::add);
+            }
+        }
+        Deque<Step> path = new ArrayDeque<>(List.of(last));
+        // Each step was queued by the call that reached its member first, which leads back to the first step.
+        while (path.size() <= before.size() && !isSame(path.element(), first)) {
+            Step callee = path.element();
+            path.push(before.getOrDefault(new Step.Call(callee.member(), callee.reach()), first));
+        }
+        return List.copyOf(path);
+    }
+
+    private static boolean isSame(Step one, Step other) {
+        return one.member().equals(other.member())
+                && one.at().span().equals(other.at().span())
+                && one.reach().equals(other.reach());
+    }
+
+    private Set<Reach> leftToCallers(Member member) {
+        return find(member).stream()
+                .filter(step -> step.start().isEmpty())
+                .map(Step::reach)
+                .filter(reach -> !endsAtEntry(member, reach))
+                .collect(Collectors.toSet());
+    }
+
+    private boolean endsAtEntry(Member member, Reach reach) {
+        if (!contexts.isChecked(member)) {
+            return EntryPoints.of(graph).isJob(member) && reach.from(Start.JOB) == Verdict.ACCEPTED;
+        }
+        return entry(member, reach)
+                .filter(start -> start == Start.JOB || reach.from(start) == Verdict.REJECTED)
+                .isPresent();
+    }
+
+    private Optional<Start> entry(Member member, Reach reach) {
+        return EntryPoints.of(graph)
+                .of(member)
+                .map(start -> start == Start.UNKNOWN && writers.coverEveryHeir(member, reach) ? Start.NON_JOB : start);
+    }
+
+    private List<Step> find(Member member) {
+        List<Step> found = new ArrayList<>();
+        for (Write write : writes.apply(member)) {
+            Reach reach = writers.ofReceiver(member, write.at(), Optional.empty(), write.reach());
+            for (Placement place : sorted(Placements.of(graph).of(member, write.at()))) {
+                found.add(step(member, write.at(), place, reach, new Step.Own(write)));
+            }
+        }
+        for (Link link : Links.of(graph).from(member)) {
+            for (Reach below : reached.get(link.callee()).stream().sorted(ORDER).toList()) {
+                types.narrow(link, below)
+                        .map(each -> onReceiver(link, each))
+                        .ifPresent(reach -> sorted(link.places())
+                                .forEach(place -> found.add(
+                                        step(member, link.call(), place, reach, new Step.Call(link.callee(), below)))));
+            }
+        }
+        return found;
+    }
+
+    /** A mapper or repository runs on the pool of the object on which it is called. */
+    private Reach onReceiver(Link link, Reach reach) {
+        boolean otherPool =
+                link.callee().method().body().isEmpty() && !Pools.of(graph).isOfJob(link.caller(), link.call());
+        return writers.ofReceiver(
+                link.caller(), link.call(), Optional.of(link.callee()), otherPool ? reach.offJobConnection() : reach);
+    }
+
+    private Step step(Member member, Expression at, Placement place, Reach below, Step.Next next) {
+        Optional<Start> fixed = EntryPoints.of(graph).at(member, at, place);
+        if (fixed.isPresent()) {
+            return new Step(member, at, below, fixed, next);
+        }
+        Optional<JobCode.Entry> inferred = JobCode.of(graph.module()).at(graph.body(member), at);
+        // A private helper that only jobs call is a part of them, whatever its class is.
+        boolean ofJob = below.managed() && member.method().isPrivate() && contexts.isFenced(member, at);
+        Reach reach = inferred.isEmpty() && !ofJob && writers.cover(member, below) ? below.covered() : below;
+        if (Placements.of(graph).leavesThread(member, place)) {
+            reach = reach.beyondWriters().offJobConnection();
+        } else if (place == Placement.CARRIED) {
+            reach = reach.beyondWriters();
+        }
+        if (inferred.isPresent() && !contexts.isFenced(member, at)) {
+            return new Step(member, at, reach, inferred.map(entry -> Start.of(entry.kind())), next);
+        }
+        return inJobCode(new Step(member, at, reach, Optional.empty(), next));
+    }
+
+    /** No non-job writer, whether it calls job code or is called by it, stands in for the fence. */
+    private Step inJobCode(Step step) {
+        Member member = step.member();
+        JobCode code = JobCode.of(graph.module());
+        Optional<JobCode.Kind> kind = code.of(member).map(JobCode.Entry::kind);
+        Reach reach = step.reach();
+        boolean hasClaim = code.hasClaim(member);
+        if (EntryPoints.of(graph).isJob(member) || kind.isEmpty()) {
+            return ended(step, reach, Optional.empty());
+        } else if (reach.table().hasEpochColumn() && reach.isCovered()) {
+            return ended(step, reach, kind.map(Start::of));
+        } else if (hasClaim
+                && reach.isCovered()
+                && contexts.isChecked(member)
+                && !contexts.isFenced(member, step.at())) {
+            return ended(step, reach, Optional.of(Start.CLAIMED));
+        }
+        boolean needsJob = hasClaim
+                || (kind.get() == JobCode.Kind.STEP
+                        && EntryPoints.of(graph).of(member).isEmpty());
+        return ended(step, needsJob ? reach.with(Cover.IMPOSSIBLE) : reach, Optional.empty());
+    }
+
+    /** Ends the path here if no caller can help, or if the member answers for the write with an allowance. */
+    private Step ended(Step step, Reach reach, Optional<Start> start) {
+        Member member = step.member();
+        Optional<Start> end = start;
+        if (end.isEmpty() && reach.isLost() && contexts.isChecked(member)) {
+            end = Optional.of(Start.ESCAPED);
+        } else if (end.isEmpty() && canFenceItself(step)) {
+            end = Optional.of(Start.CLAIMED);
+        } else if (end.isEmpty()
+                && !reach.isCovered()
+                && allows.test(member, reach.table())
+                && !(contexts.isChecked(member) && reach.onJobConnection() && contexts.isFenced(member, step.at()))) {
+            end = Optional.of(Start.UNKNOWN);
+        }
+        return new Step(member, step.at(), reach, end, step.next());
+    }
+
+    /** Whether only holders of a claim run a statement. It is the statement that must change then, not its callers. */
+    private boolean canFenceItself(Step step) {
+        if (!(step.next() instanceof Step.Own own)
+                || own.write().ofStatement().isEmpty()
+                || own.write().reach().managed()
+                || !contexts.isChecked(step.member())) {
+            return false;
+        }
+        Set<Contexts.Context> all = contexts.at(step.member(), step.at());
+        return !all.isEmpty() && all.stream().allMatch(each -> each.start().hasClaim());
+    }
+
+    private static List<Placement> sorted(Set<Placement> places) {
+        return places.stream().sorted().toList();
+    }
+}

@@ -1,0 +1,209 @@
+package dev.fencing.code.paths;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.entity.Placements;
+import dev.fencing.code.library.DataSources;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.types.Usages;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Traces the object that executes a write back to its connection pool. A job fences only the application's own
+ * {@code DataSource}, which is the one that Spring injects by default.
+ */
+public final class Pools {
+
+    private final CallGraph graph;
+    private final Beans beans;
+
+    private Pools(CallGraph graph) {
+        this.graph = graph;
+        this.beans = new Beans(graph);
+    }
+
+    public static Pools of(CallGraph graph) {
+        return graph.module().shared(Pools.class, "", () -> new Pools(graph));
+    }
+
+    /** Whether a call that writes, or the call to which some SQL is passed, uses the pool and thread of a job. */
+    public boolean isOfJob(Member member, Expression write) {
+        Optional<Expression.Call> call = write instanceof Expression.Call own
+                ? Optional.of(own)
+                : graph.body(member).syntax().consumer(write);
+        Set<Member> helpers = new HashSet<>();
+        Deque<Mention> pending = new ArrayDeque<>();
+        call.ifPresent(each -> pending.add(new Mention(member, each)));
+        while (!pending.isEmpty()) {
+            Mention next = pending.pop();
+            TypedBody body = graph.body(next.member());
+            Expression.Call each = (Expression.Call) next.at();
+            List<Member> callees = body.targets(each).stream()
+                    .filter(callee -> callee.method().body().isPresent())
+                    .toList();
+            if (callees.isEmpty() && isOtherPool(new Mention(next.member(), executor(body, each)))) {
+                return false;
+            }
+            for (Member helper : callees) {
+                List<Expression.Call> inner = helpers.add(helper) ? passingSql(helper) : List.of();
+                if (inner.stream().anyMatch(sink -> leavesThread(helper, sink))) {
+                    return false;
+                }
+                inner.forEach(sink -> pending.add(new Mention(helper, sink)));
+            }
+        }
+        return true;
+    }
+
+    /** A static method or a constructor gets its pool as an argument. */
+    private static Expression executor(TypedBody body, Expression.Call call) {
+        return body.types().isStatic(call) || call.name().equals(BodySyntax.CONSTRUCTOR) ? call : body.receiver(call);
+    }
+
+    /** Returns the calls with which a helper may execute, or pass on, the SQL that it is given. */
+    private List<Expression.Call> passingSql(Member helper) {
+        TypedBody body = graph.body(helper);
+        return body.syntax().calls().stream()
+                .filter(call -> body.operations(call).stream().anyMatch(Operation::isSink)
+                        || (!body.targets(call).isEmpty()
+                                && call.arguments().stream()
+                                        .anyMatch(each ->
+                                                Names.isTextType(body.type(each).name()))))
+                .toList();
+    }
+
+    private boolean leavesThread(Member member, Expression code) {
+        Placements placements = Placements.of(graph);
+        return placements.of(member, code).stream().anyMatch(place -> placements.leavesThread(member, place));
+    }
+
+    private boolean isOtherPool(Mention start) {
+        Set<Expression> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (Deque<Mention> pending = new ArrayDeque<>(List.of(start)); !pending.isEmpty(); ) {
+            Mention next = pending.pop();
+            if (visited.add(next.at())) {
+                Optional<Stream<Mention>> sources = sources(next);
+                if (sources.isEmpty()) {
+                    return true;
+                }
+                sources.get().forEach(pending::add);
+            }
+        }
+        return false;
+    }
+
+    /** Returns the expressions from which a value gets its pool, or nothing if that is known to be another pool. */
+    private Optional<Stream<Mention>> sources(Mention use) {
+        Member member = use.member();
+        TypedBody body = graph.body(member);
+        Expression value = use.at();
+        if (graph.module().withSupertypes(body.type(value).name()).stream().anyMatch(DataSources::isReactive)) {
+            return Optional.empty();
+        } else if (value instanceof Expression.Cast cast) {
+            return in(member, Stream.of(cast.value()));
+        } else if (value instanceof Expression.Assignment assignment) {
+            return in(member, Stream.of(assignment.value()));
+        } else if (value instanceof Expression.Conditional choice) {
+            return in(member, Stream.of(choice.whenTrue(), choice.whenFalse()));
+        } else if (value instanceof Expression.New created) {
+            return DataSources.isPool(created.type()) ? Optional.empty() : arguments(body, created.arguments());
+        }
+        Optional<KnownField> field = body.field(value);
+        if (field.isPresent() && body.syntax().variable(value).isEmpty()) {
+            return ofField(field.get());
+        }
+        return value instanceof Expression.Call call ? ofCall(body, call) : ofVariable(use);
+    }
+
+    private Optional<Stream<Mention>> ofCall(TypedBody body, Expression.Call call) {
+        Member member = body.member();
+        if (DataSources.bypasses(body.owner(call), call.name())) {
+            return Optional.empty();
+        } else if (!body.targets(call).isEmpty()) {
+            return beans.results(body.targets(call));
+        } else if (DataSources.looksUpBean(call.name())
+                && !call.arguments().isEmpty()
+                && call.arguments().get(0) instanceof Expression.Text name) {
+            return beans.named(name.text().text());
+        } else if (body.types().isStatic(call)) {
+            boolean fromUrl = DataSources.connects(call.name())
+                    && call.arguments().stream()
+                            .anyMatch(each -> Names.isTextType(body.type(each).name()));
+            return fromUrl ? Optional.empty() : arguments(body, call.arguments());
+        }
+        return arguments(body, call.arguments())
+                .map(each -> Stream.concat(
+                        each.filter(argument -> body.type(argument.at()).isKnown()),
+                        Stream.of(new Mention(member, body.receiver(call)))));
+    }
+
+    private Optional<Stream<Mention>> ofField(KnownField known) {
+        // A connection in a field was opened before the job, and is shared with other threads.
+        if (DataSources.holdsConnection(known.field().type())) {
+            return Optional.empty();
+        }
+        List<Mention> assigned = Stream.concat(
+                        known.field().initializer().map(value -> new Mention(Member.of(known), value)).stream(),
+                        new Usages(graph.module()).writes(known).stream())
+                .toList();
+        return assigned.isEmpty()
+                ? beans.injected(
+                        known.in(),
+                        known.field().type(),
+                        known.field().name(),
+                        known.field().annotations())
+                : Optional.of(assigned.stream());
+    }
+
+    private Optional<Stream<Mention>> ofVariable(Mention use) {
+        Member member = use.member();
+        BodySyntax syntax = graph.body(member).syntax();
+        Optional<Expression> callback = syntax.inputOf(use.at());
+        if (callback.isPresent()) {
+            // A library passes its callback a connection of the object on which it is called.
+            return in(member, syntax.consumer(callback.get()).flatMap(Expression.Call::receiver).stream());
+        }
+        Stream<Mention> assigned = new Usages(graph.module()).definitions(use);
+        int position = syntax.variable(use.at())
+                .map(variable -> BodySyntax.position(member.method().parameters(), variable.declaration()))
+                .orElse(-1);
+        if (position < 0) {
+            return Optional.of(assigned);
+        }
+        Parameter parameter = member.method().parameters().get(position);
+        List<CallGraph.Site> callers = graph.callers(member);
+        Optional<Stream<Mention>> given = callers.isEmpty()
+                ? beans.injected(member.in(), parameter.type(), parameter.name(), parameter.annotations())
+                : Optional.of(callers.stream()
+                        .flatMap(site -> graph.body(site.caller()).operands(site.call(), position, false).stream()
+                                .map(argument -> new Mention(site.caller(), argument))));
+        return given.map(each -> Stream.concat(each, assigned));
+    }
+
+    private static Optional<Stream<Mention>> arguments(TypedBody body, List<Expression> arguments) {
+        return in(
+                body.member(),
+                arguments.stream()
+                        .filter(each -> !body.type(each).isKnown()
+                                || DataSources.mayCarryPool(body.type(each).name())));
+    }
+
+    private static Optional<Stream<Mention>> in(Member member, Stream<Expression> values) {
+        return Optional.of(values.map(each -> new Mention(member, each)));
+    }
+}

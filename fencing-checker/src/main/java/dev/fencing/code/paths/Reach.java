@@ -1,0 +1,81 @@
+package dev.fencing.code.paths;
+
+import dev.fencing.code.entity.Start;
+import dev.fencing.table.FencedTable;
+
+/**
+ * What a caller must know about a write that it reaches. It names no member, so each table has only a few.
+ *
+ * @param onJobConnection whether the write is on the caller's thread and the application's pool, where a job fences it
+ * @param managed whether it goes through JPA or Spring Data
+ * @param generic whether its table depends on a type argument, so that the caller's types may rule it out
+ */
+public record Reach(FencedTable table, Cover cover, boolean onJobConnection, boolean managed, boolean generic) {
+
+    /** Whether a {@code @NonJobWriter} lies between the caller and the write. */
+    public enum Cover {
+        NONE,
+        DECLARED,
+        /** None does, and one around the caller would not apply. */
+        IMPOSSIBLE
+    }
+
+    /** The result for one path. */
+    public enum Verdict {
+        ACCEPTED,
+        /** Acceptable unless the entry point is a job, which is not known. */
+        UNKNOWN,
+        REJECTED
+    }
+
+    /** Returns the rule: the verdict for a path that reaches this write from a start. */
+    public Verdict from(Start start) {
+        // A non-job writer ignores the epoch, so a job must not use one for a table that has an epoch column.
+        boolean fenced = onJobConnection && !(isCovered() && table.hasEpochColumn());
+        return switch (start) {
+            case JOB -> acceptedIf(fenced);
+            // The transaction that is passed in may be one that Spring does not manage, and that a template ignores.
+            case ASSUMED -> acceptedIf(fenced && managed);
+            case NON_JOB, REQUEST, EVENT -> acceptedIf(isCovered());
+            case SHUTDOWN -> acceptedIf(isCovered() && table.hasEpochColumn());
+            case UNKNOWN -> isCovered() && !table.hasEpochColumn() ? Verdict.UNKNOWN : acceptedIf(isCovered());
+            case UNCALLED -> fenced && !table.hasEpochColumn() ? Verdict.UNKNOWN : Verdict.REJECTED;
+            case SCHEDULED, LISTENER, STEP, LOOP, CLAIMED, UNPROXIED, ESCAPED, UNFENCED -> Verdict.REJECTED;
+        };
+    }
+
+    public boolean isCovered() {
+        return cover == Cover.DECLARED;
+    }
+
+    /** Whether nothing around the caller can make the write acceptable. */
+    boolean isLost() {
+        return cover == Cover.IMPOSSIBLE && !onJobConnection;
+    }
+
+    /** Returns the write as seen from outside a non-job writer for its table. */
+    public Reach covered() {
+        return cover == Cover.NONE ? with(Cover.DECLARED) : this;
+    }
+
+    /** Returns the write as seen from where the scope of a non-job writer does not extend to it. */
+    Reach beyondWriters() {
+        return cover == Cover.NONE ? with(Cover.IMPOSSIBLE) : this;
+    }
+
+    Reach offJobConnection() {
+        return new Reach(table, cover, false, managed, generic);
+    }
+
+    Reach specific() {
+        return new Reach(table, cover, onJobConnection, managed, false);
+    }
+
+    Reach with(Cover other) {
+        return new Reach(table, other, onJobConnection, managed, generic);
+    }
+
+    private static Verdict acceptedIf(boolean accepted) {
+        return accepted ? Verdict.ACCEPTED : Verdict.REJECTED;
+    }
+}

@@ -1,0 +1,24 @@
+package dev.fencing.code.paths;
+
+import dev.fencing.code.entity.Start;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Expression;
+import java.util.Optional;
+
+/**
+ * A place in a member from which a write is reached.
+ *
+ * @param reach the write, as the member's callers see it
+ * @param start how the path begins, if it begins here whoever calls the member
+ */
+public record Step(Member member, Expression at, Reach reach, Optional<Start> start, Next next) {
+
+    /** What comes next on the way to the write. */
+    public sealed interface Next {}
+
+    /** The member itself writes. */
+    public record Own(Write write) implements Next {}
+
+    /** A callee reaches the write, and sees it as {@code reach}. */
+    public record Call(Member callee, Reach reach) implements Next {}
+}

@@ -1,0 +1,78 @@
+package dev.fencing.code.paths;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.entity.Roles;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.table.TableName;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Decides whether a {@code @NonJobWriter} covers a write. On a class, it also covers the methods that it inherits. */
+record Writers(CallGraph graph, TypeArguments types) {
+
+    /** Whether a member is a non-job writer for a table. */
+    boolean cover(Member member, Reach reach) {
+        return names(new Roles(graph.module()).nonJobTables(member), reach) || coverEveryHeir(member, reach);
+    }
+
+    /** Whether a method is inherited, and every subclass that may write the table with it is a non-job writer. */
+    boolean coverEveryHeir(Member member, Reach reach) {
+        return !reach.table().hasEpochColumn()
+                && !new Roles(graph.module()).isJob(member)
+                && (reach.generic() || member.in().isAbstract())
+                && areWriters(
+                        graph.module().implementations().named(member.className()).stream()
+                                .filter(heir ->
+                                        types.mayWrite(StaticType.of(heir.type().qualifiedName()), member, reach))
+                                .toList(),
+                        reach);
+    }
+
+    /** Covers a write by a method that the receiver's class, a non-job writer, inherits. */
+    Reach ofReceiver(Member member, Expression at, Optional<Member> callee, Reach reach) {
+        TypedBody body = graph.body(member);
+        if (!(at instanceof Expression.Call call)
+                || reach.table().hasEpochColumn()
+                || Trees.isItself(body.receiver(call))
+                || callee.filter(new Roles(graph.module())::isJob).isPresent()) {
+            return reach;
+        }
+        String type = body.type(body.receiver(call)).name();
+        if (!graph.isApplication(type)) {
+            return reach;
+        }
+        boolean declared =
+                graph.module().signature(type).filter(in -> isWriter(in, reach)).isPresent();
+        boolean isAbstract =
+                graph.module().signature(type).filter(Known::isAbstract).isPresent();
+        // A callee of the application decides for itself which of its parts the annotation of its class covers.
+        boolean inherited = callee.filter(each -> isWriter(each.in(), reach)).isEmpty();
+        return inherited
+                        && (declared
+                                || (isAbstract
+                                        && areWriters(
+                                                graph.module().implementations().named(type), reach)))
+                ? reach.covered()
+                : reach;
+    }
+
+    private boolean areWriters(List<Known> types, Reach reach) {
+        List<Known> concrete = types.stream().filter(each -> !each.isAbstract()).toList();
+        return !concrete.isEmpty() && concrete.stream().allMatch(each -> isWriter(each, reach));
+    }
+
+    private boolean isWriter(Known type, Reach reach) {
+        return names(new Roles(graph.module()).nonJobTables(type, Optional.empty()), reach);
+    }
+
+    private static boolean names(Map<TableName, String> tables, Reach reach) {
+        return tables.keySet().stream()
+                .anyMatch(each -> each.matches(reach.table().name()));
+    }
+}

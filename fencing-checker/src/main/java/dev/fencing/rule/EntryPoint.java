@@ -1,0 +1,22 @@
+package dev.fencing.rule;
+
+/**
+ * A method in which a path to the write of a table begins, as listed in the report. This type is internal.
+ *
+ * @param table the table as declared
+ * @param name the method, such as {@code Repricing.run}
+ * @param kind what calls it, such as "scheduled job"
+ * @param path the file
+ * @param start the offset of the method in the file, in UTF-16 units from 0
+ */
+public record EntryPoint(String table, String name, String kind, Status status, String path, int start) {
+
+    /** The result for the paths that begin at an entry point, worst first. */
+    public enum Status {
+        UNFENCED,
+        UNKNOWN,
+        ALLOWED,
+        NOT_A_JOB,
+        FENCED
+    }
+}

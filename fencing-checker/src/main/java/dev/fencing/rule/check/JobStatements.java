@@ -1,0 +1,71 @@
+package dev.fencing.rule.check;
+
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.JavaPlace;
+import dev.fencing.rule.JavaPlace.Permission;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteContext;
+import dev.fencing.rule.WriteSite;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
+import dev.fencing.table.TableName;
+import java.util.List;
+
+/**
+ * Separates the statements that only lack a fenced job around them from those that are wrong wherever they run. Such a
+ * statement is checked a second time, as if a job ran it, and the Java analysis then checks its callers.
+ */
+public record JobStatements(Declarations declarations) {
+
+    /** Whether a job might remove a finding: it is about an unfenced write to a table without an epoch column. */
+    public boolean needsJob(CheckResult alone) {
+        return alone.findings().stream()
+                .anyMatch(each -> (each.rule() == Rule.UnfencedWrite || each.rule() == Rule.IndirectWrite)
+                        && each.table().filter(this::hasNoEpoch).isPresent());
+    }
+
+    /** Returns the place as it is in a job. The tables of a {@code @FencedWrite} still restrict it. */
+    public JavaPlace inJob(JavaPlace place, String className) {
+        WriteContext context = place.context();
+        List<TableName> tables = declarations.fenced().stream()
+                .filter(table -> !table.hasEpochColumn())
+                .map(FencedTable::name)
+                .toList();
+        return new JavaPlace(
+                place.permission() instanceof Permission.FencedWrite
+                        ? place.permission()
+                        : new Permission.FencedWrite(tables, className),
+                place.claims(),
+                place.moduleHasClaims(),
+                place.run(),
+                place.bindings(),
+                place.method(),
+                new WriteContext(
+                        true,
+                        context.generated(),
+                        context.nonJobTables(),
+                        context.configuredTables(),
+                        context.values()));
+    }
+
+    /** Returns the writes that the second check accepts because of the job. */
+    public List<WriteSite> fenced(CheckResult inJob) {
+        return inJob.sites().stream()
+                .filter(site -> site.status() == WriteSite.Status.FENCED && hasNoEpoch(site.table()))
+                .toList();
+    }
+
+    /** Removes those writes from a result, because they are not proved to be fenced yet. */
+    public CheckResult without(CheckResult inJob, List<WriteSite> fenced) {
+        return new CheckResult(
+                inJob.findings(),
+                inJob.sites().stream().filter(site -> !fenced.contains(site)).toList());
+    }
+
+    private boolean hasNoEpoch(String table) {
+        return TableName.parse(table)
+                .flatMap(declarations::fenced)
+                .filter(each -> !each.hasEpochColumn())
+                .isPresent();
+    }
+}

@@ -1,0 +1,11 @@
+package com.baomidou.mybatisplus.extension.service;
+
+public interface IService<T> {
+    default boolean save(T entity) {
+        return true;
+    }
+
+    default boolean removeById(java.io.Serializable id) {
+        return true;
+    }
+}

@@ -1,0 +1,3 @@
+package com.baomidou.mybatisplus.extension.service.impl;
+
+public class ServiceImpl<M, T> implements com.baomidou.mybatisplus.extension.service.IService<T> {}

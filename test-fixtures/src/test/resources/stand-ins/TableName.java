@@ -1,0 +1,5 @@
+package com.baomidou.mybatisplus.annotation;
+
+public @interface TableName {
+    String value();
+}

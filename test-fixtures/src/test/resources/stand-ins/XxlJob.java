@@ -1,0 +1,5 @@
+package com.xxl.job.core.handler.annotation;
+
+public @interface XxlJob {
+    String value();
+}
