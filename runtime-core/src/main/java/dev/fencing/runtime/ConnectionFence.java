@@ -80,6 +80,10 @@ final class ConnectionFence {
         return transaction.isOpen();
     }
 
+    boolean isFenced() {
+        return transaction.isFenced();
+    }
+
     boolean isAbandoned() {
         return transaction.isAbandoned();
     }

@@ -5,6 +5,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.logging.Logger;
 import javax.sql.DataSource;
 
@@ -43,6 +44,15 @@ public final class FencingDataSource implements DataSource {
     /** For framework integrations: returns whether the connection comes from a wrapper, directly or through others. */
     public static boolean isWrapped(Connection connection) throws SQLException {
         return ConnectionFence.of(connection).isPresent();
+    }
+
+    /**
+     * For framework integrations: returns whether the connection's open transaction will check a claim when it commits.
+     * Ask after the transaction's first write, because the fence may begin only then.
+     */
+    public static boolean isFenced(Connection connection) throws SQLException {
+        Optional<ConnectionFence> fence = ConnectionFence.of(connection);
+        return fence.isPresent() && fence.get().innermost().isFenced();
     }
 
     /** Returns the pool, whose connections are not fenced. */

@@ -93,6 +93,24 @@ class FencingDataSourceTest {
         }
     }
 
+    @Test
+    void aTransactionIsReportedAsFencedFromAJobsFirstWriteToItsEnd() throws Exception {
+        start(TestDatabase.H2);
+        List<Boolean> answers = new ArrayList<>();
+        Jdbc.Cleanup write = () -> use(FencingDataSource.of(plain(dataSource)), connection -> {
+            connection.setAutoCommit(false);
+            Jdbc.execute(connection, "DELETE FROM inventory");
+            answers.add(FencingDataSource.isFenced(connection));
+            connection.commit();
+            answers.add(FencingDataSource.isFenced(connection));
+        });
+
+        run(write::close);
+        write.close();
+
+        assertThat(answers).containsExactly(true, false, false, false);
+    }
+
     @ParameterizedTest
     @EnumSource
     void readsAndCodeOutsideJobsSendNothingExtra(TestDatabase database) throws Exception {
