@@ -89,6 +89,7 @@
         <jakarta-persistence.version>3.1.0</jakarta-persistence.version>
         <lombok.version>1.18.42</lombok.version>
         <mybatis.version>3.5.19</mybatis.version>
+        <mybatis-spring.version>3.0.5</mybatis-spring.version>
         <jdbi.version>3.49.6</jdbi.version>
         <jooq.version>3.19.39</jooq.version>
         <vertx.version>5.0.7</vertx.version>
@@ -384,6 +385,11 @@
                 <groupId>org.mybatis</groupId>
                 <artifactId>mybatis</artifactId>
                 <version>${mybatis.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.mybatis</groupId>
+                <artifactId>mybatis-spring</artifactId>
+                <version>${mybatis-spring.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.jdbi</groupId>

@@ -48,7 +48,7 @@ import org.springframework.transaction.PlatformTransactionManager;
  */
 @AutoConfiguration
 @ConditionalOnClass(name = RuntimeCondition.SPRING_JDBC)
-@Import(PoolConfiguration.class)
+@Import({PoolConfiguration.class, SpringBatchConfiguration.class})
 @Conditional(RuntimeCondition.class)
 @EnableConfigurationProperties(FencingProperties.class)
 @Lazy(false)

@@ -1,0 +1,58 @@
+package dev.fencing.runtime.spring;
+
+import dev.fencing.runtime.EpochCounter;
+import dev.fencing.runtime.FencingToken;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The run that created a Spring Batch {@code JobExecution}, as stored in that execution's context.
+ *
+ * @param lease the lease's table and name, without the database's URL, which may differ between workers
+ */
+record BatchOwner(String lease, long epoch) {
+    private static final String KEY = "fencing.owner";
+
+    /** One string, because every serializer of execution contexts can store that. Later releases must read it. */
+    private static final Pattern FORMAT =
+            Pattern.compile("execution=(\\d+) epoch=(\\d{1,18}) lease=(.*)", Pattern.DOTALL);
+
+    static BatchOwner of(FencingToken token) {
+        EpochCounter counter = token.counter();
+        String lease = counter instanceof EpochCounter.PerJob ? counter.toString() : counter + "/" + token.jobId();
+        return new BatchOwner(lease, token.epoch());
+    }
+
+    /**
+     * Returns the owner of an execution, or empty if no fenced job created it. A restart inherits the context of the
+     * previous execution, so an entry counts only for the execution whose id it names.
+     */
+    static Optional<BatchOwner> read(BatchObject execution) {
+        return execution
+                .get("getExecutionContext")
+                .find("get", KEY)
+                .map(entry -> FORMAT.matcher(entry.target().toString()))
+                .filter(Matcher::matches)
+                .filter(entry -> entry.group(1).equals(id(execution)))
+                .map(entry -> new BatchOwner(entry.group(3), Long.parseLong(entry.group(2))));
+    }
+
+    /** Puts this owner into the execution's context. The caller saves the context. */
+    void write(BatchObject execution) {
+        String entry = "execution=" + id(execution) + " epoch=" + epoch + " lease=" + lease;
+        execution.get("getExecutionContext").call("putString", KEY, entry);
+    }
+
+    /** Whether the execution is recorded as running, but belongs to an earlier run of the same lease. */
+    boolean supersedes(BatchObject execution) {
+        return execution.is("isRunning")
+                && read(execution)
+                        .filter(owner -> owner.lease().equals(lease) && owner.epoch() < epoch)
+                        .isPresent();
+    }
+
+    private static String id(BatchObject execution) {
+        return execution.get("getId").target().toString();
+    }
+}
