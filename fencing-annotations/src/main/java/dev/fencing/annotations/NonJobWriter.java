@@ -14,10 +14,14 @@ import java.lang.annotation.Target;
  * with the reason. Where guards are installed, run them through the runtime's {@code NonJobWrite}. The Spring Boot
  * integration does that for the transactions of an annotated bean.
  *
- * <p>Put it on the class that writes, not on its callers. It does not cover job code: {@link FencedJob},
- * {@link FencedWrite} and {@link FencedHandler} methods, and methods that take a claim or its epoch. Scheduled methods,
- * message listeners and background loops are job code too, unless their own method has this annotation. Job code that
- * calls a non-job writer, directly or indirectly, is reported.
+ * <p>For a table that is declared with {@link Fence#TRANSACTION}, put it on the entry point, such as a controller, or
+ * on any method between that and the write. It covers whatever the method calls on its own thread, and on a class also
+ * the inherited methods. A {@link FencedJob} may call it on the job's thread, where its writes are fenced. For a table
+ * with an epoch column, put it on the class that writes; no job may call it.
+ *
+ * <p>It does not cover job code: {@link FencedJob}, {@link FencedWrite} and {@link FencedHandler} methods, and methods
+ * that take a claim or its epoch. Scheduled methods, message listeners, batch steps and background loops are job code
+ * too, unless their own method has this annotation. Job code that reaches a non-job writer without a fence is reported.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

@@ -4,8 +4,10 @@ import dev.fencing.baseline.Baseline;
 import dev.fencing.driver.FrontEnd.Option;
 import dev.fencing.input.InputReader;
 import dev.fencing.input.Inputs;
+import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Location;
 import dev.fencing.input.file.Project;
+import dev.fencing.input.mybatis.MapperFiles;
 import dev.fencing.input.mybatis.MapperStatement;
 import dev.fencing.report.Counted;
 import dev.fencing.report.Coverage;
@@ -22,6 +24,7 @@ import dev.fencing.source.JavaSources;
 import dev.fencing.source.ProjectClassPath;
 import dev.fencing.table.DeclarationException;
 import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
 import dev.fencing.table.MappedClass;
 import dev.fencing.table.TableOptions;
 import java.time.LocalDate;
@@ -97,8 +100,10 @@ public final class CheckRun {
         progress.now("reading the schema from migrations");
         Schema schema = new MigrationCheck(inputs, checker).schema();
         notes.addAll(ClaimColumns.unknown(declarations, schema, config.frontEnd()));
+        List<MapperStatement> otherStatements = otherStatements(config, declarations);
         JavaSources.Checked checked = checker.acrossStatements(each -> check(
                 inputs,
+                otherStatements,
                 sources,
                 declarations,
                 today,
@@ -135,6 +140,15 @@ public final class CheckRun {
                 config.root(),
                 Encoding.named(config.encoding()),
                 DialectOption.of(config.dialect()));
+    }
+
+    /** Only for a table without an epoch column does it matter who calls the mapper of another module. */
+    private static List<MapperStatement> otherStatements(CheckConfig config, Declarations declarations) {
+        return config.used().isEmpty() || declarations.fenced().stream().allMatch(FencedTable::hasEpochColumn)
+                ? List.of()
+                : MapperFiles.ofOtherModules(
+                        new InputLedger(config.root(), Encoding.named(config.encoding()), config.project()),
+                        DialectOption.of(config.dialect()));
     }
 
     /** An excluded file is treated like a file of another module: known to its callers, but not evaluated itself. */
@@ -210,6 +224,7 @@ public final class CheckRun {
     /** @param afterwards a checker that knows the schema after all migrations */
     private static JavaSources.Checked check(
             Inputs inputs,
+            List<MapperStatement> otherStatements,
             JavaSources sources,
             Declarations declarations,
             LocalDate today,
@@ -227,9 +242,9 @@ public final class CheckRun {
         MapperCheck.Result mappers = new MapperCheck(
                         afterwards,
                         declarations,
-                        inputs.statements().isEmpty() ? Map.of() : sources.mapperMethods(),
+                        inputs.statements().isEmpty() && otherStatements.isEmpty() ? Map.of() : sources.mapperMethods(),
                         sources.checkedTypes())
-                .check(inputs.statements());
+                .check(inputs.statements(), otherStatements);
         results.add(mappers.found());
         results.add(sources.checkMappers(
                 inputs.statements().stream().map(MapperStatement::method).collect(Collectors.toSet())));

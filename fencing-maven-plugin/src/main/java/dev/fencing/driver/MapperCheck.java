@@ -66,7 +66,8 @@ final class MapperCheck {
         this.methods = methods;
     }
 
-    Result check(List<MapperStatement> statements) {
+    /** Checks statements. Those {@code elsewhere} belong to other modules, and only their callers are checked here. */
+    Result check(List<MapperStatement> statements, List<MapperStatement> elsewhere) {
         List<CheckResult> results = new ArrayList<>();
         Set<String> methodsWithUpdateCount = new HashSet<>();
         Map<String, List<TableName>> leftToCallers = new HashMap<>();
@@ -75,21 +76,8 @@ final class MapperCheck {
                     statement.variants().stream().map(ParsedSql::ofString).toList();
             JavaPlace method = methods.get(statement.method());
             CheckResult found = check(statement, variants, Optional.ofNullable(method));
-            String type = statement
-                    .method()
-                    .substring(0, Math.max(0, statement.method().lastIndexOf('.')));
-            // A method that takes the epoch is meant to check the claim itself.
-            if (method != null
-                    && checkedTypes.contains(type)
-                    && method.method()
-                            .filter(JavaPlace.InterfaceMethod::takesEpoch)
-                            .isEmpty()
-                    && jobStatements.needsJob(found)) {
-                CheckResult inJob = check(statement, variants, Optional.of(jobStatements.inJob(method, type)));
-                List<WriteSite> fenced = jobStatements.fenced(inJob);
-                fenced.forEach(site -> TableName.parse(site.table())
-                        .ifPresent(leftToCallers.computeIfAbsent(statement.method(), key -> new ArrayList<>())::add));
-                found = jobStatements.without(inJob, fenced);
+            if (method != null && checkedTypes.contains(namespace(statement))) {
+                found = leaveToCallers(statement, variants, method, found, leftToCallers);
             }
             results.add(found);
             if (method != null
@@ -98,9 +86,41 @@ final class MapperCheck {
                 methodsWithUpdateCount.add(statement.method());
             }
         }
+        for (MapperStatement statement : elsewhere) {
+            JavaPlace method = methods.get(statement.method());
+            if (method != null) {
+                List<ParsedSql> variants =
+                        statement.variants().stream().map(ParsedSql::ofString).toList();
+                leaveToCallers(
+                        statement, variants, method, check(statement, variants, Optional.of(method)), leftToCallers);
+            }
+        }
         List<SqlSource> texts =
                 statements.stream().map(each -> each.variants().get(0)).toList();
         return new Result(SharedAllowances.of(texts, results), Set.copyOf(methodsWithUpdateCount), leftToCallers);
+    }
+
+    /** Moves the writes that only lack a fenced job from a statement's result to {@code leftToCallers}. */
+    private CheckResult leaveToCallers(
+            MapperStatement statement,
+            List<ParsedSql> variants,
+            JavaPlace method,
+            CheckResult alone,
+            Map<String, List<TableName>> leftToCallers) {
+        // A method that takes the epoch is meant to check the claim itself.
+        if (method.method().filter(JavaPlace.InterfaceMethod::takesEpoch).isPresent()
+                || !jobStatements.needsJob(alone)) {
+            return alone;
+        }
+        CheckResult inJob = check(statement, variants, Optional.of(jobStatements.inJob(method, namespace(statement))));
+        List<WriteSite> fenced = jobStatements.fenced(inJob);
+        fenced.forEach(site -> TableName.parse(site.table())
+                .ifPresent(leftToCallers.computeIfAbsent(statement.method(), key -> new ArrayList<>())::add));
+        return jobStatements.without(inJob, fenced);
+    }
+
+    private static String namespace(MapperStatement statement) {
+        return statement.method().substring(0, Math.max(0, statement.method().lastIndexOf('.')));
     }
 
     private CheckResult check(MapperStatement statement, List<ParsedSql> variants, Optional<JavaPlace> method) {

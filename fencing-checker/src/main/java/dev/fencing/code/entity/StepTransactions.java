@@ -2,7 +2,7 @@ package dev.fencing.code.entity;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.library.StepCallbacks;
+import dev.fencing.code.library.BatchSteps;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
@@ -16,22 +16,22 @@ record StepTransactions(CallGraph graph) {
         return !member.method().isPrivate()
                 && graph.module().withSupertypes(member.className()).stream()
                         .anyMatch(type ->
-                                StepCallbacks.runsInStep(type, member.method().name()));
+                                BatchSteps.runsInStep(type, member.method().name()));
     }
 
     /** Whether a lambda, method reference or anonymous class is declared as, or passed as, the callback of a step. */
     boolean surround(TypedBody body, Expression closure) {
-        return StepCallbacks.isUsedIn(body.member().in().file().text())
+        return BatchSteps.isUsedIn(body.member().in().file().text())
                 && (declaredTypes(body, closure)
                                 .map(type -> graph.module()
                                         .qualified(type, body.member().in()))
-                                .anyMatch(StepCallbacks::isCallback)
+                                .anyMatch(BatchSteps::isCallback)
                         || body.syntax()
                                 .consumer(closure)
-                                .filter(call -> StepCallbacks.takesCallback(call.name())
+                                .filter(call -> BatchSteps.takesCallback(call.name())
                                         && body.syntax()
                                                 .chain(call)
-                                                .anyMatch(each -> StepCallbacks.isStepBuilder(
+                                                .anyMatch(each -> BatchSteps.isStepBuilder(
                                                         body.type(each).name())))
                                 .isPresent());
     }

@@ -1,5 +1,6 @@
 package dev.fencing.code.library;
 
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,7 +18,16 @@ public final class BatchSteps {
     private static final Pattern METHOD =
             Pattern.compile("execute|read|process|write|(?:before|after)(?:Job|Step|Chunk)\\w*|onSkipIn\\w+");
 
-    private static final Set<String> BUILDER_METHODS = Set.of("tasklet", "reader", "processor", "writer", "listener");
+    /** The method that runs in the transaction of a chunk, by the simple name of its interface. */
+    private static final Map<String, String> IN_TRANSACTION = Map.of(
+            "Tasklet", "execute",
+            "ItemReader", "read",
+            "ItemStreamReader", "read",
+            "ItemProcessor", "process",
+            "ItemWriter", "write",
+            "ItemStreamWriter", "write");
+
+    private static final Set<String> BUILDER_METHODS = Set.of("tasklet", "reader", "processor", "writer");
 
     private BatchSteps() {}
 
@@ -37,7 +47,32 @@ public final class BatchSteps {
 
     /** Whether this method of a builder makes its argument a part of the step. */
     public static boolean addsPart(String method) {
+        return takesCallback(method) || method.equals("listener");
+    }
+
+    /** Whether source code may declare a part of a step. */
+    public static boolean isUsedIn(String source) {
+        return source.contains(PACKAGE);
+    }
+
+    /** Whether a step calls an object of this interface in its transaction. */
+    public static boolean isCallback(String type) {
+        return isBatch(type) && IN_TRANSACTION.containsKey(simple(type));
+    }
+
+    /** Whether a step calls this method of the interface in its transaction. */
+    public static boolean runsInStep(String type, String method) {
+        return isCallback(type) && method.equals(IN_TRANSACTION.get(simple(type)));
+    }
+
+    /** Whether a method of a step builder takes such a callback. */
+    public static boolean takesCallback(String method) {
         return BUILDER_METHODS.contains(method);
+    }
+
+    /** Whether a type begins the chain of calls that builds a step. */
+    public static boolean isStepBuilder(String type) {
+        return simple(type).endsWith("StepBuilder");
     }
 
     /** Whether creating this type only configures a write, which happens when the step runs. */
@@ -47,10 +82,10 @@ public final class BatchSteps {
 
     /** Whether source code may make a job or a step run on other threads than its launcher's. */
     public static boolean mayUseOtherThreads(String source) {
-        return source.contains(PACKAGE)
-                && Stream.of("askExecutor(", ".split(", ".partitioner(", "AsyncItem", "BatchTaskExecutor")
-                        .anyMatch(
-                                word -> source.contains(word) && (!word.equals(".split(") || source.contains("Flow")));
+        return isUsedIn(source)
+                && (Stream.of("askExecutor(", ".partitioner(", "AsyncItem", "BatchTaskExecutor")
+                                .anyMatch(source::contains)
+                        || (source.contains(".split(") && source.contains("Flow")));
     }
 
     private static boolean isPart(String type) {

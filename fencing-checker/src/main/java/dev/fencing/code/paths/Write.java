@@ -24,6 +24,12 @@ public record Write(
 
     /** Creates a write that is not listed in the report here. */
     public Write(Expression at, Reach reach) {
-        this(at, reach, Rule.UnfencedWrite, "This method writes", Optional.empty(), Optional.empty());
+        this(
+                at,
+                reach,
+                Rule.UnfencedWrite,
+                at instanceof Expression.Call ? "This call writes" : "This method writes",
+                Optional.empty(),
+                Optional.empty());
     }
 }

@@ -86,6 +86,20 @@ public final class MapperFiles {
         return reader.statements;
     }
 
+    /** Reads the statements of the other modules in the build, so that the calls of their mappers can be checked. */
+    public static List<MapperStatement> ofOtherModules(InputLedger ledger, DialectChoice dialects) {
+        return statements(otherFiles(ledger), ledger, dialects);
+    }
+
+    private static List<TextFile> otherFiles(InputLedger ledger) {
+        return ledger.project().otherResources().stream()
+                .flatMap(folder -> FileTree.of(new Location(folder, false), ledger).stream())
+                .filter(path -> path.toString().endsWith(".xml"))
+                .flatMap(path -> ledger.load(path).stream())
+                .filter(file -> file.text().contains("<mapper"))
+                .toList();
+    }
+
     private void collectFragments(Mapper mapper) {
         for (Element element : mapper.root().elements()) {
             if (element.name().equals("sql")) {
@@ -105,11 +119,7 @@ public final class MapperFiles {
         searchedOtherModules = true;
         InputLedger otherLedger = ledger.separate();
         MapperFiles others = new MapperFiles(otherLedger, dialects);
-        ledger.project().otherResources().stream()
-                .flatMap(folder -> FileTree.of(new Location(folder, false), otherLedger).stream())
-                .filter(path -> path.toString().endsWith(".xml"))
-                .flatMap(path -> otherLedger.load(path).stream())
-                .filter(file -> file.text().contains("<mapper"))
+        otherFiles(otherLedger).stream()
                 .forEach(file -> otherLedger
                         .xml(file, SqlText.of(file.text()))
                         .ifPresent(root -> others.collectFragments(new Mapper(file, root, false))));

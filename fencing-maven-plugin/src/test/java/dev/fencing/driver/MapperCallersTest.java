@@ -1,0 +1,115 @@
+package dev.fencing.driver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fencing.input.file.Project;
+import dev.fencing.report.HtmlReport;
+import dev.fencing.report.Report;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A statement in a mapper file that writes a table without an epoch column is judged by the paths to its method. */
+final class MapperCallersTest {
+
+    private static final String UNFENCED =
+            "This call writes the fenced table parcel in a scheduled job that has no lease";
+
+    @TempDir
+    Path folder;
+
+    @BeforeEach
+    void writeTheSources() throws IOException {
+        write("dao/java/Parcels.java", "interface Parcels { int close(); void unused(); }");
+        write("dao/resources/Parcels.xml", """
+                <mapper namespace="Parcels">
+                  <update id="close">UPDATE parcel SET open = false</update>
+                  <delete id="unused">DELETE FROM parcel</delete>
+                </mapper>
+                """);
+        write("jobs/java/Jobs.java", """
+                import dev.fencing.annotations.*;
+                class Jobs {
+                    Parcels parcels;
+                    org.apache.ibatis.session.SqlSession session;
+                    @FencedJob("close") void fenced() { parcels.close(); }
+                    @NonJobWriter(tables = "parcel", reason = "the form") void edit() { parcels.close(); }
+                    @Scheduled void nightly() { parcels.close(); }
+                    @Scheduled void byId() { session.delete("Parcels.unused"); }
+                }
+                """);
+    }
+
+    @Test
+    void onlyTheUnfencedCallersAreReported() {
+        assertUnfencedCallers(CheckRun.of(config().withMigrations("dao", "jobs")));
+    }
+
+    @Test
+    void theCallersInALaterModuleAreChecked() {
+        CheckConfig own = config().withMigrations("jobs");
+        Project project = new Project(
+                folder, List.of(), List.of(), List.of(folder.resolve("dao/resources")), Map.of(), List.of());
+
+        assertThat(CheckRun.of(config().withMigrations("dao")).findings()).isEmpty();
+        assertUnfencedCallers(CheckRun.of(new CheckConfig(
+                own.root(),
+                own.folder(),
+                own.tables(),
+                own.claimTables(),
+                own.migrations(),
+                own.mappers(),
+                own.sources(),
+                own.usual(),
+                project,
+                List.of(folder.resolve("dao/java")),
+                own.declaring(),
+                own.dialect(),
+                own.release(),
+                own.encoding(),
+                own.baseline(),
+                own.complete(),
+                own.allowEmpty(),
+                own.controls(),
+                own.frontEnd())));
+    }
+
+    @Test
+    void theHtmlReportListsTheEntryPointsWithTheUnfencedOnesFirst() {
+        String page = HtmlReport.of(CheckRun.of(config().withMigrations("dao", "jobs")), "depot");
+
+        assertThat(page.substring(page.indexOf("<h2 id=\"entry-points\">"), page.indexOf("<h2 id=\"writes\">")))
+                .containsSubsequence(
+                        "<code>parcel</code>",
+                        "4 entry points",
+                        ">unfenced<",
+                        "Jobs.nightly",
+                        "scheduled job",
+                        "Jobs.java:7",
+                        ">not a job<",
+                        "Jobs.edit",
+                        ">fenced<",
+                        "Jobs.fenced");
+    }
+
+    private static void assertUnfencedCallers(Report report) {
+        assertThat(report.findings())
+                .extracting(each -> each.finding().message())
+                .containsExactly(UNFENCED + ": Jobs.nightly -> Parcels.close.", UNFENCED + ".");
+    }
+
+    private CheckConfig config() {
+        return CheckConfig.in(folder).withTables("parcel:-:TRANSACTION", "");
+    }
+
+    private void write(String name, String text) throws IOException {
+        Path file = folder.resolve(name);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text);
+    }
+}
