@@ -33,6 +33,8 @@ public final class FileWrites {
     private final CallGraph graph;
     private final NavigableMap<Integer, Member> members = new TreeMap<>();
     private final Map<Span, Optional<Mention>> places = new HashMap<>();
+    private final Set<Member> indexed = new HashSet<>();
+    private final Map<Span, Expression> expressions = new HashMap<>();
     private final Map<Member, List<Write>> writes = new HashMap<>();
     private final Set<Key> added = new HashSet<>();
 
@@ -83,11 +85,18 @@ public final class FileWrites {
 
     private Expression innermost(Member member, Span span) {
         BodySyntax syntax = graph.body(member).syntax();
-        // Calls come first, so that a method reference is found as the call that it makes.
-        return Stream.concat(syntax.calls().stream(), syntax.expressions().stream())
-                .filter(each -> each.span().contains(span))
-                .min(Comparator.comparingInt(
-                        each -> each.span().end() - each.span().start()))
-                .orElse(new Expression.Value(span, ""));
+        if (indexed.add(member)) {
+            // Calls come first, so that a method reference is found as the call that it makes.
+            Stream.concat(syntax.calls().stream(), syntax.expressions().stream())
+                    .forEach(each -> expressions.putIfAbsent(each.span(), each));
+        }
+        Expression exact = expressions.get(span);
+        return exact != null
+                ? exact
+                : Stream.concat(syntax.calls().stream(), syntax.expressions().stream())
+                        .filter(each -> each.span().contains(span))
+                        .min(Comparator.comparingInt(
+                                each -> each.span().end() - each.span().start()))
+                        .orElse(new Expression.Value(span, ""));
     }
 }

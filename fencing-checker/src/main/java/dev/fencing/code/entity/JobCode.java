@@ -51,6 +51,7 @@ public final class JobCode {
     private final boolean mayHoldClaims;
     private final Map<Member, Optional<Entry>> entries = new HashMap<>();
     private final Map<Member, List<Statement.Loop>> loops = new HashMap<>();
+    private final Map<Member, Boolean> withClaim = new HashMap<>();
     private final Map<Member, Integer> firstClaims = new HashMap<>();
     private final Fixpoint<Member, Member> threads = new Fixpoint<>(this::threadsThatCall);
     private final Fixpoint<Member, Boolean> claiming = new Fixpoint<>(this::returnsNewClaim);
@@ -102,7 +103,8 @@ public final class JobCode {
 
     /** Whether a method works under a claim: it takes or holds one, or handles a claimed job. */
     public boolean hasClaim(Member member) {
-        return declaresClaim(member) || (!optsOut(member) && holdsClaim(member));
+        return withClaim.computeIfAbsent(
+                member, key -> declaresClaim(member) || (!optsOut(member) && holdsClaim(member)));
     }
 
     /** Returns the kind of job as which a framework calls a method, whatever else makes it job code. */

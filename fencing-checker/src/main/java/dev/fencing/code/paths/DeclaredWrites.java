@@ -100,6 +100,12 @@ public record DeclaredWrites(OrmAnalysis orm, Map<String, List<TableName>> state
                     .forEach(table ->
                             found.add(new Write(call, new Reach(table, Cover.NONE, true, true, member.isGeneric()))));
         }
+        // Other methods may not write a table with an epoch column, which was checked when their module was built.
+        if (!member.method().isPrivate()
+                && nonJobTables(member).isEmpty()
+                && new Roles(orm.graph().module()).fencedWrite(member).isEmpty()) {
+            found.removeIf(write -> write.reach().table().hasEpochColumn());
+        }
         boolean isRepository = orm.isRepository(member.className());
         Stream.concat(usesOwnFence(member) ? Stream.empty() : strings(body), derived(body))
                 .filter(table -> !table.hasEpochColumn() || nonJobTables(member).contains(table))

@@ -50,7 +50,11 @@ public final class ProgramIndex {
 
         /** Whether it is an interface, or a class in the sources that is declared abstract. */
         public boolean isAbstract() {
-            Matcher modifier = CLASS_MODIFIER.matcher(file.written(type.span()));
+            Matcher modifier = CLASS_MODIFIER
+                    .matcher(file.text())
+                    .region(
+                            Math.min(type.span().start(), file.text().length()),
+                            Math.min(type.span().end(), file.text().length()));
             return type.kind() == TypeDeclaration.Kind.INTERFACE || (modifier.find() && modifier.group(1) != null);
         }
 
