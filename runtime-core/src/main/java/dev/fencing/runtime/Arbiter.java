@@ -149,7 +149,7 @@ public final class Arbiter {
      * @return the claim, or empty if the job is held, locked, finished, not yet due or missing
      */
     public Optional<Claim> claim(JobId job, String worker, Duration lease) throws SQLException {
-        return claimer().claimOne(ClaimRequest.ofJob(job, worker, micros(lease), false), lease);
+        return claimer().claimOne(ClaimRequest.ofJob(job, worker, micros(lease), Optional.empty()), lease);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.fencing.runtime;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -13,6 +14,7 @@ import java.util.Optional;
  *     {@link ClaimScanCursor}
  * @param done if present, the token of a job to complete first; if the completion is refused, nothing is claimed
  * @param mayTakeOver if false, a dialect may ignore a job whose lease has expired, to save round trips
+ * @param minInterval for a named lease, how long after this claim a success keeps the name taken; otherwise empty
  */
 record ClaimRequest(
         Optional<JobId> job,
@@ -23,9 +25,9 @@ record ClaimRequest(
         Optional<FencingToken> done,
         JobFilter filter,
         boolean mayTakeOver,
-        boolean isNamedLease) {
+        Optional<Duration> minInterval) {
 
-    static ClaimRequest ofJob(JobId job, String worker, long leaseMicros, boolean isNamedLease) {
+    static ClaimRequest ofJob(JobId job, String worker, long leaseMicros, Optional<Duration> minInterval) {
         return new ClaimRequest(
                 Optional.of(job),
                 1,
@@ -35,27 +37,46 @@ record ClaimRequest(
                 Optional.empty(),
                 JobFilter.NONE,
                 false,
-                isNamedLease);
+                minInterval);
     }
 
     static ClaimRequest ofDue(
             int limit, String worker, long leaseMicros, Optional<Instant> scanStart, JobFilter filter) {
         return new ClaimRequest(
-                Optional.empty(), limit, worker, leaseMicros, scanStart, Optional.empty(), filter, true, false);
+                Optional.empty(), limit, worker, leaseMicros, scanStart, Optional.empty(), filter, true, Optional.empty());
     }
 
     /** Returns a copy that scans the queue from its beginning. */
     ClaimRequest fromBeginning(int newLimit) {
         return new ClaimRequest(
-                job, newLimit, worker, leaseMicros, Optional.empty(), done, filter, mayTakeOver, isNamedLease);
+                job, newLimit, worker, leaseMicros, Optional.empty(), done, filter, mayTakeOver, minInterval);
     }
 
     ClaimRequest completing(FencingToken token) {
         return new ClaimRequest(
-                job, limit, worker, leaseMicros, scanStart, Optional.of(token), filter, mayTakeOver, isNamedLease);
+                job, limit, worker, leaseMicros, scanStart, Optional.of(token), filter, mayTakeOver, minInterval);
     }
 
     ClaimRequest takingOver() {
-        return new ClaimRequest(job, limit, worker, leaseMicros, scanStart, done, filter, true, isNamedLease);
+        return new ClaimRequest(job, limit, worker, leaseMicros, scanStart, done, filter, true, minInterval);
+    }
+
+    boolean isNamedLease() {
+        return minInterval.isPresent();
+    }
+
+    /** Whether the claim stores its time as the due time, to which a success adds the minimum interval. */
+    boolean recordsStart() {
+        return minInterval.filter(interval -> !interval.isZero()).isPresent();
+    }
+
+    /**
+     * Fills in a statement that claims by id: {@code {unclaimed}} tests the status, and {@code {start}} continues the
+     * assignments. A name, unlike a job, can be claimed again after it has ended.
+     */
+    String applyTo(String statement) {
+        return statement
+                .replace("{unclaimed}", isNamedLease() ? "IN ({pending}, {done}, {failed})" : "= {pending}")
+                .replace("{start}", recordsStart() ? ", {run_at} = {now}" : "");
     }
 }

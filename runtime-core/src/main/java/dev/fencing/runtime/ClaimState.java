@@ -45,6 +45,7 @@ final class ClaimState {
     private volatile Duration lease = Duration.ZERO;
     private volatile Deadline expiry = Deadline.after(Duration.ZERO);
     private volatile boolean isNamedLease;
+    private volatile Duration minInterval = Duration.ZERO;
     private volatile Optional<Route> route = Optional.empty();
     private final AtomicInteger snapshotTransactions = new AtomicInteger();
 
@@ -68,7 +69,13 @@ final class ClaimState {
         return isNamedLease;
     }
 
-    void markAsNamedLease() {
+    /** How long after the claim its completion keeps the name taken. */
+    Duration minInterval() {
+        return minInterval;
+    }
+
+    void markAsNamedLease(Duration interval) {
+        minInterval = interval;
         isNamedLease = true;
     }
 

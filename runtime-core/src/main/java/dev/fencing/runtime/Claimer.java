@@ -22,6 +22,11 @@ record Claimer(Arbiter arbiter, Epochs epochs, Acknowledger acknowledger, JobFil
         return claims.stream().findFirst();
     }
 
+    /** Claims one job only if a single attempt can, without waiting or creating its row. */
+    Optional<Claim> claimAtOnce(ClaimRequest request, Duration lease) throws SQLException {
+        return claim(request, lease).stream().findFirst();
+    }
+
     List<Claim> claimDue(int limit, String worker, Duration lease) throws SQLException {
         Optional<Instant> scanStart = sweepAndGetScanStart();
         ClaimRequest request = ClaimRequest.ofDue(limit, worker, Arbiter.micros(lease), scanStart, filter);
@@ -95,9 +100,8 @@ record Claimer(Arbiter arbiter, Epochs epochs, Acknowledger acknowledger, JobFil
                 .map(row -> new Claim(epochs.token(row.job(), row.epoch()), lease, deadline, Optional.of(arbiter)))
                 .toList();
         claims.forEach(claim -> claim.token().state().route(route.get(0)));
-        if (request.isNamedLease()) {
-            claims.forEach(claim -> claim.token().state().markAsNamedLease());
-        }
+        request.minInterval()
+                .ifPresent(interval -> claims.forEach(claim -> claim.token().state().markAsNamedLease(interval)));
         claims.forEach(claim -> arbiter.listener().claimed(claim.token()));
         return claims;
     }

@@ -39,7 +39,12 @@ sealed interface Dialect permits PostgreSql, MariaDb, H2 {
     String now();
 
     /** Returns the SQL expression for the current time plus a number of microseconds, which is its one parameter. */
-    String later();
+    default String later() {
+        return after(now());
+    }
+
+    /** Returns the SQL expression for a time plus a number of microseconds, which is its one parameter. */
+    String after(String time);
 
     /**
      * Returns {@link #now()} in a form that is evaluated once per statement, so that a comparison such as <code>
@@ -47,9 +52,13 @@ sealed interface Dialect permits PostgreSql, MariaDb, H2 {
      */
     String scanTime();
 
-    /** Replaces {@code {now}} by {@link #scanTime()} and {@code {later}} by {@link #later()}. */
+    /**
+     * Replaces {@code {now}} by {@link #scanTime()} and {@code {later}} by {@link #later()}. {@code {after}(column)}
+     * adds microseconds to a column's time.
+     */
     default String withClock(String statement) {
-        return statement.replace("{now}", scanTime()).replace("{later}", later());
+        String sql = statement.replace("{now}", scanTime()).replace("{later}", later());
+        return sql.contains("{after}") ? sql.replaceAll("\\{after}\\(([^)]*)\\)", after("$1")) : sql;
     }
 
     /** Returns the dialect adjusted to the column types of a job table. */

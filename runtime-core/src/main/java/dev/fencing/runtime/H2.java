@@ -25,8 +25,8 @@ final class H2 implements Dialect, Sessions {
               FROM FINAL TABLE (
                 UPDATE {jobs}
                    SET {status} = {claimed}, {worker} = ?, {epoch} = {epoch} + 1,
-                       {lease} = DATEADD(MICROSECOND, ?, CURRENT_TIMESTAMP)
-                 WHERE {id} = ? AND {status} = {pending} AND {run_at} <= CURRENT_TIMESTAMP)
+                       {lease} = DATEADD(MICROSECOND, ?, CURRENT_TIMESTAMP){start}
+                 WHERE {id} = ? AND {status} {unclaimed} AND {run_at} <= CURRENT_TIMESTAMP)
             """;
 
     @Override
@@ -35,8 +35,8 @@ final class H2 implements Dialect, Sessions {
     }
 
     @Override
-    public String later() {
-        return "DATEADD(MICROSECOND, ?, CURRENT_TIMESTAMP)";
+    public String after(String time) {
+        return "DATEADD(MICROSECOND, ?, " + time + ")";
     }
 
     @Override
@@ -70,7 +70,8 @@ final class H2 implements Dialect, Sessions {
             return new LockThenClaim(this, jobs, request).run(connection);
         }
         Object job = bindable(request.job().orElseThrow().value());
-        return Jdbc.claimed(connection, jobs.sql(CLAIM_ONE), request.worker(), request.leaseMicros(), job);
+        String sql = withClock(jobs.sql(request.applyTo(CLAIM_ONE)));
+        return Jdbc.claimed(connection, sql, request.worker(), request.leaseMicros(), job);
     }
 
     @Override

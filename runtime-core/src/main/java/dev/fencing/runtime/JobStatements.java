@@ -1,5 +1,6 @@
 package dev.fencing.runtime;
 
+import java.util.concurrent.TimeUnit;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -33,7 +34,10 @@ final class JobStatements {
     private static final String ENQUEUE = """
             INSERT INTO {jobs} ({id}, {status}, {run_at}, {epoch}) VALUES (?, {pending}, {later}, 0)
             """;
-    private static final String POSTPONE = "UPDATE {jobs} SET {run_at} = {later}" + HELD;
+    /** Completes a run of a named lease and starts its minimum interval. The claim has stored its start as run_at. */
+    private static final String SUCCEED =
+            "UPDATE {jobs} SET {status} = {done}, {lease} = NULL, {run_at} = {after}({run_at})" + HELD;
+
     private static final String REOPEN = """
             UPDATE {jobs} SET {status} = {pending}
              WHERE {id} = ? AND {status} IN ({done}, {failed}) AND {run_at} <= {now}
@@ -91,11 +95,6 @@ final class JobStatements {
         return readState(connection, token, "", 0);
     }
 
-    /** Sets the due time of a claimed job, which delays its next claim. A takeover ignores the due time. */
-    Acknowledgement postpone(Connection connection, FencingToken token, long delayMicros) throws SQLException {
-        return acknowledge(connection, POSTPONE, token, delayMicros);
-    }
-
     /** Makes a done or failed job pending again, if it is due. It keeps its epoch. */
     void reopen(Connection connection, JobId job) throws SQLException {
         Jdbc.update(connection, sql(REOPEN), dialect.bindable(job.value()));
@@ -104,6 +103,13 @@ final class JobStatements {
     Acknowledgement acknowledge(Connection connection, String statement, FencingToken token, Object... leadingValues)
             throws SQLException {
         epochs.requireOwn(token);
+        if (startsInterval(statement, token)) {
+            return acknowledge(
+                    connection,
+                    SUCCEED,
+                    token,
+                    TimeUnit.MICROSECONDS.convert(token.state().minInterval()));
+        }
         String sql = sql(statement);
         Object[] parameters = parameters(token, leadingValues);
         if (Jdbc.update(connection, sql, parameters) == 1) {
@@ -137,6 +143,13 @@ final class JobStatements {
     /** Acknowledges many claims as one batch, in the connection's transaction. */
     List<Acknowledgement> acknowledgeAll(Connection connection, String statement, List<FencingToken> tokens)
             throws SQLException {
+        if (tokens.stream().anyMatch(token -> startsInterval(statement, token))) {
+            List<Acknowledgement> answers = new ArrayList<>();
+            for (FencingToken token : tokens) {
+                answers.add(acknowledge(connection, statement, token));
+            }
+            return answers;
+        }
         int[] counts;
         try (PreparedStatement batch = connection.prepareStatement(sql(statement))) {
             for (FencingToken token : tokens) {
@@ -206,6 +219,10 @@ final class JobStatements {
                 return row.next() ? Optional.of(row.getString(2)) : Optional.empty();
             }
         }
+    }
+
+    private static boolean startsInterval(String statement, FencingToken token) {
+        return statement.equals(COMPLETE) && !token.state().minInterval().isZero();
     }
 
     private Object[] parameters(FencingToken token, Object... leadingValues) {

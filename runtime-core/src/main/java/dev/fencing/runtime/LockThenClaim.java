@@ -16,7 +16,7 @@ final class LockThenClaim {
             SELECT {id}, {epoch}, CASE WHEN {status} = {claimed} THEN {epoch} END
               FROM {jobs}
              WHERE {id} = ?
-               AND ({status} = {pending} AND {run_at} <= {now} OR {status} = {claimed} AND {lease} < {now})
+               AND ({status} {unclaimed} AND {run_at} <= {now} OR {status} = {claimed} AND {lease} < {now})
                FOR UPDATE SKIP LOCKED
             """;
 
@@ -40,13 +40,13 @@ final class LockThenClaim {
 
     private static final String CLAIM_WITH_JOB_COUNTER = """
             UPDATE {jobs}
-               SET {status} = {claimed}, {worker} = ?, {epoch} = {epoch} + 1, {lease} = {later}
+               SET {status} = {claimed}, {worker} = ?, {epoch} = {epoch} + 1, {lease} = {later}{start}
              WHERE {id} IN (%s)
             """;
 
     private static final String CLAIM_WITH_SHARED_COUNTER = """
             UPDATE {jobs}
-               SET {status} = {claimed}, {worker} = ?, {lease} = {later}, {epoch} = ?
+               SET {status} = {claimed}, {worker} = ?, {lease} = {later}, {epoch} = ?{start}
              WHERE {id} = ?
             """;
 
@@ -134,6 +134,6 @@ final class LockThenClaim {
     }
 
     private String sql(String statement, int limit) {
-        return dialect.withClock(request.filter().applyTo(jobs.sql(statement, limit)));
+        return dialect.withClock(request.filter().applyTo(jobs.sql(request.applyTo(statement), limit)));
     }
 }

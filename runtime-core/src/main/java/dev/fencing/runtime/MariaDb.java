@@ -32,8 +32,8 @@ final class MariaDb implements Dialect {
             UPDATE (SELECT {id} AS job FROM {jobs} WHERE {id} = ? LIMIT 1 FOR UPDATE SKIP LOCKED) AS free
               STRAIGHT_JOIN {jobs} AS j ON j.{id} = free.job
                SET j.{status} = {claimed}, j.{worker} = ?, j.{epoch} = LAST_INSERT_ID(j.{epoch} + 1),
-                   j.{lease} = {later}
-             WHERE j.{status} = {pending} AND j.{run_at} <= {now}
+                   j.{lease} = {later}{start}
+             WHERE j.{status} {unclaimed} AND j.{run_at} <= {now}
             """;
 
     private static final String ACTIVE_TRANSACTION = "25001";
@@ -109,8 +109,8 @@ final class MariaDb implements Dialect {
     }
 
     @Override
-    public String later() {
-        return "CURRENT_TIMESTAMP(6) + INTERVAL ? MICROSECOND";
+    public String after(String time) {
+        return time + " + INTERVAL ? MICROSECOND";
     }
 
     @Override
@@ -142,7 +142,7 @@ final class MariaDb implements Dialect {
             return new LockThenClaim(this, jobs, request).run(connection);
         }
         JobId job = request.job().orElseThrow();
-        String sql = withClock(jobs.sql(CLAIM_ONE));
+        String sql = withClock(jobs.sql(request.applyTo(CLAIM_ONE)));
         try (PreparedStatement statement = connection.prepareStatement(sql, Statement.RETURN_GENERATED_KEYS)) {
             Jdbc.bind(statement, bindable(job.value()), request.worker(), request.leaseMicros());
             if (statement.executeUpdate() == 0) {

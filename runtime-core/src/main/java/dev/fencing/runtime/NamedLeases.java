@@ -52,7 +52,7 @@ public final class NamedLeases {
     /**
      * Returns a copy whose {@link #runIfFree} keeps a name taken for this long after it was acquired, by the database's
      * clock, even if the task ends sooner. Only a run that succeeds counts: the name is free at once if the task
-     * throws, and when the lease expires if its worker dies.
+     * throws, fails or releases it, and when the lease expires if its worker dies.
      *
      * @throws IllegalArgumentException if the duration is negative
      */
@@ -74,10 +74,7 @@ public final class NamedLeases {
      */
     @CheckReturnValue
     public Optional<Claim> tryAcquire(String name, String worker, Duration lease) throws SQLException {
-        JobId id = JobId.of(name);
-        ClaimRequest request = ClaimRequest.ofJob(id, worker, Arbiter.micros(lease), true);
-        Jdbc.inOwnStatement(arbiter.dataSource(), connection -> prepare(connection, id));
-        return arbiter.claimer().claimOne(request, lease);
+        return acquire(name, worker, lease, Duration.ZERO);
     }
 
     /**
@@ -88,13 +85,12 @@ public final class NamedLeases {
      * @throws Exception as {@link LeaseKeeper#run}
      */
     public boolean runIfFree(String name, String worker, Duration lease, Task task) throws Exception {
-        Optional<Claim> claim = tryAcquire(name, worker, lease);
+        Optional<Claim> claim = acquire(name, worker, lease, minInterval);
         if (claim.isEmpty()) {
             return false;
         }
         FencingToken token = claim.get().token();
         try {
-            startInterval(token);
             return keeper.runWithin(claim.get(), maxRunTime, execution -> {
                 task.run(execution);
                 return true;
@@ -102,8 +98,7 @@ public final class NamedLeases {
         } catch (Exception | Error failure) {
             try {
                 // The result is ignored: a refusal means that the name is already free or has a new holder.
-                Acknowledgement unused =
-                        minInterval.isZero() ? arbiter.release(token) : arbiter.retryLater(token, Duration.ZERO);
+                Acknowledgement unused = arbiter.release(token);
             } catch (SQLException | RuntimeException e) {
                 failure.addSuppressed(e);
             }
@@ -121,18 +116,16 @@ public final class NamedLeases {
         return arbiter.status(JobId.of(name)).filter(arbiter.jobs()::isDone).isPresent();
     }
 
-    /**
-     * Sets the row's due time to the end of the minimum interval. Completing the run keeps that time, so the name stays
-     * taken until then. If the run fails, {@link #runIfFree} resets it.
-     */
-    private void startInterval(FencingToken token) throws SQLException {
-        if (!minInterval.isZero()) {
-            long micros = TimeUnit.MICROSECONDS.convert(minInterval);
-            Jdbc.inOwnStatement(
-                            arbiter.dataSource(),
-                            connection -> arbiter.statements().postpone(connection, token, micros))
-                    .orThrow();
+    /** A name that is free takes one statement. Otherwise its row may be missing, locked, or due for a takeover. */
+    private Optional<Claim> acquire(String name, String worker, Duration lease, Duration interval) throws SQLException {
+        JobId id = JobId.of(name);
+        ClaimRequest request = ClaimRequest.ofJob(id, worker, Arbiter.micros(lease), Optional.of(interval));
+        Optional<Claim> claim = arbiter.claimer().claimAtOnce(request, lease);
+        if (claim.isPresent()) {
+            return claim;
         }
+        Jdbc.inOwnStatement(arbiter.dataSource(), connection -> prepare(connection, id));
+        return arbiter.claimer().claimOne(request, lease);
     }
 
     /** Creates the name's row if it is missing, or makes it pending again if its last run has ended and it is due. */

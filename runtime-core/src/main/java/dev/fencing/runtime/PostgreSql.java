@@ -31,13 +31,13 @@ final class PostgreSql implements Dialect {
                 SELECT {id} AS job, CASE WHEN {status} = {claimed} THEN {epoch} END AS replaced
                   FROM {jobs}
                  WHERE {id} = ?
-                   AND (CONCAT({status}, '') = {pending} AND {run_at} <= clock_timestamp()
+                   AND (CONCAT({status}, '') {unclaimed} AND {run_at} <= clock_timestamp()
                         OR CONCAT({status}, '') = {claimed} AND {lease} < clock_timestamp())
                    FOR NO KEY UPDATE SKIP LOCKED
             )
             UPDATE {jobs} AS j
                SET {status} = {claimed}, {worker} = ?, {epoch} = {next epoch},
-                   {lease} = clock_timestamp() + ? * INTERVAL '1 microsecond'
+                   {lease} = clock_timestamp() + ? * INTERVAL '1 microsecond'{start}
               FROM {free}
              WHERE j.{id} = free.job
             RETURNING j.{id}, j.{epoch}, free.replaced, CAST(NULL AS timestamptz), current_schema()
@@ -129,7 +129,12 @@ final class PostgreSql implements Dialect {
      */
     @Override
     public String later() {
-        return "statement_timestamp() + ? * INTERVAL '1 microsecond'";
+        return after("statement_timestamp()");
+    }
+
+    @Override
+    public String after(String time) {
+        return time + " + ? * INTERVAL '1 microsecond'";
     }
 
     @Override
@@ -178,7 +183,7 @@ final class PostgreSql implements Dialect {
                     ? claimDue(connection, jobs, request, nextEpoch, free)
                     : Jdbc.claimed(
                             connection,
-                            jobs.sql(withNextEpoch(CLAIM_ONE, nextEpoch, free)),
+                            withClock(jobs.sql(withNextEpoch(request.applyTo(CLAIM_ONE), nextEpoch, free))),
                             bindable(request.job().get().value()),
                             request.worker(),
                             request.leaseMicros());

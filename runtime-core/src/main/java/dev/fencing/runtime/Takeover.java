@@ -75,7 +75,8 @@ final class Takeover {
         }
         ClaimMark stale =
                 new ClaimMark(jobs, claimed.job(), claimed.replacedEpoch().getAsLong());
-        if (request.isNamedLease() && !dialect.sessions().recordsOutcomes()) {
+        // The record would replace the start of the run, from which a minimum interval counts.
+        if (request.isNamedLease() && !request.recordsStart() && !dialect.sessions().recordsOutcomes()) {
             expired.recordTakeover(connection, stale);
         }
         sessions.end(connection, stale);

@@ -1,5 +1,6 @@
 package dev.fencing.runtime;
 
+import javax.sql.DataSource;
 import static dev.fencing.runtime.JobService.MINUTE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -74,6 +75,47 @@ class NamedLeasesTest {
             assertThat(leases.isDone("bonus")).isTrue();
             assertThat(service.number("SELECT lease_epoch FROM fencing_lease")).isEqualTo(3);
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRunThatEndsInAnyOtherWayLeavesTheNameFree(TestDatabase database) throws Exception {
+        JobService service = JobService.withShippedTables(database);
+        Arbiter arbiter = Arbiter.of(service.dataSource, JobTable.of("fencing_lease"));
+        try (LeaseKeeper keeper = LeaseKeeper.of(arbiter)) {
+            NamedLeases leases = NamedLeases.of(keeper).withMinInterval(Duration.ofDays(7));
+            assertThat(leases.runIfFree("refund", "w", MINUTE, Execution::fail)).isTrue();
+            assertThat(leases.runIfFree("refund", "w", MINUTE, Execution::release)).isTrue();
+            assertThatThrownBy(() -> leases.runIfFree("refund", "w", MINUTE, execution -> {
+                        service.execute("UPDATE fencing_lease SET lease_expires_at = '2001-01-01 00:00:00'");
+                        assertThat(arbiter.rescue()).isOne();
+                    }))
+                    .isInstanceOf(FencedOutException.class);
+            assertThatThrownBy(() -> leases.runIfFree("refund", "w", MINUTE, execution -> EpochReset.of(arbiter).runAll()))
+                    .isInstanceOf(FencedOutException.class);
+
+            assertThat(leases.runIfFree("refund", "w", MINUTE, execution -> {})).isTrue();
+            assertThat(leases.runIfFree("refund", "w", MINUTE, execution -> {})).isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRunUnderAKnownNameWritesTheLeaseTwice(TestDatabase database) throws Exception {
+        JobService service = JobService.withShippedTables(database);
+        List<String> sent = new CopyOnWriteArrayList<>();
+        DataSource recorded = Intercepted.of(service.dataSource, (connection, sql, call) -> {
+            sent.add(sql);
+            return call.proceed();
+        });
+        try (LeaseKeeper keeper = LeaseKeeper.of(Arbiter.of(recorded, JobTable.of("fencing_lease")))) {
+            NamedLeases leases = NamedLeases.of(keeper).withMinInterval(Duration.ofNanos(1000));
+            for (int run = 0; run < 2; run++) {
+                sent.clear();
+                assertThat(leases.runIfFree("report", "w", MINUTE, execution -> {})).isTrue();
+            }
+        }
+        assertThat(sent).filteredOn(sql -> sql.contains("fencing_lease")).hasSize(2);
     }
 
     @ParameterizedTest
