@@ -54,10 +54,10 @@ sealed interface Dialect permits PostgreSql, MariaDb, H2 {
 
     /**
      * Replaces {@code {now}} by {@link #scanTime()} and {@code {later}} by {@link #later()}. {@code {after}(column)}
-     * adds microseconds to a column's time.
+     * adds microseconds to a column's time, and {@code {time}} is a parameter that holds a time.
      */
     default String withClock(String statement) {
-        String sql = statement.replace("{now}", scanTime()).replace("{later}", later());
+        String sql = statement.replace("{now}", scanTime()).replace("{later}", later()).replace("{time}", "?");
         return sql.contains("{after}") ? sql.replaceAll("\\{after}\\(([^)]*)\\)", after("$1")) : sql;
     }
 

@@ -64,17 +64,21 @@ record ExpiredClaims(Dialect dialect, JobTable jobs) {
      * record is a due time in the past, hashed from the old epoch, because later claims overwrite every other column.
      */
     void recordTakeover(Connection connection, ClaimMark claim) throws SQLException {
-        Jdbc.update(connection, jobs.sql("UPDATE {jobs} SET {run_at} = ? WHERE {id} = ?"), record(claim), id(claim));
+        String sql = dialect.withClock(jobs.sql("UPDATE {jobs} SET {run_at} = {time} WHERE {id} = ?"));
+        Jdbc.update(connection, sql, record(claim), id(claim));
     }
 
     boolean isTakeoverRecorded(Connection connection, ClaimMark claim) throws SQLException {
-        String sql = jobs.sql("SELECT 1 FROM {jobs} WHERE {run_at} = ? AND {id} = ?");
+        String sql = dialect.withClock(jobs.sql("SELECT 1 FROM {jobs} WHERE {run_at} = {time} AND {id} = ?"));
         return Jdbc.exists(connection, sql, record(claim), id(claim));
     }
 
+    static Instant recordedTime(ClaimMark claim) {
+        return RECORD_START.plusSeconds(Math.floorMod(claim.key("takeover " + claim.epoch()), RECORD_SECONDS));
+    }
+
     private Object record(ClaimMark claim) {
-        long seconds = Math.floorMod(claim.key("takeover " + claim.epoch()), RECORD_SECONDS);
-        return dialect.bindable(RECORD_START.plusSeconds(seconds));
+        return dialect.bindable(recordedTime(claim));
     }
 
     private List<ClaimMark> select(Connection connection, JobFilter filter, int limit, String lock)

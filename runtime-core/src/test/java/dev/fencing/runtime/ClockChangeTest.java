@@ -1,5 +1,7 @@
 package dev.fencing.runtime;
 
+import java.time.ZoneOffset;
+import java.sql.Timestamp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -70,6 +72,34 @@ class ClockChangeTest {
 
             assertThat(Arbiter.of(session, JobTable.of("jobs")).claimDue(1, "w", LEASE))
                     .hasSize(1);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MARIADB", "MYSQL_DRIVER"})
+    void aTakeoverIsRecordedEvenIfItsTimeDoesNotExistInTheSessionsZone(TestDatabase database) throws Exception {
+        JobService service = JobService.withShippedTables(database);
+        JobTable table = JobTable.of("fencing_lease");
+        ClaimMark first = new ClaimMark(table, JobId.of("report"), 1);
+        // The driver sends the time as the JVM's local time. Let the session's clocks skip the hour around it.
+        long skipped = Timestamp.from(ExpiredClaims.recordedTime(first)).toLocalDateTime().toEpochSecond(ZoneOffset.UTC);
+        service.execute("REPLACE INTO mysql.time_zone VALUES (2, 'N')");
+        service.execute("REPLACE INTO mysql.time_zone_name VALUES ('Test/Gap', 2)");
+        service.execute("REPLACE INTO mysql.time_zone_transition_type VALUES (2, 0, 0, 0, 'A'), (2, 1, 3600, 1, 'B')");
+        service.execute("REPLACE INTO mysql.time_zone_transition VALUES (2, 1, 0), (2, " + (skipped - 1800) + ", 1)");
+        try (HikariDataSource sessions = service.pool(3)) {
+            sessions.setConnectionInitSql("SET time_zone = 'Test/Gap'");
+            Arbiter arbiter = Arbiter.of(sessions, table);
+            try (LeaseKeeper keeper = LeaseKeeper.of(arbiter)) {
+                NamedLeases leases = NamedLeases.of(keeper);
+                assertThat(leases.tryAcquire("report", "a", LEASE)).isPresent();
+                service.execute("UPDATE fencing_lease SET lease_expires_at = '2001-01-01 00:00:00'");
+
+                assertThat(leases.tryAcquire("report", "b", LEASE)).isPresent();
+                boolean isRecorded = Jdbc.inOwnStatement(
+                        sessions, connection -> arbiter.takeover().expired().isTakeoverRecorded(connection, first));
+                assertThat(isRecorded).isTrue();
+            }
         }
     }
 
