@@ -19,7 +19,7 @@ public final class FencingToken {
 
     FencingToken(EpochCounter counter, JobId jobId, long epoch) {
         if (epoch < 1) {
-            throw new IllegalArgumentException("The claim of job " + jobId + " returned epoch " + epoch
+            throw new IllegalArgumentException("The claim of job " + jobId.printable() + " returned epoch " + epoch
                     + ", but epochs start at 1. Check for manual changes to the epoch column.");
         }
         this.counter = Objects.requireNonNull(counter);
@@ -76,6 +76,6 @@ public final class FencingToken {
     @Override
     public String toString() {
         String counterName = counter instanceof EpochCounter.PerJob own ? own.table() : counter.toString();
-        return "job " + jobId + " at epoch " + epoch + " of " + counterName;
+        return "job " + jobId.printable() + " at epoch " + epoch + " of " + counterName;
     }
 }

@@ -1,5 +1,6 @@
 package dev.fencing.runtime;
 
+import java.nio.charset.StandardCharsets;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.UUID;
@@ -18,6 +19,11 @@ public record JobId(Object value) {
         if (!isText && !(value instanceof Long) && !(value instanceof UUID)) {
             throw new IllegalArgumentException("A job id must be a long, a UUID or a non-empty string, not " + value
                     + " of " + value.getClass() + ".");
+        }
+        // Drivers send half of a surrogate pair as '?', which would be another job's id.
+        if (value instanceof String text && !StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
+            throw new IllegalArgumentException("The job id " + printable(text)
+                    + " contains half of a surrogate pair. Do not cut text in the middle of a character.");
         }
     }
 
@@ -47,6 +53,23 @@ public record JobId(Object value) {
     /** Returns the id for a UUID key. */
     public static JobId of(UUID value) {
         return new JobId(value);
+    }
+
+    /** Returns the key for a log or message, with control characters such as line breaks written as escapes. */
+    public String printable() {
+        return printable(toString());
+    }
+
+    private static String printable(String text) {
+        StringBuilder printed = new StringBuilder();
+        text.codePoints().forEach(point -> {
+            switch (Character.getType(point)) {
+                case Character.CONTROL, Character.SURROGATE, Character.LINE_SEPARATOR, Character.PARAGRAPH_SEPARATOR ->
+                    printed.append(String.format("\\u%04x", point));
+                default -> printed.appendCodePoint(point);
+            }
+        });
+        return printed.toString();
     }
 
     /** Returns the key as a string. */

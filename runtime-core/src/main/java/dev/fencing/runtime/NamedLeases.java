@@ -1,5 +1,7 @@
 package dev.fencing.runtime;
 
+import org.jspecify.annotations.Nullable;
+import java.sql.SQLDataException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -20,6 +22,8 @@ import java.util.concurrent.TimeUnit;
  * delay. Thread-safe.
  */
 public final class NamedLeases {
+
+    private static final String VALUE_TOO_LONG = "22001";
 
     private final LeaseKeeper keeper;
     private final Arbiter arbiter;
@@ -133,11 +137,31 @@ public final class NamedLeases {
         JobStatements statements = arbiter.statements();
         Optional<String> status = statements.status(connection, id);
         if (status.isEmpty()) {
-            statements.enqueueIfAbsent(connection, id);
+            create(connection, id);
         } else if (arbiter.jobs().isEnded(status.get())) {
             statements.reopen(connection, id);
         }
         return id;
+    }
+
+    private void create(Connection connection, JobId id) throws SQLException {
+        try {
+            arbiter.statements().enqueueIfAbsent(connection, id);
+        } catch (SQLException e) {
+            throw VALUE_TOO_LONG.equals(e.getSQLState()) ? tooLong(id, e) : e;
+        }
+        // A database may cut the name instead of refusing it. Every call would then find the name taken.
+        if (arbiter.statements().status(connection, id).isEmpty()) {
+            throw tooLong(id, null);
+        }
+    }
+
+    private SQLException tooLong(JobId id, @Nullable SQLException cause) {
+        return new SQLDataException(
+                "The name " + id.printable() + " has " + id.toString().length() + " characters and does not fit into "
+                        + arbiter.jobs() + "." + arbiter.jobs().idColumn() + ". Shorten the name, or widen the column.",
+                VALUE_TOO_LONG,
+                cause);
     }
 
     /** The work to do under a named lease. */

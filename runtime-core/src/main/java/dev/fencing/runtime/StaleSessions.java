@@ -103,7 +103,7 @@ final class StaleSessions {
         LOGGER.log(
                 Level.WARNING,
                 "Ended database session " + session + ", which was in a transaction of the expired claim of job "
-                        + claim.job() + " of " + jobs + ".");
+                        + claim.job().printable() + " of " + jobs + ".");
         listener.sessionEnded(new BlockingSession(jobs.name(), claim.job(), OptionalLong.of(session)));
     }
 
@@ -112,7 +112,7 @@ final class StaleSessions {
             BlockingSession session = new BlockingSession(jobs.name(), claim.job(), id);
             LOGGER.log(
                     Level.WARNING,
-                    "Database session " + session.name() + " may block job " + claim.job() + " of " + jobs + ": "
+                    "Database session " + session.name() + " may block job " + claim.job().printable() + " of " + jobs + ": "
                             + reason + ". End that session or its worker.");
             listener.takeoverBlocked(session);
         }

@@ -120,6 +120,23 @@ class NamedLeasesTest {
 
     @ParameterizedTest
     @EnumSource
+    void aNameThatCannotBeStoredIsRefusedAndLineBreaksAreNotPrinted(TestDatabase database) throws Exception {
+        JobService service = JobService.withShippedTables(database);
+        try (LeaseKeeper keeper = LeaseKeeper.of(Arbiter.of(service.dataSource, JobTable.of("fencing_lease")))) {
+            NamedLeases leases = NamedLeases.of(keeper);
+            for (String name : List.of("x".repeat(201), "x".repeat(200) + " ")) {
+                assertThatThrownBy(() -> leases.tryAcquire(name, "w", MINUTE))
+                        .hasMessageContaining("has 201 characters and does not fit into fencing_lease.id");
+            }
+            assertThatThrownBy(() -> leases.tryAcquire("a\ud83d", "w", MINUTE)).hasMessageContaining("surrogate");
+
+            assertThat(leases.tryAcquire("a\nb", "w", MINUTE).orElseThrow().token().toString())
+                    .startsWith("job a\\u000ab at");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void theMinimumIntervalCountsFromTheStart(TestDatabase database) throws Exception {
         JobService service = JobService.withShippedTables(database);
         try (LeaseKeeper keeper = LeaseKeeper.of(Arbiter.of(service.dataSource, JobTable.of("fencing_lease")))) {

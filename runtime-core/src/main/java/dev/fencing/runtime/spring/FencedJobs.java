@@ -1,5 +1,6 @@
 package dev.fencing.runtime.spring;
 
+import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.CurrentJob;
 import dev.fencing.runtime.Execution;
 import dev.fencing.runtime.ExecutionCancelledException;
@@ -104,7 +105,7 @@ public final class FencedJobs {
      */
     public <X extends Exception> boolean executeFencedIfFree(String name, Task<X> task) throws X {
         if (!transactions.isWrapped()) {
-            throw new IllegalStateException("The commits of the job " + name + " cannot be fenced, because its pool is"
+            throw new IllegalStateException("The commits of the job " + JobId.of(name).printable() + " cannot be fenced, because its pool is"
                     + " not wrapped. " + FencedTransactions.WRAP_THE_POOL);
         }
         FencedTransactions.requireNoTransaction();

@@ -1,5 +1,6 @@
 package dev.fencing.runtime.spring;
 
+import dev.fencing.runtime.JobId;
 import java.lang.reflect.Method;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.sql.SQLException;
@@ -55,7 +56,7 @@ final class JobInterceptor implements MethodInterceptor {
         if (!skips) {
             throw new LeaseTakenException(name);
         }
-        LOGGER.debug(() -> "Skipped the job " + name + ", because its name is taken.");
+        LOGGER.debug(() -> "Skipped the job " + JobId.of(name).printable() + ", because its name is taken.");
         return job.skippedResult();
     }
 
