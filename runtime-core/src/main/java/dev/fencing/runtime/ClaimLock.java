@@ -37,6 +37,20 @@ final class ClaimLock {
         }
     }
 
+    /**
+     * Returns only if the row still shows that the transaction has ended the job.
+     *
+     * @throws FencedOutException if a rescue or a newer claim has changed the row instead
+     */
+    void requireEnded(Connection transaction, ClaimState.Uncommitted ending) throws SQLException {
+        Acknowledgement state = arbiter.statements().confirm(transaction, token);
+        boolean isEnded = state instanceof Acknowledgement.NotHeld notHeld
+                && (!ending.isFinal() || arbiter.jobs().isEnded(notHeld.status()));
+        if (!isEnded) {
+            throw FencedOutException.by(state);
+        }
+    }
+
     void forget() {
         token.state().rowLockers().remove(this);
     }

@@ -160,6 +160,16 @@ sealed interface Dialect permits PostgreSql, MariaDb, H2 {
      */
     Optional<String> forgetfulCommits();
 
+    /** Returns a query for the server's version if it is another engine that speaks this database's protocol. */
+    default Optional<String> imitation() {
+        return Optional.empty();
+    }
+
+    /** Returns a query for the session's role if it has changed to one that cannot end its user's sessions. */
+    default Optional<String> roleThatCannotEndSessions() {
+        return Optional.empty();
+    }
+
     /** Locks a shared counter until the transaction ends, advances it to at least this epoch, and returns its value. */
     long moveSharedCounter(Connection connection, JobTable jobs, long atLeast) throws SQLException;
 

@@ -256,6 +256,15 @@ final class MariaDb implements Dialect {
         return Optional.empty();
     }
 
+    /** Vendors append their own names to MySQL's version too, so only engines that are known to differ are found. */
+    @Override
+    public Optional<String> imitation() {
+        return Optional.of("""
+                SELECT v FROM (SELECT CONCAT(VERSION(), ' ', @@version_comment) AS v) AS server
+                 WHERE LOWER(v) REGEXP 'tidb|vitess|oceanbase|singlestore|memsql|doris|starrocks|dolt|xpand'
+                """);
+    }
+
     @Override
     public Optional<String> forgetfulCommits() {
         return Optional.of("SELECT 'innodb_flush_log_at_trx_commit', @@innodb_flush_log_at_trx_commit"

@@ -312,6 +312,23 @@ final class PostgreSql implements Dialect {
                 """);
     }
 
+    /** PostgreSQL's version is a plain number. Its forks append to that, or describe themselves after it. */
+    @Override
+    public Optional<String> imitation() {
+        return Optional.of("""
+                SELECT v FROM (SELECT version() AS v) AS server
+                 WHERE v !~ '^PostgreSQL [1-9][0-9]+([.][0-9]+|[a-z]+[0-9]*)[ ,]' OR v ~* 'greenplum|cloudberry'
+                """);
+    }
+
+    @Override
+    public Optional<String> roleThatCannotEndSessions() {
+        return Optional.of("""
+                SELECT current_user
+                 WHERE NOT pg_has_role(session_user, 'USAGE') AND NOT pg_has_role('pg_signal_backend', 'USAGE')
+                """);
+    }
+
     @Override
     public Optional<String> forgetfulCommits() {
         return Optional.of(

@@ -38,8 +38,13 @@ public final class StartupCheck {
     @CheckReturnValue
     public static List<StartupFinding> run(DataSource writes, JobTable jobs, List<FencedRows> fenced)
             throws SQLException {
-        List<StartupFinding> findings =
-                new ArrayList<>(Jdbc.inOwnStatement(writes, connection -> checkTables(connection, jobs, fenced)));
+        List<StartupFinding> findings = new ArrayList<>(
+                Jdbc.inOwnStatement(writes, connection -> ServerCheck.run(connection, Dialect.of(connection))));
+        // Another engine may fail on the queries of the other checks, and that error would hide this finding.
+        if (findings.stream().anyMatch(StartupFinding.UntestedEngine.class::isInstance)) {
+            return List.copyOf(findings);
+        }
+        findings.addAll(Jdbc.inOwnStatement(writes, connection -> checkTables(connection, jobs, fenced)));
         // The test of update counts creates and uses a temporary table. It needs a single transaction, because
         // PgBouncer may run a second transaction in another session.
         findings.addAll(Jdbc.inOwnTransaction(

@@ -92,6 +92,24 @@ public sealed interface StartupFinding {
         }
     }
 
+    /** The driver repeats a transaction on a new connection without looking at the result of its claim check. */
+    record TransactionReplay() implements StartupFinding {
+        @Override
+        public String message() {
+            return "the driver replays a transaction after it reconnects, even one that a successor has ended:"
+                    + " switch off transactionReplay";
+        }
+    }
+
+    /** The server speaks the protocol of a supported database, but is another engine, whose locks may differ. */
+    record UntestedEngine(String version) implements StartupFinding {
+        @Override
+        public String message() {
+            return "the server (" + version + ") only passes for PostgreSQL or MySQL. The fence needs their row locks,"
+                    + " and takeovers their advisory locks: use a supported database";
+        }
+    }
+
     /** Returns a description of the problem and its fix. */
     String message();
 }

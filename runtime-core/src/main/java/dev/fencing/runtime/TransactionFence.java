@@ -152,7 +152,7 @@ public final class TransactionFence {
             } else {
                 pendingCheck.close();
             }
-            testConnection();
+            checkAgainIfExpired();
         } catch (FencedOutException refused) {
             checkFailure = refused;
             throw cancel(refused);
@@ -209,15 +209,24 @@ public final class TransactionFence {
     /** Call just before the commit. Takes a round trip only if the lease has run out. Roll back if it throws. */
     public void beforeCommit() throws SQLException {
         if (pendingCheck == null) {
-            testConnection();
+            checkAgainIfExpired();
         }
     }
 
-    private void testConnection() throws SQLException {
+    private void checkAgainIfExpired() throws SQLException {
         if (token.state().mayHaveExpired()) {
-            // Test the connection first. If the session was ended during a pause, a failure here is certainly a
-            // rollback, whereas a failed commit has an unknown outcome.
-            Jdbc.execute(Objects.requireNonNull(connection), "SELECT 1");
+            // Check the claim once more. If the session was ended during a pause, a failure here is certainly a
+            // rollback, whereas a failed commit has an unknown outcome. Any other statement would not do: a driver may
+            // reconnect and replay the transaction without looking at the result of its first check.
+            try {
+                if (ending.isEmpty()) {
+                    lockClaim();
+                } else {
+                    claimLock.requireEnded(Objects.requireNonNull(connection), ending.get());
+                }
+            } catch (FencedOutException refused) {
+                throw cancel(refused);
+            }
         }
         stage = Stage.COMMITTING;
     }
