@@ -43,7 +43,15 @@ record ClaimRequest(
     static ClaimRequest ofDue(
             int limit, String worker, long leaseMicros, Optional<Instant> scanStart, JobFilter filter) {
         return new ClaimRequest(
-                Optional.empty(), limit, worker, leaseMicros, scanStart, Optional.empty(), filter, true, Optional.empty());
+                Optional.empty(),
+                limit,
+                worker,
+                leaseMicros,
+                scanStart,
+                Optional.empty(),
+                filter,
+                true,
+                Optional.empty());
     }
 
     /** Returns a copy that scans the queue from its beginning. */

@@ -101,7 +101,8 @@ record Claimer(Arbiter arbiter, Epochs epochs, Acknowledger acknowledger, JobFil
                 .toList();
         claims.forEach(claim -> claim.token().state().route(route.get(0)));
         request.minInterval()
-                .ifPresent(interval -> claims.forEach(claim -> claim.token().state().markAsNamedLease(interval)));
+                .ifPresent(interval ->
+                        claims.forEach(claim -> claim.token().state().markAsNamedLease(interval)));
         claims.forEach(claim -> arbiter.listener().claimed(claim.token()));
         return claims;
     }

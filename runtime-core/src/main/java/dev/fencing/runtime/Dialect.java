@@ -57,7 +57,10 @@ sealed interface Dialect permits PostgreSql, MariaDb, H2 {
      * adds microseconds to a column's time, and {@code {time}} is a parameter that holds a time.
      */
     default String withClock(String statement) {
-        String sql = statement.replace("{now}", scanTime()).replace("{later}", later()).replace("{time}", "?");
+        String sql = statement
+                .replace("{now}", scanTime())
+                .replace("{later}", later())
+                .replace("{time}", "?");
         return sql.contains("{after}") ? sql.replaceAll("\\{after}\\(([^)]*)\\)", after("$1")) : sql;
     }
 

@@ -1,8 +1,8 @@
 package dev.fencing.runtime;
 
-import java.nio.charset.StandardCharsets;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /**

@@ -1,6 +1,5 @@
 package dev.fencing.runtime;
 
-import java.util.concurrent.TimeUnit;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -9,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The statements by which a holder renews, completes, fails or releases its job. Each requires the job's id, the epoch

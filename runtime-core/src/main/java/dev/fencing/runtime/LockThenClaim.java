@@ -115,7 +115,8 @@ final class LockThenClaim {
             if (row.epoch() >= epoch) {
                 throw EpochReset.counterIsBehind(
                         jobs,
-                        new SQLException("job " + row.job().printable() + " received epoch " + epoch + " after " + row.epoch()));
+                        new SQLException(
+                                "job " + row.job().printable() + " received epoch " + epoch + " after " + row.epoch()));
             }
             Object job = dialect.bindable(row.job().value());
             long rows = Jdbc.update(

@@ -1,12 +1,11 @@
 package dev.fencing.runtime;
 
-import org.jspecify.annotations.Nullable;
-import java.sql.SQLDataException;
 import java.sql.Connection;
+import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Leases for work that recurs, such as a scheduled method or a leader's duties. A name has one holder at a time and can

@@ -28,10 +28,12 @@ final class ServerCheck {
         imitation.map(StartupFinding.UntestedEngine::new).ifPresent(findings::add);
         if (imitation.isEmpty()) {
             firstValue(connection, dialect.roleThatCannotEndSessions())
-                    .ifPresent(role -> LOGGER.log(
-                            Level.WARNING,
-                            "Connections run as the role " + role + ", which may not end the sessions of the user who"
-                                    + " logs in. A paused worker will keep its locks. Grant pg_signal_backend to the role."));
+                    .ifPresent(
+                            role -> LOGGER.log(
+                                    Level.WARNING,
+                                    "Connections run as the role " + role
+                                            + ", which may not end the sessions of the user who"
+                                            + " logs in. A paused worker will keep its locks. Grant pg_signal_backend to the role."));
         }
         return findings;
     }

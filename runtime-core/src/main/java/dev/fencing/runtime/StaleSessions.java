@@ -112,8 +112,9 @@ final class StaleSessions {
             BlockingSession session = new BlockingSession(jobs.name(), claim.job(), id);
             LOGGER.log(
                     Level.WARNING,
-                    "Database session " + session.name() + " may block job " + claim.job().printable() + " of " + jobs + ": "
-                            + reason + ". End that session or its worker.");
+                    "Database session " + session.name() + " may block job "
+                            + claim.job().printable() + " of " + jobs + ": " + reason
+                            + ". End that session or its worker.");
             listener.takeoverBlocked(session);
         }
     }

@@ -76,7 +76,9 @@ final class Takeover {
         ClaimMark stale =
                 new ClaimMark(jobs, claimed.job(), claimed.replacedEpoch().getAsLong());
         // The record would replace the start of the run, from which a minimum interval counts.
-        if (request.isNamedLease() && !request.recordsStart() && !dialect.sessions().recordsOutcomes()) {
+        if (request.isNamedLease()
+                && !request.recordsStart()
+                && !dialect.sessions().recordsOutcomes()) {
             expired.recordTakeover(connection, stale);
         }
         sessions.end(connection, stale);

@@ -1,14 +1,14 @@
 package dev.fencing.runtime;
 
-import java.time.ZoneOffset;
-import java.sql.Timestamp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import javax.sql.DataSource;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -82,7 +82,9 @@ class ClockChangeTest {
         JobTable table = JobTable.of("fencing_lease");
         ClaimMark first = new ClaimMark(table, JobId.of("report"), 1);
         // The driver sends the time as the JVM's local time. Let the session's clocks skip the hour around it.
-        long skipped = Timestamp.from(ExpiredClaims.recordedTime(first)).toLocalDateTime().toEpochSecond(ZoneOffset.UTC);
+        long skipped = Timestamp.from(ExpiredClaims.recordedTime(first))
+                .toLocalDateTime()
+                .toEpochSecond(ZoneOffset.UTC);
         service.execute("REPLACE INTO mysql.time_zone VALUES (2, 'N')");
         service.execute("REPLACE INTO mysql.time_zone_name VALUES ('Test/Gap', 2)");
         service.execute("REPLACE INTO mysql.time_zone_transition_type VALUES (2, 0, 0, 0, 'A'), (2, 1, 3600, 1, 'B')");

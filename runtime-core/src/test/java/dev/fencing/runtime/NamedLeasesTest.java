@@ -1,6 +1,5 @@
 package dev.fencing.runtime;
 
-import javax.sql.DataSource;
 import static dev.fencing.runtime.JobService.MINUTE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,6 +9,7 @@ import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -85,13 +85,18 @@ class NamedLeasesTest {
         try (LeaseKeeper keeper = LeaseKeeper.of(arbiter)) {
             NamedLeases leases = NamedLeases.of(keeper).withMinInterval(Duration.ofDays(7));
             assertThat(leases.runIfFree("refund", "w", MINUTE, Execution::fail)).isTrue();
-            assertThat(leases.runIfFree("refund", "w", MINUTE, Execution::release)).isTrue();
+            assertThat(leases.runIfFree("refund", "w", MINUTE, Execution::release))
+                    .isTrue();
             assertThatThrownBy(() -> leases.runIfFree("refund", "w", MINUTE, execution -> {
                         service.execute("UPDATE fencing_lease SET lease_expires_at = '2001-01-01 00:00:00'");
                         assertThat(arbiter.rescue()).isOne();
                     }))
                     .isInstanceOf(FencedOutException.class);
-            assertThatThrownBy(() -> leases.runIfFree("refund", "w", MINUTE, execution -> EpochReset.of(arbiter).runAll()))
+            assertThatThrownBy(() -> leases.runIfFree(
+                            "refund",
+                            "w",
+                            MINUTE,
+                            execution -> EpochReset.of(arbiter).runAll()))
                     .isInstanceOf(FencedOutException.class);
 
             assertThat(leases.runIfFree("refund", "w", MINUTE, execution -> {})).isTrue();
@@ -112,7 +117,8 @@ class NamedLeasesTest {
             NamedLeases leases = NamedLeases.of(keeper).withMinInterval(Duration.ofNanos(1000));
             for (int run = 0; run < 2; run++) {
                 sent.clear();
-                assertThat(leases.runIfFree("report", "w", MINUTE, execution -> {})).isTrue();
+                assertThat(leases.runIfFree("report", "w", MINUTE, execution -> {}))
+                        .isTrue();
             }
         }
         assertThat(sent).filteredOn(sql -> sql.contains("fencing_lease")).hasSize(2);
@@ -130,7 +136,10 @@ class NamedLeasesTest {
             }
             assertThatThrownBy(() -> leases.tryAcquire("a\ud83d", "w", MINUTE)).hasMessageContaining("surrogate");
 
-            assertThat(leases.tryAcquire("a\nb", "w", MINUTE).orElseThrow().token().toString())
+            assertThat(leases.tryAcquire("a\nb", "w", MINUTE)
+                            .orElseThrow()
+                            .token()
+                            .toString())
                     .startsWith("job a\\u000ab at");
         }
     }

@@ -58,10 +58,9 @@ class ServerCheckTest {
     void aReplayedTransactionIsCheckedAgainAndStartupReportsTheOption(boolean completes) throws Exception {
         JobService service = JobService.withJobAndItem(TestDatabase.MARIADB);
         Arbiter arbiter = Arbiter.of(service.dataSource, JobTable.of("jobs"));
-        DataSource replaying = new MariaDbDataSource(((MariaDbDataSource) service.dataSource)
-                        .getUrl()
-                        .replace("mariadb://", "mariadb:sequential://")
-                + "&transactionReplay=true");
+        DataSource replaying = new MariaDbDataSource(
+                ((MariaDbDataSource) service.dataSource).getUrl().replace("mariadb://", "mariadb:sequential://")
+                        + "&transactionReplay=true");
         FencingToken stale = arbiter.claim(JobId.of(7), "paused", Duration.ofMillis(1))
                 .orElseThrow()
                 .token();

@@ -1,11 +1,11 @@
 package dev.fencing.runtime.spring;
 
-import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.CurrentJob;
 import dev.fencing.runtime.Execution;
 import dev.fencing.runtime.ExecutionCancelledException;
 import dev.fencing.runtime.FencedTransaction;
 import dev.fencing.runtime.FencingDataSource;
+import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.NamedLeases;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -105,8 +105,9 @@ public final class FencedJobs {
      */
     public <X extends Exception> boolean executeFencedIfFree(String name, Task<X> task) throws X {
         if (!transactions.isWrapped()) {
-            throw new IllegalStateException("The commits of the job " + JobId.of(name).printable() + " cannot be fenced, because its pool is"
-                    + " not wrapped. " + FencedTransactions.WRAP_THE_POOL);
+            throw new IllegalStateException(
+                    "The commits of the job " + JobId.of(name).printable() + " cannot be fenced, because its pool is"
+                            + " not wrapped. " + FencedTransactions.WRAP_THE_POOL);
         }
         FencedTransactions.requireNoTransaction();
         return this.<X>underLease(name, execution -> transactions.<X>fenceEach(execution, task));

@@ -1,6 +1,7 @@
 package dev.fencing.runtime.spring;
 
 import dev.fencing.runtime.JobId;
+
 /**
  * Thrown instead of running a {@code @FencedJob} method whose name is taken, if its {@code ifTaken} asks for that.
  * Nothing has been done. Let it reach the scheduler or broker, which should try again after a delay.
@@ -12,7 +13,8 @@ public final class LeaseTakenException extends RuntimeException {
     private final String name;
 
     LeaseTakenException(String name) {
-        super("The job " + JobId.of(name).printable() + " did not run, because another run holds its name or its minimum interval has not"
+        super("The job " + JobId.of(name).printable()
+                + " did not run, because another run holds its name or its minimum interval has not"
                 + " passed. Try again later.");
         this.name = name;
     }
