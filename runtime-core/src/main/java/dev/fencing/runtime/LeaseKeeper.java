@@ -58,7 +58,7 @@ public final class LeaseKeeper implements AutoCloseable {
         this.housekeeping = List.of(
                 timer.scheduleWithFixedDelay(() -> workers.execute(routes::releaseIfIdle), 1, 1, TimeUnit.SECONDS),
                 timer.scheduleWithFixedDelay(
-                        () -> watches.forEach(LeaseWatch::unblockHandler), interval, interval, TimeUnit.MILLISECONDS));
+                        () -> watches.forEach(watch -> watch.unblockHandler(this::isRunning)), interval, interval, TimeUnit.MILLISECONDS));
     }
 
     /**
@@ -171,6 +171,10 @@ public final class LeaseKeeper implements AutoCloseable {
             cancellation.handlerReturned();
             connections.finished();
         }
+    }
+
+    private boolean isRunning(ClaimMark claim) {
+        return watches.stream().anyMatch(watch -> watch.keeps(claim));
     }
 
     private void stopIfUnused() {

@@ -1,5 +1,6 @@
 package dev.fencing.runtime;
 
+import java.util.function.Predicate;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
@@ -59,10 +60,14 @@ final class LeaseWatch {
      * Starts {@link Renewal#unblockHandler} unless the execution has only just begun. The keeper calls this for all
      * executions from one periodic task, because a task for each would wake the timer's thread for every job.
      */
-    void unblockHandler() {
+    void unblockHandler(Predicate<ClaimMark> isRunningHere) {
         if (firstUnblock.hasPassed()) {
-            workers.execute(renewal::unblockHandler);
+            workers.execute(() -> renewal.unblockHandler(isRunningHere));
         }
+    }
+
+    boolean keeps(ClaimMark claim) {
+        return renewal.keeps(claim);
     }
 
     /** Cancels the execution after this time, which stops its renewals. */

@@ -1,5 +1,6 @@
 package dev.fencing.runtime;
 
+import java.util.function.Predicate;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
@@ -89,6 +90,11 @@ final class Renewal {
                 && cancellation.reason().isEmpty();
     }
 
+    /** Whether this is the renewal of that claim, and its execution has not been cancelled. */
+    boolean keeps(ClaimMark claim) {
+        return claim.equals(ClaimMark.of(arbiter.jobs(), token)) && isNeeded();
+    }
+
     /** Makes one attempt to renew the lease. Called on one of the keeper's threads. */
     Result renew() {
         if (!isNeeded()) {
@@ -113,7 +119,7 @@ final class Renewal {
      * If the handler's fenced transaction is waiting for a lock, ends the sessions of other jobs whose leases have
      * expired. A paused worker may be holding that lock.
      */
-    void unblockHandler() {
+    void unblockHandler(Predicate<ClaimMark> isRunningHere) {
         // Do nothing if this lease has expired: this process may just have been paused, and would then end the sessions
         // of its own other jobs, whose leases are about to be renewed.
         if (!token.state().hasOpenTransaction()
@@ -122,7 +128,7 @@ final class Renewal {
             return;
         }
         try {
-            arbiter.takeover().unblockHandler(connections, this::use, ClaimMark.of(arbiter.jobs(), token));
+            arbiter.takeover().unblockHandler(connections, this::use, ClaimMark.of(arbiter.jobs(), token), isRunningHere);
         } catch (SQLException | RuntimeException e) {
             LOGGER.log(Level.DEBUG, "Looking for paused holders of other jobs failed.", e);
         } finally {

@@ -1,5 +1,6 @@
 package dev.fencing.runtime;
 
+import java.util.function.Predicate;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -131,14 +132,19 @@ final class Takeover {
      * If the transaction of the claim {@code waiting} is waiting for a lock, ends the sessions of other jobs' expired
      * claims, whose paused workers may hold that lock. A takeover would do so too, but if all workers wait like this,
      * none is left to make one. The rows of those jobs are not changed.
+     *
+     * @param isRunningHere the claims that the caller's keeper is running. They are not paused, but their signals may
+     *     go unseen, because one connection cannot both send and watch them.
      */
-    void unblockHandler(RenewalConnections source, Connections connections, ClaimMark waiting) throws SQLException {
+    void unblockHandler(RenewalConnections source, Connections connections, ClaimMark waiting, Predicate<ClaimMark> isRunningHere) throws SQLException {
         NoneExpired last = noneExpired;
         if (last != null && last.source().equals(source) && !last.until().hasPassed()) {
             return;
         }
         List<ClaimMark> locked = connections.use(connection -> {
-            List<ClaimMark> claims = expired.oldest(connection, JobFilter.NONE, BATCH);
+            List<ClaimMark> claims = expired.oldest(connection, JobFilter.NONE, BATCH).stream()
+                    .filter(isRunningHere.negate())
+                    .toList();
             if (claims.isEmpty()) {
                 noneExpired = new NoneExpired(source, Deadline.after(RECHECK_INTERVAL));
             }
