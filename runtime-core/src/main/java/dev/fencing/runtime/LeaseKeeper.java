@@ -58,7 +58,10 @@ public final class LeaseKeeper implements AutoCloseable {
         this.housekeeping = List.of(
                 timer.scheduleWithFixedDelay(() -> workers.execute(routes::releaseIfIdle), 1, 1, TimeUnit.SECONDS),
                 timer.scheduleWithFixedDelay(
-                        () -> watches.forEach(watch -> watch.unblockHandler(this::isRunning)), interval, interval, TimeUnit.MILLISECONDS));
+                        () -> watches.forEach(watch -> watch.unblockHandler(this::isRunning)),
+                        interval,
+                        interval,
+                        TimeUnit.MILLISECONDS));
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.fencing.runtime;
 
-import java.util.function.Predicate;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
@@ -14,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -128,7 +128,8 @@ final class Renewal {
             return;
         }
         try {
-            arbiter.takeover().unblockHandler(connections, this::use, ClaimMark.of(arbiter.jobs(), token), isRunningHere);
+            arbiter.takeover()
+                    .unblockHandler(connections, this::use, ClaimMark.of(arbiter.jobs(), token), isRunningHere);
         } catch (SQLException | RuntimeException e) {
             LOGGER.log(Level.DEBUG, "Looking for paused holders of other jobs failed.", e);
         } finally {

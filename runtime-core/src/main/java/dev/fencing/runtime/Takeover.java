@@ -1,6 +1,5 @@
 package dev.fencing.runtime;
 
-import java.util.function.Predicate;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -136,7 +136,9 @@ final class Takeover {
      * @param isRunningHere the claims that the caller's keeper is running. They are not paused, but their signals may
      *     go unseen, because one connection cannot both send and watch them.
      */
-    void unblockHandler(RenewalConnections source, Connections connections, ClaimMark waiting, Predicate<ClaimMark> isRunningHere) throws SQLException {
+    void unblockHandler(
+            RenewalConnections source, Connections connections, ClaimMark waiting, Predicate<ClaimMark> isRunningHere)
+            throws SQLException {
         NoneExpired last = noneExpired;
         if (last != null && last.source().equals(source) && !last.until().hasPassed()) {
             return;

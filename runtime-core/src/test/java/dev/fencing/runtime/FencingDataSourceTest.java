@@ -272,7 +272,7 @@ class FencingDataSourceTest {
             try (Statement statement = connection.createStatement()) {
                 statement.setFetchSize(1);
                 try (ResultSet rows = statement.executeQuery("SELECT add_one() FROM generate_series(1, 3)")) {
-                    assertThat(rows.next() && rows.next() && rows.next()).isTrue();
+                    assertThat(List.of(rows.next(), rows.next(), rows.next())).containsOnly(true);
                 }
             }
         });

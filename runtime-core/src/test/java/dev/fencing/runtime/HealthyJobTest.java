@@ -31,17 +31,22 @@ class HealthyJobTest {
         try (HikariDataSource pool = service.pool(POOL_SIZE);
                 LeaseKeeper keeper = LeaseKeeper.of(Arbiter.of(pool, JobTable.of("fencing_lease")))) {
             NamedLeases leases = NamedLeases.of(keeper);
-            NamedLeases.Task add = execution -> execution.runInTransaction(pool, tx -> Jdbc.update(tx.connection(), ADD));
-            leases.runIfFree("long", "w", LEASE, execution -> execution.runInTransaction(pool, Connection.TRANSACTION_REPEATABLE_READ, tx -> {
-                Jdbc.update(tx.connection(), ADD);
-                for (int i = 0; i < 3 * POOL_SIZE; i++) {
-                    String name = "waiting " + i;
-                    others.add(threads.submit(() -> leases.runIfFree(name, "w", JobService.MINUTE, add)));
-                }
-                // Outlast the lease, and the second for which a takeover watches for signals.
-                Thread.sleep(LEASE.plusSeconds(3).toMillis());
-                tx.completeOnCommit();
-            }));
+            NamedLeases.Task add =
+                    execution -> execution.runInTransaction(pool, tx -> Jdbc.update(tx.connection(), ADD));
+            leases.runIfFree(
+                    "long",
+                    "w",
+                    LEASE,
+                    execution -> execution.runInTransaction(pool, Connection.TRANSACTION_REPEATABLE_READ, tx -> {
+                        Jdbc.update(tx.connection(), ADD);
+                        for (int i = 0; i < 3 * POOL_SIZE; i++) {
+                            String name = "waiting " + i;
+                            others.add(threads.submit(() -> leases.runIfFree(name, "w", JobService.MINUTE, add)));
+                        }
+                        // Outlast the lease, and the second for which a takeover watches for signals.
+                        Thread.sleep(LEASE.plusSeconds(3).toMillis());
+                        tx.completeOnCommit();
+                    }));
             for (Future<?> other : others) {
                 other.get(1, TimeUnit.MINUTES);
             }

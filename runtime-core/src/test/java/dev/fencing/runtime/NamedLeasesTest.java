@@ -96,7 +96,8 @@ class NamedLeasesTest {
                             "refund",
                             "w",
                             MINUTE,
-                            execution -> EpochReset.of(arbiter).runAll()))
+                            execution ->
+                                    assertThat(EpochReset.of(arbiter).runAll()).isPositive()))
                     .isInstanceOf(FencedOutException.class);
 
             assertThat(leases.runIfFree("refund", "w", MINUTE, execution -> {})).isTrue();
