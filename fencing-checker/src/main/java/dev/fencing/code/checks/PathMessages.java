@@ -5,6 +5,7 @@ import dev.fencing.code.checks.PathCheck.Path;
 import dev.fencing.code.entity.Contexts;
 import dev.fencing.code.entity.JobCode;
 import dev.fencing.code.entity.JobMethods;
+import dev.fencing.code.entity.Placements;
 import dev.fencing.code.entity.Roles;
 import dev.fencing.code.entity.Start;
 import dev.fencing.code.paths.Pools;
@@ -48,9 +49,9 @@ record PathMessages(CallGraph graph, Contexts contexts) {
                             + " FencedTransactions.current()." + optOut(path);
         }
         return switch (path.start()) {
-            case JOB -> isOnOtherPool(chain) ? USE_POOL : CARRY;
+            case JOB -> stay(chain);
             case ESCAPED ->
-                (isOnOtherPool(chain) ? USE_POOL : CARRY)
+                stay(chain)
                         + (isReachedByJob(path.step()) ? "" : " If no job runs this code, " + declare(member, reach));
             case UNFENCED -> "Write only tables that are not fenced here, or move the write out of runUnfenced.";
             case UNPROXIED -> OrmMessages.allowProxy(member, graph);
@@ -122,6 +123,21 @@ record PathMessages(CallGraph graph, Contexts contexts) {
                         ? "from an entry point that is neither a known request handler nor annotated"
                         : "outside a fenced job or a @NonJobWriter";
         };
+    }
+
+    /** Returns how to keep a write in its job. */
+    private String stay(List<Step> chain) {
+        Placements placements = Placements.of(graph);
+        return isOnOtherPool(chain)
+                ? USE_POOL
+                : chain.stream()
+                        .map(Step::member)
+                        .filter(each ->
+                                placements.of(each).stream().anyMatch(place -> placements.leavesThread(each, place)))
+                        .findFirst()
+                        .map(async -> "In a job, write on the job's thread, or give the asynchronous " + name(async)
+                                + " a lease of its own with " + annotation(async, false) + ".")
+                        .orElse(CARRY);
     }
 
     private String startJob(Path path) {

@@ -222,7 +222,12 @@ public final class Paths {
         Member member = step.member();
         Optional<Start> end = start;
         if (end.isEmpty() && reach.isLost() && contexts.isChecked(member)) {
-            end = Optional.of(Start.ESCAPED);
+            // A scheduled method that is also @Async needs its own lease, not its caller's.
+            boolean async = Placements.of(graph).of(member, step.at()).equals(Set.of(Placement.SEPARATE));
+            end = EntryPoints.of(graph)
+                    .of(member)
+                    .filter(entry -> async && entry.isBackground())
+                    .or(() -> Optional.of(Start.ESCAPED));
         } else if (end.isEmpty() && canFenceItself(step)) {
             end = Optional.of(Start.CLAIMED);
         } else if (end.isEmpty()
