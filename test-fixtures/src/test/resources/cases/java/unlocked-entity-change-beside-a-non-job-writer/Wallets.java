@@ -4,6 +4,7 @@ import dev.fencing.annotations.Fence;
 import dev.fencing.annotations.FencedJob;
 import dev.fencing.annotations.FencedTable;
 import dev.fencing.annotations.NonJobWriter;
+import dev.fencing.runtime.CurrentJob;
 import dev.fencing.runtime.spring.FencedJobs;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
@@ -12,11 +13,14 @@ import jakarta.persistence.LockModeType;
 import jakarta.persistence.TypedQuery;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.springframework.data.jpa.repository.JpaRepository;
 import org.springframework.data.jpa.repository.Lock;
 import org.springframework.data.jpa.repository.Query;
 import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
 
 public class Wallets {
 
@@ -78,6 +82,13 @@ public class Wallets {
     // expect: UnlockedRead
     public void inACallback(long id) {
         jobs.runIfFree("a", tx -> entities.find(Wallet.class, id).add(1));
+    }
+
+    // expect: UnlockedRead
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.EACH)
+    public void onAnotherThread(long id, Executor executor, TransactionTemplate template) {
+        Runnable task = () -> template.executeWithoutResult(status -> rows.findById(id).orElseThrow().add(1));
+        CompletableFuture.runAsync(CurrentJob.carry(task), executor).join();
     }
 
     @FencedJob("a")

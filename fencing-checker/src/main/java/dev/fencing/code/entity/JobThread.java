@@ -8,7 +8,7 @@ import dev.fencing.code.tree.Expression;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Finds the code that runs on the thread of a fenced Spring job, and the jobs that reach it. */
+/** Finds the code that runs on the thread of a fenced Spring job or is carried from it, and the jobs that reach it. */
 public final class JobThread {
 
     private final CallGraph graph;
@@ -26,7 +26,10 @@ public final class JobThread {
                 .anyMatch(each -> each == Placement.FENCED || each == Placement.LEASED)) {
             return Set.of(member);
         }
-        return staysOnIt(member, code) ? reaching.get(member) : Set.of();
+        boolean staysInJob = staysOnIt(member, code)
+                || placements.of(member, code).stream()
+                        .anyMatch(each -> each == Placement.CARRIED || each == Placement.SUSPENDED);
+        return staysInJob ? reaching.get(member) : Set.of();
     }
 
     /** Whether code runs during a call of its member, on the same thread. */

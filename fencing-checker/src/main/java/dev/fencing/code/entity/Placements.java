@@ -185,7 +185,8 @@ public final class Placements {
             return Set.of(Placement.LEASED);
         } else if (ThreadTransactions.leavesJob(body.owner(call), call.name())) {
             return Set.of(Placement.UNFENCED);
-        } else if (ThreadTransactions.carriesJob(body.owner(call), call.name())) {
+        } else if (ThreadTransactions.carriesJob(body.owner(call), call.name())
+                || ThreadTransactions.runsAtEndOfTransaction(body.owner(call), call.name())) {
             return within(member, call, Placement.CARRIED).collect(Collectors.toSet());
         } else if (body.operations(call).stream().anyMatch(Operation.BeginsExecution.class::isInstance)) {
             return Set.of(Placement.CLAIMED);

@@ -74,6 +74,11 @@ public final class ThreadTransactions {
                 || type.startsWith("io.micrometer.");
     }
 
+    /** Whether the callback runs on this thread when its transaction ends, which is before the thread's job does. */
+    public static boolean runsAtEndOfTransaction(String type, String method) {
+        return type.endsWith("TransactionSynchronizationManager") && method.equals("registerSynchronization");
+    }
+
     /** Whether a repository with these supertypes uses the thread's transaction. */
     public static boolean isBlockingRepository(List<String> types) {
         return types.stream().anyMatch(type -> type.startsWith("org.springframework.") && SpringData.isRepository(type))

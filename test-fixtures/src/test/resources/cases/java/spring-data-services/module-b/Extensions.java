@@ -54,7 +54,8 @@ class ArchiveJob extends BaseJob {
         extensions.separate();
         extensions.listen(lines.getReferenceById(1L));
 
-        // expect: UnfencedWrite
+        // The callback runs on the job's thread, before the job ends.
+        // expect: none
         org.springframework.transaction.support.TransactionSynchronizationManager.registerSynchronization(new Late() { public void afterCommit() { lines.zero(1); } });
     }
 
