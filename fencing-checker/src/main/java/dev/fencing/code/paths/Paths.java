@@ -47,6 +47,7 @@ public final class Paths {
     private final Contexts contexts;
     private final Writers writers;
     private final TypeArguments types;
+    private final CompiledCallees compiled;
     private final Function<Member, List<Write>> writes;
     private final BiPredicate<Member, FencedTable> allows;
     private final Fixpoint<Member, Reach> reached = new Fixpoint<>(this::leftToCallers);
@@ -63,6 +64,7 @@ public final class Paths {
         this.contexts = orm.scopes();
         this.types = new TypeArguments(graph);
         this.writers = new Writers(graph, types);
+        this.compiled = new CompiledCallees(orm);
         this.writes = writes;
         this.allows = allows;
     }
@@ -155,6 +157,9 @@ public final class Paths {
             }
         }
         for (Link link : Links.of(graph).from(member)) {
+            if (!compiled.follows(link)) {
+                continue;
+            }
             for (Reach below : reached.get(link.callee()).stream().sorted(ORDER).toList()) {
                 types.narrow(link, below)
                         .map(each -> onReceiver(link, each))

@@ -1,0 +1,68 @@
+package dev.fencing.code.paths;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.entity.JobCode;
+import dev.fencing.code.entity.Links;
+import dev.fencing.code.entity.Links.Link;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.entity.Roles;
+import dev.fencing.code.resolve.Member;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which calls into compiled code to follow, because that may mean reading all of the application. If every
+ * table has an epoch column, only annotated methods and the callees of job code can give a finding.
+ */
+final class CompiledCallees {
+
+    private final CallGraph graph;
+    private final Roles roles;
+    private final boolean followsAll;
+    private @Nullable Set<Member> belowJobCode;
+
+    CompiledCallees(OrmAnalysis orm) {
+        this.graph = orm.graph();
+        this.roles = new Roles(graph.module());
+        this.followsAll = orm.hasTransactionFence();
+    }
+
+    boolean follows(Link link) {
+        Member callee = link.callee();
+        if (followsAll
+                || !callee.isCompiled()
+                || link.caller().isCompiled()
+                || roles.fencedWrite(callee).isPresent()
+                || !roles.nonJobTables(callee).isEmpty()) {
+            return true;
+        }
+        if (belowJobCode == null) {
+            belowJobCode = findBelowJobCode();
+        }
+        return belowJobCode.contains(callee);
+    }
+
+    /** Returns the members that job code reaches, up to the first compiled one on each path. */
+    private Set<Member> findBelowJobCode() {
+        Links links = Links.of(graph);
+        JobCode code = JobCode.of(graph.module());
+        Deque<Link> pending = new ArrayDeque<>();
+        graph.module().files().stream()
+                .flatMap(file -> graph.members(file).stream())
+                .flatMap(member -> links.from(member).stream())
+                .filter(link -> code.of(link.caller()).isPresent()
+                        || code.at(graph.body(link.caller()), link.call()).isPresent())
+                .forEach(pending::add);
+        Set<Member> found = new HashSet<>();
+        while (!pending.isEmpty()) {
+            Member callee = pending.pop().callee();
+            if (found.add(callee) && !callee.isCompiled()) {
+                pending.addAll(links.from(callee));
+            }
+        }
+        return found;
+    }
+}
