@@ -238,7 +238,16 @@ public final class Placements {
 
     /** One call anywhere in a pipeline makes all of it parallel. */
     private static boolean isParallel(BodySyntax syntax, Expression.Call call) {
-        Stream<Expression> after = syntax.chain(last(syntax, call)).takeWhile(each -> !each.equals(call));
+        Expression.Call last = last(syntax, call);
+        Stream<Expression> after = Stream.concat(
+                syntax.chain(last).takeWhile(each -> !each.equals(call)),
+                // A pipeline that is kept in a variable continues wherever the variable is used.
+                syntax.initialized(last).filter(variable -> !Containers.isTerminal(last.name())).stream()
+                        .flatMap(variable -> syntax.uses(variable).stream())
+                        .flatMap(use -> syntax.parent(use).stream())
+                        .flatMap(next -> next instanceof Expression.Call step
+                                ? syntax.chain(last(syntax, step))
+                                : Stream.empty()));
         Stream<Expression> before = Stream.concat(
                 Stream.of(call),
                 syntax.chain(call)

@@ -56,6 +56,7 @@ public final class DataSources {
     public static boolean bypasses(String type, String method) {
         return FACTORIES.contains(simple(type))
                 || method.equals("getTargetDataSource")
+                || (simple(type).equals("Connection") && method.equals("unwrap"))
                 || (isPool(type) && (method.equals("unwrap") || method.equals("pool")));
     }
 

@@ -26,6 +26,9 @@ public final class FencingRuntime {
     /** Runs the jobs of a Spring application. */
     public static final String JOBS = "dev.fencing.runtime.spring.FencedJobs";
 
+    /** The wrapper that fences the commits of a job without Spring. */
+    public static final String DATA_SOURCE = "dev.fencing.runtime.FencingDataSource";
+
     /** A claimed job. */
     public static final String CLAIM = "dev.fencing.runtime.Claim";
 
@@ -84,6 +87,8 @@ public final class FencingRuntime {
             .method(new Returns("dev.fencing.runtime.LeaseKeeper"), "of")
             .method(new BeginsExecution(), "run")
             .method(new Passes(EXECUTION), "run")
+            .types(DATA_SOURCE)
+            .method(new Returns(DATA_SOURCE), "of")
             .types(JOBS)
             .method(new Returns(JOBS), "withIsolation", "withLease", "withMaxRunTime", "withMinInterval")
             .method(new BeginsExecution(), "runIfFree", "executeIfFree", "executeFencedIfFree")

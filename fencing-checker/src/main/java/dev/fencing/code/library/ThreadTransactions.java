@@ -33,7 +33,8 @@ public final class ThreadTransactions {
 
     /** Whether every commit in the callback of this method is fenced, although it opens no transaction. */
     public static boolean runsJob(String type, String method) {
-        return type.equals(FencingRuntime.JOBS) && method.equals("executeFencedIfFree");
+        return (type.equals(FencingRuntime.JOBS) && method.equals("executeFencedIfFree"))
+                || (type.equals(FencingRuntime.DATA_SOURCE) && method.equals("runFenced"));
     }
 
     /** Whether the callback of this method stays in the caller's job on any thread. */

@@ -4,6 +4,7 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.entity.Placements;
 import dev.fencing.code.library.DataSources;
+import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
 
 /**
  * Traces the object that executes a write back to its connection pool. A job fences only the application's own
- * {@code DataSource}, which is the one that Spring injects by default.
+ * {@code DataSource}, which is the one that Spring injects by default, or else a {@code FencingDataSource}.
  */
 public final class Pools {
 
@@ -114,6 +115,8 @@ public final class Pools {
         Expression value = use.at();
         if (graph.module().withSupertypes(body.type(value).name()).stream().anyMatch(DataSources::isReactive)) {
             return Optional.empty();
+        } else if (body.type(value).name().equals(FencingRuntime.DATA_SOURCE)) {
+            return Optional.of(Stream.empty());
         } else if (value instanceof Expression.Cast cast) {
             return in(member, Stream.of(cast.value()));
         } else if (value instanceof Expression.Assignment assignment) {
