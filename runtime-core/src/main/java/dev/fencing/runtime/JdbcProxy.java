@@ -1,5 +1,8 @@
 package dev.fencing.runtime;
 
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -8,6 +11,7 @@ import java.lang.reflect.Proxy;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -33,6 +37,9 @@ final class JdbcProxy {
             "getWarnings",
             "clearWarnings");
 
+    private static final MethodHandle NEW_CONNECTION = constructor(Connection.class);
+    private static final MethodHandle NEW_PREPARED_STATEMENT = constructor(PreparedStatement.class);
+
     private final ConnectionFence fence;
     private final Connection view;
 
@@ -46,7 +53,32 @@ final class JdbcProxy {
     }
 
     private static Object proxy(Class<?> type, InvocationHandler handler) {
+        try {
+            if (type == PreparedStatement.class) {
+                return (Object) NEW_PREPARED_STATEMENT.invokeExact(handler);
+            }
+            return type == Connection.class ? (Object) NEW_CONNECTION.invokeExact(handler) : anyProxy(type, handler);
+        } catch (RuntimeException | Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new LinkageError("The constructor of a proxy throws no checked exception.", e);
+        }
+    }
+
+    private static Object anyProxy(Class<?> type, InvocationHandler handler) {
         return Proxy.newProxyInstance(JdbcProxy.class.getClassLoader(), new Class<?>[] {type}, handler);
+    }
+
+    private static MethodHandle constructor(Class<?> type) {
+        try {
+            Class<?> proxyClass =
+                    anyProxy(type, (proxy, method, arguments) -> null).getClass();
+            return MethodHandles.lookup()
+                    .findConstructor(proxyClass, MethodType.methodType(void.class, InvocationHandler.class))
+                    .asType(MethodType.methodType(Object.class, InvocationHandler.class));
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("The proxy of a public interface has a public constructor.", e);
+        }
     }
 
     /** Whether the arguments of a new statement ask for result sets that can write. */
