@@ -23,6 +23,7 @@ public final class HelpPage {
             "cli",
             "compatibility",
             "corpus",
+            "fenced-commits",
             "fenced-transactions",
             "fenced-writes",
             "glossary",
@@ -37,6 +38,7 @@ public final class HelpPage {
             "runtime",
             "soundness",
             "spring",
+            "spring-batch",
             "writes");
 
     /** Released page names, and the guide that has each as a section. */
