@@ -165,7 +165,11 @@ final class ProtectedTransaction {
     void beforeClose() {
         TransactionFence open = fence;
         NonJobWrite declared = declaration;
-        if (open != null) {
+        if (open != null && open.isRunningWork()) {
+            // The framework that owns the transaction can no longer clear this session.
+            abandon(new SQLException("The application closed the connection of its job's transaction."));
+            clear();
+        } else if (open != null) {
             reset(() -> {
                 try {
                     open.lockClaim();
