@@ -96,15 +96,16 @@ class ShopTest {
     }
 
     @Test
-    void writesOutsideTheFencedTransactionAreRefused() throws Exception {
+    void aNewTransactionPassesTheGuardsOnlyInAJob() throws Exception {
         assertThat(rename("tea", "Green tea")).isEqualTo(200);
         var separate = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
         separate.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
         Runnable write = () -> separate.executeWithoutResult(
-                status -> products.findById("tea").orElseThrow().setName("stale"));
+                status -> products.findById("tea").orElseThrow().setName("Black tea"));
 
         assertThatThrownBy(write::run).hasStackTraceContaining("Fenced out:");
-        assertThatThrownBy(() -> jobs.runIfFree("other", tx -> write.run())).hasMessageContaining("would leave");
+        assertThat(jobs.runIfFree("other", tx -> write.run())).isTrue();
+        assertThat(products.findById("tea").orElseThrow().getName()).isEqualTo("Black tea");
     }
 
     @Test
