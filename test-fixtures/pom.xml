@@ -18,7 +18,7 @@
     <properties>
         <!-- Slow tests, and tests that need other programs, run in profiles. -->
         <test.groups/>
-        <test.excludedGroups>long,browser,servers,audits,corpus,chaos,bench,gradle,pg-parser</test.excludedGroups>
+        <test.excludedGroups>long,browser,servers,clusters,audits,corpus,chaos,bench,gradle,pg-parser</test.excludedGroups>
         <javac.fencing>-XepOpt:Fencing:CheckTests -XepOpt:Fencing:Tables=inventory:writer_epoch -XepOpt:Fencing:ClaimTables=jobs:lease_epoch:status:claimed:lease_expires_at</javac.fencing>
     </properties>
 
@@ -523,6 +523,14 @@
             <id>servers</id>
             <properties>
                 <test.groups>servers</test.groups>
+                <test.excludedGroups/>
+            </properties>
+        </profile>
+        <profile>
+            <!-- Galera and Patroni from the PATH: -Pclusters; see CONTRIBUTING.md. -->
+            <id>clusters</id>
+            <properties>
+                <test.groups>clusters</test.groups>
                 <test.excludedGroups/>
             </properties>
         </profile>
