@@ -1,5 +1,6 @@
 package dev.fencing.code;
 
+import dev.fencing.code.models.mapping.EntityTables;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
@@ -12,16 +13,21 @@ import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.DeclarationException;
 import dev.fencing.table.Declarations;
+import dev.fencing.table.EntityName;
 import dev.fencing.table.FencedTable;
+import dev.fencing.table.Identifier;
 import dev.fencing.table.Spelling;
 import dev.fencing.table.TableName;
 import dev.fencing.table.TableOptions;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -34,28 +40,51 @@ public final class TableDeclarations {
     private final List<ClaimTable> claims = new ArrayList<>();
     private final Map<TableName, Spelling> spellings = new HashMap<>();
 
-    private TableDeclarations(ProgramIndex module) {
+    private final Map<TableName, EntityName> entities = new HashMap<>();
+    private final EntityTables mapping;
+
+    /** The names that entities declare in more than one schema. Such a table is known by its qualified name. */
+    private final Set<String> namesakes;
+
+    private final Map<String, Set<Optional<String>>> schemas = new HashMap<>();
+
+    private TableDeclarations(ProgramIndex module, Set<String> namesakes) {
         this.module = module;
+        this.mapping = new EntityTables(module);
+        this.namesakes = namesakes;
     }
 
     /**
-     * The tables that a module declares.
+     * The tables that a module declares. The table of an entity has a provisional name, until
+     * {@link dev.fencing.table.Naming#apply} gives it the real one.
      *
      * @throws DeclarationException if a declaration names no table, or two of one table do not agree; the message is
      *     one sentence
      */
     public static Declarations in(Module sources) {
-        ProgramIndex module = sources.index();
-        TableDeclarations found = new TableDeclarations(module);
+        TableDeclarations found = read(sources.index(), Set.of());
+        Set<String> namesakes = found.schemas.entrySet().stream()
+                .filter(each -> each.getValue().size() > 1)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+        if (!namesakes.isEmpty()) {
+            found = read(sources.index(), namesakes);
+        }
+        // Merging with nothing but itself finds the contradictions.
+        return Declarations.none()
+                .and(new Declarations(found.fenced, List.of()))
+                .and(new Declarations(List.of(), found.claims, found.spellings))
+                .withEntities(found.entities);
+    }
+
+    private static TableDeclarations read(ProgramIndex module, Set<String> namesakes) {
+        TableDeclarations found = new TableDeclarations(module, namesakes);
         for (SourceFile file : module.files()) {
             Known around = new Known(file, packageOf(file));
             file.packageAnnotations().forEach(each -> found.add(each, around, true));
             Known.in(file).forEach(in -> in.type().annotations().forEach(each -> found.add(each, in, false)));
         }
-        // Merging with nothing but itself finds the contradictions.
-        return Declarations.none()
-                .and(new Declarations(found.fenced, List.of()))
-                .and(new Declarations(List.of(), found.claims, found.spellings));
+        return found;
     }
 
     private static TypeDeclaration packageOf(SourceFile file) {
@@ -157,11 +186,18 @@ public final class TableDeclarations {
             throw new DeclarationException("The @" + annotation.type() + " on package "
                     + in.file().packageName() + " names no table: set its value to the table name.");
         }
-        String name = written.orElseGet(() -> entityTable(in));
-        TableName table = TableName.parse(name)
+        String name = written.orElseGet(() -> provisionalName(in));
+        TableName parsed = TableName.parse(name)
                 .orElseThrow(() -> new DeclarationException("The @" + annotation.type() + " on "
                         + in.type().qualifiedName() + " declares '" + name
                         + "', which is not a valid table name: use table or schema.table."));
+        TableName table = Optional.of(in)
+                .filter(type -> type.type().annotations().stream().anyMatch(each -> each.is("Entity")))
+                .map(mapping::primary)
+                .filter(mapped -> !mapped.table().text().contains(".")
+                        && (written.isEmpty() || mapped.possible().contains(parsed.name())))
+                .map(mapped -> ofEntity(parsed, new EntityName(mapped.schema(), mapped.table(), written.isPresent())))
+                .orElse(parsed);
         spellings.merge(
                 table,
                 Spelling.of(
@@ -172,18 +208,19 @@ public final class TableDeclarations {
         return table;
     }
 
-    /** JPA's {@code @Table(name)}, else {@code @Entity(name)}, else the class name in snake case. */
-    private String entityTable(Known in) {
-        return jpa(in, "Table")
-                .or(() -> jpa(in, "Entity"))
-                .orElseGet(() -> Names.snakeCase(in.type().name()));
+    private TableName ofEntity(TableName name, EntityName entity) {
+        Optional<String> schema = name.schema().or(() -> entity.schema().map(Identifier::lowerCase));
+        schemas.computeIfAbsent(name.name(), any -> new HashSet<>()).add(schema);
+        TableName table = namesakes.contains(name.name()) ? new TableName(schema, name.name()) : name;
+        entities.putIfAbsent(table, entity);
+        return table;
     }
 
-    private Optional<String> jpa(Known in, String type) {
-        return in.type().annotations().stream()
-                .filter(each -> each.is(type))
-                .flatMap(each -> text(each, "name", in).stream())
-                .filter(name -> !name.isBlank())
-                .findFirst();
+    /** Returns the name in the mapping, or else the class name in snake case. */
+    private String provisionalName(Known in) {
+        EntityName mapped = mapping.primary(in);
+        return mapping.isClassName(in, mapped)
+                ? Names.snakeCase(mapped.table().text())
+                : mapped.table().toString();
     }
 }

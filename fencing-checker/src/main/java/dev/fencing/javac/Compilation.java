@@ -169,7 +169,8 @@ final class Compilation {
         Declarations own = TableDeclarations.in(module)
                 .and(retained.declarations())
                 .and(Options.declared(state.errorProneOptions().getFlags()));
-        Declarations all = dependencies.tables().and(own);
+        Declarations all = CompilerNaming.of(JavacElements.instance(context), paths)
+                .apply(dependencies.tables().and(own), List.of());
         ErrorProneFlags flags = state.errorProneOptions().getFlags();
         baseline = CompilerBaseline.load(
                 flags.get(Options.BASELINE),

@@ -147,6 +147,10 @@ final class AlterParser {
     }
 
     private static void drop(Tokens at, TableName table, DdlCursor action, List<SchemaChange> into) {
+        if (action.take("CONSTRAINT", "ALL")) {
+            into.add(new SchemaChange.DropForeignKeys(at, table));
+            return;
+        }
         if (action.take("CONSTRAINT") || action.take("FOREIGN", "KEY")) {
             action.skipIfExists();
             action.takeColumn().ifPresent(name -> into.add(new SchemaChange.DropConstraint(at, table, name)));

@@ -88,6 +88,10 @@ final class DdlCursor {
         int i = at;
         Optional<String> schema = Optional.empty();
         while (i < tokens.size()) {
+            int first = i;
+            while (continuesName(i)) {
+                i++;
+            }
             Token token = tokens.get(i);
             boolean dotted = tokens.is(i + 1, ".");
             if (dotted && tokens.is(i + 2, ".")) {
@@ -95,9 +99,9 @@ final class DdlCursor {
                 schema = Optional.empty();
                 i += 3;
             } else if (dotted) {
-                schema = token.isName() ? Optional.of(token.value()) : Optional.empty();
+                schema = first == i && isName(token) ? Optional.of(token.value()) : Optional.empty();
                 i += 2;
-            } else if (token.isName() && !isPartlyComputed(i)) {
+            } else if (isName(token) && !isPartlyComputed(i)) {
                 at = i + 1;
                 return Optional.of(new TableName(schema, token.value()));
             } else {
@@ -152,6 +156,19 @@ final class DdlCursor {
         List<Tokens> parts = new ArrayList<>(TokenCursor.of(tokens).split(0, tokens.size()));
         parts.removeIf(Tokens::isEmpty);
         return parts;
+    }
+
+    /** MySQL's lexer takes double quotes for a string, but they enclose a name in the mode {@code ANSI_QUOTES}. */
+    private boolean isName(Token token) {
+        return token.isName()
+                || (token.kind() == TokenKind.STRING && tokens.text().chars().charAt(token.start()) == '"');
+    }
+
+    /** Whether the next token is another piece of the same name, as in {@code app_${tenant}}. */
+    private boolean continuesName(int index) {
+        return index + 1 < tokens.size()
+                && ((tokens.get(index).isName() && isAdjacentPlaceholder(index, index + 1))
+                        || (tokens.get(index + 1).isName() && isAdjacentPlaceholder(index + 1, index)));
     }
 
     /** Returns whether part of the name is computed at run time, as in {@code tmp_${suffix}}. */

@@ -74,6 +74,8 @@ public final class SchemaBuilder {
             alterTables(add.foreignKey().child(), t -> put(t, add.foreignKey()));
         } else if (change instanceof SchemaChange.DropConstraint drop) {
             alterTables(drop.table(), t -> t.dropConstraint(drop.constraint()));
+        } else if (change instanceof SchemaChange.DropForeignKeys drop) {
+            alterTables(drop.table(), Table::dropForeignKeys);
         } else if (change instanceof SchemaChange.RenameConstraint rename) {
             alterTables(rename.table(), t -> t.renameConstraint(rename.from(), rename.to()));
         } else if (change instanceof SchemaChange.AttachChild attach) {

@@ -84,6 +84,12 @@ public sealed interface SchemaChange {
 
     record DropConstraint(Tokens at, TableName table, String constraint) implements SchemaChange {}
 
+    /**
+     * Liquibase's {@code dropAllForeignKeyConstraints}. No database has such a statement, so it is written as
+     * {@code ALTER TABLE … DROP CONSTRAINT ALL}.
+     */
+    record DropForeignKeys(Tokens at, TableName table) implements SchemaChange {}
+
     record RenameConstraint(Tokens at, TableName table, String from, String to) implements SchemaChange {}
 
     /**

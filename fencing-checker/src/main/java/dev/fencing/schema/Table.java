@@ -159,6 +159,10 @@ public final class Table {
         foreignKeys.remove(constraint);
     }
 
+    void dropForeignKeys() {
+        foreignKeys.clear();
+    }
+
     void renameConstraint(String from, String to) {
         ForeignKey key = foreignKeys.remove(from);
         if (key != null) {

@@ -43,6 +43,10 @@ public record FencedTable(
         return fence == Fence.EPOCH;
     }
 
+    FencedTable named(TableName other) {
+        return new FencedTable(other, epochColumn, comparison, sequenceColumn, repository, fence);
+    }
+
     /** The mechanism that rejects a stale write. */
     public enum Fence {
         /** A predicate on the row's epoch column. */

@@ -27,6 +27,11 @@ public record Spelling(
                 QuotedNames.quoted(sequenceColumn.strip()));
     }
 
+    /** Returns a copy with this exact table name, or without one. */
+    public Spelling withTable(Optional<String> exact) {
+        return new Spelling(schema, exact, epochColumn, sequenceColumn);
+    }
+
     /** Combines two declarations of one table: a name is quoted if either quotes it. */
     public Spelling or(Spelling other) {
         return new Spelling(

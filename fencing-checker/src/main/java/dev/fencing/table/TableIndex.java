@@ -27,6 +27,7 @@ public final class TableIndex {
     private static final String HEADER = "fencing-tables 1";
     private static final String TRANSACTION = "transaction";
     private static final String QUOTED = "quoted";
+    private static final String ENTITY = "entity";
     private static final String FENCED = "fenced";
     private static final String CLAIM = "claim";
     private static final String KEY = "key";
@@ -102,6 +103,20 @@ public final class TableIndex {
                     spelling.epochColumn().orElse(""),
                     spelling.sequenceColumn().orElse(""));
         }
+        for (TableName name : declarations.names()) {
+            declarations
+                    .entity(name)
+                    .filter(entity -> !entity.isOnly(name))
+                    .ifPresent(entity -> line(
+                            text,
+                            ENTITY,
+                            name.schema().orElse(""),
+                            name.name(),
+                            entity.schema().map(Identifier::toString).orElse(""),
+                            entity.table().toString(),
+                            entity.declared() ? "declared" : "",
+                            ""));
+        }
         return text.toString();
     }
 
@@ -118,6 +133,7 @@ public final class TableIndex {
                     + "': use the same version of Fencing in all modules.");
         }
         Map<TableName, Spelling> spellings = new HashMap<>();
+        Map<TableName, EntityName> entities = new HashMap<>();
         Map<TableName, List<String>> keys = new HashMap<>();
         Map<TableName, String> holders = new HashMap<>();
         Map<TableName, ClaimTable.LeaseKind> leases = new HashMap<>();
@@ -153,6 +169,13 @@ public final class TableIndex {
                             fields.get(4),
                             List.of(fields.get(5).split("\n")),
                             fields.get(6)));
+                case ENTITY ->
+                    entities.put(
+                            name,
+                            new EntityName(
+                                    optional(fields.get(3)).map(Identifier::parse),
+                                    Identifier.parse(fields.get(4)),
+                                    !fields.get(5).isEmpty()));
                 case EXPIRY -> leases.put(name, ClaimTable.LeaseKind.EXPIRY);
                 case HEARTBEAT -> leases.put(name, ClaimTable.LeaseKind.HEARTBEAT);
                 case HOLDER -> holders.put(name, fields.get(3));
@@ -164,7 +187,7 @@ public final class TableIndex {
         claims.replaceAll(table -> table.withKey(keys.getOrDefault(table.name(), List.of()))
                 .withHolder(Optional.ofNullable(holders.get(table.name())))
                 .withLease(leases.getOrDefault(table.name(), ClaimTable.LeaseKind.UNKNOWN)));
-        return new Declarations(fenced, claims, spellings);
+        return new Declarations(fenced, claims, spellings).withEntities(entities);
     }
 
     private static void line(StringBuilder text, String... fields) {

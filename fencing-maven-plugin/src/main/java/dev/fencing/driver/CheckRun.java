@@ -85,15 +85,20 @@ public final class CheckRun {
         progress.now("parsing " + Counted.of(inputs.sources().size(), "Java file"));
         JavaSources sources = sources(config, inputs, overrides.excludedPaths(), classPath);
         Declarations here = declaredHere(config, sources);
-        Declarations declarations = declarations(config, here);
-        List<String> notes = new ArrayList<>();
+        DeclaredNames names = new DeclaredNames(config, found);
+        Declarations declarations = names.of(declarations(config, here));
+        List<String> notes = new ArrayList<>(names.warnings(declarations));
         inputs.sources().stream()
                 .filter(file -> file.malformed().isPresent())
                 .forEach(file -> notes.add(file.path() + " is not valid " + file.encoding() + ": set its encoding with "
                         + config.frontEnd().argument(Option.ENCODING) + "."));
         if (config.complete()) {
             notes.addAll(UnseenTables.in(
-                    here, declarations, sources.fencedWrites(), inputs.texts().values(), config.frontEnd()));
+                    names.of(here),
+                    declarations,
+                    sources.fencedWrites(),
+                    inputs.texts().values(),
+                    config.frontEnd()));
         }
         LocalDate today = LocalDate.now(ZoneId.systemDefault());
         FenceChecker checker = new FenceChecker(declarations, today);
@@ -181,7 +186,7 @@ public final class CheckRun {
 
     static Declarations declarations(CheckConfig config, Inputs inputs) {
         JavaSources sources = sources(config, inputs, Set.of(), new ProjectClassPath(List.of()));
-        return declarations(config, declaredHere(config, sources));
+        return new DeclaredNames(config, inputs).of(declarations(config, declaredHere(config, sources)));
     }
 
     private static Declarations declarations(CheckConfig config, Declarations here) {

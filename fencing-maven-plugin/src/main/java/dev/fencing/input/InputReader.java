@@ -17,6 +17,7 @@ import dev.fencing.input.format.TextFile;
 import dev.fencing.input.liquibase.LiquibaseHistories;
 import dev.fencing.input.mybatis.MapperFiles;
 import dev.fencing.input.mybatis.MapperStatement;
+import dev.fencing.input.names.NameSettings;
 import dev.fencing.input.orm.MappedClasses;
 import dev.fencing.input.orm.MappingFiles;
 import dev.fencing.input.script.CodeStrings;
@@ -122,7 +123,8 @@ public final class InputReader {
     }
 
     private Inputs inputs() {
-        List<Map<String, Setting>> config = ConfigSources.read(found.keySet(), ledger);
+        ConfigSources.Result sources = ConfigSources.read(found.keySet(), ledger);
+        List<Map<String, Setting>> config = sources.documents();
         FlywayReader flyway = new FlywayReader(config, ledger, dialects);
         flyway.configuredFiles().forEach(file -> add(file, Origin.IN_NAMED_FOLDER));
         ConfiguredLocations.initScripts(config, ledger).forEach(file -> add(file, Origin.NAMED));
@@ -192,7 +194,8 @@ public final class InputReader {
                 ledger.exclusions(),
                 ledger.unreadParts(),
                 ledger.texts(),
-                tools);
+                tools,
+                NameSettings.of(sources, ledger));
     }
 
     private void classify(Path path, Origin origin, FlywayReader flyway) {

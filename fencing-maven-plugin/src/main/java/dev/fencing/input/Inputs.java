@@ -3,6 +3,7 @@ package dev.fencing.input;
 import dev.fencing.input.file.Step;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.input.mybatis.MapperStatement;
+import dev.fencing.input.names.NameSettings;
 import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlSource;
@@ -27,6 +28,7 @@ import java.util.Set;
  * @param unread the files and parts that could not be analysed
  * @param texts the text of each loaded file by its path
  * @param tools where the Flyway and Liquibase migrations are kept
+ * @param names the settings that decide the real names of tables
  */
 public record Inputs(
         List<List<Step>> histories,
@@ -41,7 +43,8 @@ public record Inputs(
         Map<String, String> excluded,
         List<UnreadPart> unread,
         Map<String, Chars> texts,
-        MigrationTools tools) {
+        MigrationTools tools,
+        NameSettings names) {
 
     public Inputs {
         histories = histories.stream().map(List::copyOf).toList();
@@ -84,6 +87,7 @@ public record Inputs(
                 excluded,
                 unread,
                 texts,
-                tools);
+                tools,
+                names);
     }
 }

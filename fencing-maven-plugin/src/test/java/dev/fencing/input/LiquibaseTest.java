@@ -16,6 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class LiquibaseTest {
 
+    private static final String LEGACY = " /* objectQuotingStrategy=LEGACY */";
+
     @TempDir
     private Path root;
 
@@ -69,12 +71,13 @@ class LiquibaseTest {
         assertThat(read().histories().get(0).get(0).texts())
                 .extracting(s -> s.text().text())
                 .containsExactly(
-                        "CREATE TABLE app.stock (sku varchar(40) NOT NULL PRIMARY KEY, writer_epoch bigint DEFAULT 0)",
+                        "CREATE TABLE app.stock (sku varchar(40) NOT NULL PRIMARY KEY, writer_epoch bigint DEFAULT 0)"
+                                + LEGACY,
                         "ALTER TABLE stock ADD COLUMN note text",
                         "UPDATE stock SET note = 'it''s'",
                         "ALTER TABLE stock DROP COLUMN note",
                         "DROP TABLE old CASCADE",
-                        "ALTER TABLE stock RENAME TO inventory",
+                        "ALTER TABLE stock RENAME TO inventory" + LEGACY,
                         "ALTER TABLE inventory RENAME COLUMN a TO b",
                         "ALTER TABLE inventory ALTER COLUMN b TYPE int",
                         "UPDATE inventory SET b = 0 WHERE b IS NULL",
@@ -113,7 +116,7 @@ class LiquibaseTest {
 
         List<SqlSource> texts = read().histories().get(0).get(0).texts();
 
-        assertThat(texts.get(0).text().text()).isEqualTo("CREATE TABLE stock (sku varchar(40) NOT NULL)");
+        assertThat(texts.get(0).text().text()).isEqualTo("CREATE TABLE stock (sku varchar(40) NOT NULL)" + LEGACY);
         assertThat(texts.get(0).text().sourceOffset(0)).isEqualTo(yaml.indexOf("createTable"));
         assertThat(texts.get(1).text().text()).isEqualTo("-- 😀\nUPDATE stock\n   SET quantity = 0\n");
         assertThat(sourceOf("UPDATE", texts.get(1))).isEqualTo(yaml.indexOf("UPDATE"));

@@ -28,6 +28,11 @@ public final class DeclaredTables {
         declarations.claims().forEach(table -> all.add(new DeclaredTable.Claims(table)));
         all.forEach(table -> byName.computeIfAbsent(table.name().name(), name -> new ArrayList<>(1))
                 .add(table));
+        all.forEach(table -> declarations.aliases(table.name()).stream()
+                .filter(alias -> byName.getOrDefault(alias, List.of()).stream()
+                        .noneMatch(other -> other.name().name().equals(alias)))
+                .forEach(alias -> byName.computeIfAbsent(alias, name -> new ArrayList<>(1))
+                        .add(table)));
     }
 
     public Declarations declarations() {
@@ -38,7 +43,7 @@ public final class DeclaredTables {
         return all;
     }
 
-    /** Returns the table names in lower case, without schemas. */
+    /** Returns the table names and their aliases in lower case, without schemas. */
     public Set<String> names() {
         return byName.keySet();
     }
@@ -53,7 +58,9 @@ public final class DeclaredTables {
         List<DeclaredTable> same = byName.getOrDefault(written.name(), List.of());
         return same.isEmpty()
                 ? same
-                : same.stream().filter(table -> table.name().matches(written)).toList();
+                : same.stream()
+                        .filter(table -> declarations.isNamed(table.name(), written))
+                        .toList();
     }
 
     /**

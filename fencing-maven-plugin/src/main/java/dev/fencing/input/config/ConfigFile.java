@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -27,6 +28,10 @@ final class ConfigFile {
 
     private static final Pattern DOCUMENT_SEPARATOR = Pattern.compile("(?m)^(?=[#!]---\\s*$)");
 
+    /** The other groups of settings that the checks read. */
+    private static final Pattern READ_SETTINGS =
+            Pattern.compile("\\b(?:fencing|jpa|hibernate|datasource|sql|import)\\b");
+
     private final TextFile file;
     private final InputLedger ledger;
     private final List<Map<String, Setting>> documents = new ArrayList<>();
@@ -36,7 +41,7 @@ final class ConfigFile {
         this.ledger = ledger;
     }
 
-    static List<Map<String, Setting>> read(TextFile file, InputLedger ledger) {
+    static List<Map<String, Setting>> read(TextFile file, InputLedger ledger, Consumer<String> unreadable) {
         ConfigFile reader = new ConfigFile(file, ledger);
         try {
             switch (file.extension()) {
@@ -46,25 +51,30 @@ final class ConfigFile {
                 default -> reader.properties();
             }
         } catch (SyntaxException e) {
-            reader.recordSyntaxError(e.offset(), String.valueOf(e.getMessage()));
+            unreadable.accept(reader.recordSyntaxError(e.offset(), String.valueOf(e.getMessage())));
         } catch (JsonProcessingException e) {
-            reader.recordSyntaxError(
-                    e.getLocation() == null ? 0 : (int) e.getLocation().getCharOffset(), e.getOriginalMessage());
+            unreadable.accept(reader.recordSyntaxError(
+                    e.getLocation() == null ? 0 : (int) e.getLocation().getCharOffset(), e.getOriginalMessage()));
         }
         return reader.documents;
     }
 
-    private void recordSyntaxError(int offset, String why) {
-        if (Stream.of("flyway", "liquibase")
-                .anyMatch(tool -> file.text().contains(tool) || file.name().contains(tool))) {
-            ledger.unread(Region.line(
-                            file, Math.max(0, Math.min(offset, file.text().length())), "#")
+    /** Reports the file if its settings may matter, and returns the error as {@code path:line: reason}. */
+    private String recordSyntaxError(int offset, String why) {
+        int at = Math.max(0, Math.min(offset, file.text().length()));
+        boolean migrations = Stream.of("flyway", "liquibase")
+                .anyMatch(tool -> file.text().contains(tool) || file.name().contains(tool));
+        if (migrations || READ_SETTINGS.matcher(file.text()).find()) {
+            ledger.unread(Region.line(file, at, "#")
                     .unread(
                             UnreadPart.Kind.EXECUTED,
                             "",
-                            "This file configures migrations and cannot be parsed: " + why + ".",
+                            "This file configures " + (migrations ? "migrations" : "the database")
+                                    + " and cannot be parsed: " + why + ".",
                             "Correct the syntax."));
         }
+        return file.path() + ":"
+                + (1 + file.text().chars().limit(at).filter(c -> c == '\n').count()) + ": " + why;
     }
 
     private void properties() {

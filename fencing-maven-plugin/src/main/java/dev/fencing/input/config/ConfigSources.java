@@ -39,6 +39,15 @@ public final class ConfigSources {
     private final Set<Path> seen = new HashSet<>();
     private final List<Map<String, Setting>> documents = new ArrayList<>();
 
+    private final List<String> unreadable = new ArrayList<>();
+
+    /**
+     * A project's settings.
+     *
+     * @param unreadable the files that cannot be parsed, each as {@code path:line: reason}
+     */
+    public record Result(List<Map<String, Setting>> documents, List<String> unreadable) {}
+
     private ConfigSources(InputLedger ledger) {
         this.ledger = ledger;
     }
@@ -47,7 +56,7 @@ public final class ConfigSources {
      * Returns one map of settings for each configuration document. Default files such as {@code application.yml} come
      * before profile files such as {@code application-prod.yml}.
      */
-    public static List<Map<String, Setting>> read(Collection<Path> discovered, InputLedger ledger) {
+    public static Result read(Collection<Path> discovered, InputLedger ledger) {
         ConfigSources sources = new ConfigSources(ledger);
         Stream.concat(discovered.stream(), Stream.of("", "conf", "config").flatMap(sources::filesIn))
                 .filter(file -> NAME.matcher(name(file)).matches())
@@ -58,7 +67,7 @@ public final class ConfigSources {
         for (int i = 0; i < sources.documents.size(); i++) {
             sources.addImports(sources.documents.get(i));
         }
-        return sources.resolved();
+        return new Result(sources.resolved(), List.copyOf(sources.unreadable));
     }
 
     private Stream<Path> filesIn(String name) {
@@ -85,7 +94,7 @@ public final class ConfigSources {
         }
         ledger.load(path).ifPresent(file -> {
             ledger.analysed(file);
-            for (Map<String, Setting> document : ConfigFile.read(file, ledger)) {
+            for (Map<String, Setting> document : ConfigFile.read(file, ledger, unreadable::add)) {
                 Map<String, Setting> prefixed = new HashMap<>();
                 document.forEach((key, value) ->
                         prefixed.put(isLiquibaseFile && !key.contains("liquibase.") ? "liquibase." + key : key, value));

@@ -98,10 +98,20 @@ final class FlywayConfig {
     SqlText replacePlaceholders(SqlText text) {
         return text.replace(
                 placeholder,
-                use -> settings.placeholder(use.group(1))
-                        .filter(Setting::isFixed)
-                        .map(Setting::value)
+                use -> value(use.group(1))
                         .or(() -> Optional.of("${" + use.group(1) + "}")
                                 .filter(standard -> !standard.equals(use.group()))));
+    }
+
+    private Optional<String> value(String placeholder) {
+        if (placeholder.equalsIgnoreCase(
+                "flyway" + settings.value("placeholderSeparator").orElse(":") + "table")) {
+            // Whatever its name is at run time, this is Flyway's own table.
+            return Optional.of(settings.option("table")
+                    .filter(Setting::isFixed)
+                    .map(Setting::value)
+                    .orElse("flyway_schema_history"));
+        }
+        return settings.placeholder(placeholder).filter(Setting::isFixed).map(Setting::value);
     }
 }

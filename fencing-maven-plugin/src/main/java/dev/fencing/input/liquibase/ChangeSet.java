@@ -22,7 +22,8 @@ record ChangeSet(
         SqlText fileComments,
         ChangelogProperties properties,
         boolean ignored,
-        boolean ordered) {
+        boolean ordered,
+        ObjectQuoting quoting) {
 
     String id() {
         return node.value("author").orElse("") + ":" + node.value("id").orElse("");

@@ -36,7 +36,7 @@ final class ChangeSetReader {
     private final InputLedger ledger;
     private final DialectChoice dialects;
     private final List<TextFile> javaSources;
-    private final LiquibaseSql translator = new LiquibaseSql();
+
     private final Map<String, List<ChangeSet>> byId = new HashMap<>();
     private final Set<String> files = new HashSet<>();
     private final List<UnreadPart> unread = new ArrayList<>();
@@ -207,7 +207,7 @@ final class ChangeSetReader {
         }
         Optional<List<SqlText>> statements = LoadData.isLoadData(change)
                 ? Optional.of(List.of(LoadData.sql(change, load(set, change, "file"), unread::add)))
-                : translator.of(change);
+                : LiquibaseSql.of(change, set.quoting());
         if (statements.isEmpty()) {
             if (javaSource(change).isEmpty()) {
                 unread.add(UnknownChanges.describe(set, change));

@@ -57,7 +57,8 @@ final class ChangelogWalk {
      * A changelog file with the state that it inherits from the includes that lead to it, such as {@code ignore="true"}
      * and the nesting depth.
      */
-    private record Scope(TextFile file, SqlText comments, boolean ignored, boolean ordered, int depth) {
+    private record Scope(
+            TextFile file, SqlText comments, boolean ignored, boolean ordered, int depth, ObjectQuoting quoting) {
 
         Region region(DocumentNode node) {
             return new Region(
@@ -106,8 +107,16 @@ final class ChangelogWalk {
         if (wasIgnored == null || (wasIgnored && !ignored)) {
             visited.put(file.path(), ignored);
             parser.parse(file)
-                    .ifPresent(root ->
-                            entries(root, new Scope(file, root.comments(), ignored, ordered, depth), properties));
+                    .ifPresent(root -> entries(
+                            root,
+                            new Scope(
+                                    file,
+                                    root.comments(),
+                                    ignored,
+                                    ordered,
+                                    depth,
+                                    ObjectQuoting.of(root, ObjectQuoting.LEGACY)),
+                            properties));
         }
     }
 
@@ -170,7 +179,8 @@ final class ChangelogWalk {
                 scope.comments(),
                 properties,
                 scope.ignored() || node.is("ignore"),
-                scope.ordered()));
+                scope.ordered(),
+                ObjectQuoting.of(node, scope.quoting())));
     }
 
     private void include(DocumentNode node, Scope scope, ChangelogProperties properties, List<Path> targets) {

@@ -3,13 +3,11 @@ package dev.fencing.input.liquibase;
 import dev.fencing.input.format.DocumentNode;
 import dev.fencing.sql.SqlText;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * Translates Liquibase's schema changes, such as {@code <addColumn>}, to SQL. Findings in that SQL point to the change
@@ -58,19 +56,14 @@ final class LiquibaseSql {
             "property",
             "dropSynonym");
 
-    /** Maps each table to the names of the foreign keys that earlier changes added to it. */
-    private final Map<String, Set<String>> foreignKeys = new HashMap<>();
+    private static final Pattern NEEDS_QUOTES = Pattern.compile("[\\w$]*+(?:[- ][\\w$]*+)++");
 
-    /**
-     * Returns the SQL of a change, or empty if its type is unknown. Changes must be passed in execution order, because
-     * {@code dropAllForeignKeyConstraints} depends on the keys added earlier.
-     */
-    Optional<List<SqlText>> of(DocumentNode change) {
-        change.descendants()
-                .forEach(node -> node.value("foreignKeyName")
-                        .ifPresent(key -> foreignKeys(table(change)).add(key)));
+    private LiquibaseSql() {}
+
+    /** Returns the SQL of a change, or empty if its type is unknown. */
+    static Optional<List<SqlText>> of(DocumentNode change, ObjectQuoting quoting) {
         return switch (change.name()) {
-            case "createTable" -> all(createTable(change));
+            case "createTable" -> all(createTable(change, quoting));
             case "addColumn" -> Optional.of(addColumn(change));
             case "dropColumn", "markUnused" -> Optional.of(dropColumn(change));
             case "dropTable" ->
@@ -79,7 +72,7 @@ final class LiquibaseSql {
                 all(at(
                         change,
                         "ALTER TABLE " + name(change, "schemaName", "oldTableName") + " RENAME TO "
-                                + value(change, "newTableName")));
+                                + identifier(value(change, "newTableName")) + quoting.comment()));
             case "renameColumn" ->
                 all(at(
                         change,
@@ -98,10 +91,7 @@ final class LiquibaseSql {
                                 + " DROP NOT NULL"));
             case "addForeignKeyConstraint" -> all(foreignKey(change));
             case "dropForeignKeyConstraint" -> all(dropForeignKey(change, value(change, "constraintName")));
-            case "dropAllForeignKeyConstraints" ->
-                Optional.of(foreignKeys(baseTable(change)).stream()
-                        .map(key -> dropForeignKey(change, key))
-                        .toList());
+            case "dropAllForeignKeyConstraints" -> all(dropForeignKey(change, "ALL"));
             case "renameView" ->
                 all(at(
                         change,
@@ -119,10 +109,6 @@ final class LiquibaseSql {
         };
     }
 
-    private Set<String> foreignKeys(String table) {
-        return foreignKeys.computeIfAbsent(table.toLowerCase(Locale.ROOT), name -> new TreeSet<>());
-    }
-
     private static String baseTable(DocumentNode change) {
         return name(change, "baseTableSchemaName", "baseTableName");
     }
@@ -131,12 +117,12 @@ final class LiquibaseSql {
         return at(change, "ALTER TABLE " + baseTable(change) + " DROP CONSTRAINT " + key);
     }
 
-    private static SqlText createTable(DocumentNode change) {
+    private static SqlText createTable(DocumentNode change, ObjectQuoting quoting) {
         List<String> parts = new ArrayList<>();
         for (DocumentNode column : columns(change)) {
             parts.add(column(column));
         }
-        return at(change, "CREATE TABLE " + table(change) + " (" + String.join(", ", parts) + ")");
+        return at(change, "CREATE TABLE " + table(change) + " (" + String.join(", ", parts) + ")" + quoting.comment());
     }
 
     private static List<SqlText> addColumn(DocumentNode change) {
@@ -173,9 +159,9 @@ final class LiquibaseSql {
         return statements;
     }
 
-    private SqlText foreignKey(DocumentNode change) {
+    private static SqlText foreignKey(DocumentNode change) {
         String base = baseTable(change);
-        change.value("constraintName").ifPresent(foreignKeys(base)::add);
+
         String referenced = name(change, "referencedTableSchemaName", "referencedTableName");
         return at(
                 change,
@@ -235,7 +221,12 @@ final class LiquibaseSql {
     }
 
     static String name(DocumentNode change, String schema, String name) {
-        return change.value(schema).map(s -> s + ".").orElse("") + value(change, name);
+        return change.value(schema).map(s -> identifier(s) + ".").orElse("") + identifier(value(change, name));
+    }
+
+    /** Quotes a name such as {@code shop-core}, as Liquibase does. */
+    private static String identifier(String name) {
+        return NEEDS_QUOTES.matcher(name).matches() ? '"' + name + '"' : name;
     }
 
     static String value(DocumentNode change, String attribute) {

@@ -9,7 +9,10 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.table.EntityName;
+import dev.fencing.table.Identifier;
 import dev.fencing.table.MappedClass;
+import dev.fencing.table.NamingStrategy;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -17,9 +20,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Determines the tables of an entity from its mapping and that of its superclasses. */
-final class EntityTables {
+public final class EntityTables {
 
     /** How entities that extend each other share tables. */
     private enum Inheritance {
@@ -33,7 +37,7 @@ final class EntityTables {
 
     private final ProgramIndex module;
 
-    EntityTables(ProgramIndex module) {
+    public EntityTables(ProgramIndex module) {
         this.module = module;
     }
 
@@ -56,6 +60,49 @@ final class EntityTables {
             tables.addAll(named(each, each.type().annotations(), EntityMapping::isSecondaryTable));
         }
         return List.copyOf(tables);
+    }
+
+    /**
+     * Returns the name that a class's mapping gives its primary table. In a hierarchy that shares one table, that is
+     * the table of the topmost entity.
+     */
+    public EntityName primary(Known entity) {
+        List<Known> line = line(entity);
+        Known owner = isEntity(entity) && inheritance(line) == Inheritance.SINGLE_TABLE
+                ? line.stream()
+                        .filter(this::isEntity)
+                        .reduce((below, above) -> above)
+                        .orElse(entity)
+                : entity;
+        Optional<Annotation> table = owner.type().annotations().stream()
+                .filter(each -> each.is("Table") || EntityMapping.isTable(type(owner, each)))
+                .findFirst();
+        return new EntityName(
+                table.flatMap(each -> text(each, "schema", owner)).map(Identifier::parse),
+                Identifier.parse(table.flatMap(each -> text(each, "name", owner).or(() -> text(each, "value", owner)))
+                        .orElseGet(() -> defaultName(owner))),
+                false);
+    }
+
+    /** Whether {@link #primary} is the name of a class, because no annotation names the table. */
+    public boolean isClassName(Known entity, EntityName name) {
+        return line(entity).stream()
+                .anyMatch(each -> name.table().text().equals(each.type().name())
+                        && each.type().annotations().stream()
+                                .filter(annotation -> annotation.is("Entity")
+                                        || annotation.is("Table")
+                                        || EntityMapping.isTable(type(each, annotation)))
+                                .allMatch(annotation -> text(annotation, "name", each)
+                                        .or(() -> text(annotation, "value", each))
+                                        .isEmpty()));
+    }
+
+    private String defaultName(Known entity) {
+        return entity.type().annotations().stream()
+                .filter(each -> each.is("Entity"))
+                .flatMap(each -> text(each, "name", entity).stream())
+                .findFirst()
+                .orElse(entity.type().name());
     }
 
     /** Returns the collection and join tables. */
@@ -133,13 +180,23 @@ final class EntityTables {
                 Optional<String> schema = text(annotation, "schema", in);
                 text(annotation, "name", in)
                         .or(() -> text(annotation, "value", in))
-                        .map(name -> schema.map(each -> each + "." + name).orElse(name))
-                        .flatMap(TableName::parse)
-                        .ifPresent(tables::add);
+                        .ifPresent(name -> tables.addAll(underStrategies(schema, name)));
                 annotation.value("value").ifPresent(value -> tables.addAll(named(in, contained(value), kind)));
             }
         }
         return tables;
+    }
+
+    /** Returns a name as it is written, and as naming strategies change it. */
+    private static List<TableName> underStrategies(Optional<String> schema, String name) {
+        return Stream.of(NamingStrategy.AS_WRITTEN, NamingStrategy.SNAKE_CASE_6, NamingStrategy.SNAKE_CASE_7)
+                .filter(strategy -> strategy == NamingStrategy.AS_WRITTEN || !name.contains("."))
+                .map(strategy -> schema.map(each -> strategy.apply(Identifier.parse(each)) + ".")
+                                .orElse("")
+                        + (strategy == NamingStrategy.AS_WRITTEN ? name : strategy.apply(Identifier.parse(name))))
+                .flatMap(each -> TableName.parse(each).stream())
+                .distinct()
+                .toList();
     }
 
     /** {@code @SecondaryTables({@SecondaryTable(name = "a"), @SecondaryTable(name = "b")})} */
@@ -152,9 +209,11 @@ final class EntityTables {
 
     /** Returns the default table names under the usual naming strategies. */
     static List<TableName> byDefault(String name) {
-        TableName plain = TableName.of(name);
-        TableName snake = TableName.of(Names.snakeCase(name));
-        return plain.equals(snake) ? List.of(plain) : List.of(plain, snake);
+        return Stream.concat(
+                        Stream.of(TableName.of(name), TableName.of(Names.snakeCase(name))),
+                        underStrategies(Optional.empty(), name).stream())
+                .distinct()
+                .toList();
     }
 
     String type(Known in, Annotation annotation) {

@@ -1,0 +1,45 @@
+package dev.fencing.javac;
+
+import dev.fencing.table.Naming;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.lang.model.util.Elements;
+import javax.tools.StandardLocation;
+
+/** Finds the naming strategy from what the compiler can see: its class path, and the resources beside its output. */
+final class CompilerNaming {
+
+    private static final List<String> FILES =
+            List.of("application.properties", "application.yml", "application.yaml", "hibernate.properties");
+
+    /** Matches the setting in a properties file and in YAML, unless it is commented out. */
+    private static final Pattern SETTING = Pattern.compile(
+            "(?im)^[ \\t]*+[\\w.\\[-]{0,80}physical[-_]?(?:naming[-_])?strategy]?[ \\t]*+[:=][ \\t\"']*+([\\w.$]++)");
+
+    private CompilerNaming() {}
+
+    static Naming of(Elements elements, SearchPaths paths) throws IOException {
+        List<String> configured = new ArrayList<>();
+        for (Path output : paths.of(StandardLocation.CLASS_OUTPUT)) {
+            for (String name : FILES) {
+                Path file = output.resolve(name);
+                if (Files.isRegularFile(file)) {
+                    Matcher setting = SETTING.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
+                    setting.results().forEach(found -> configured.add(found.group(1)));
+                }
+            }
+        }
+        Naming naming = Naming.of(
+                configured,
+                elements.getTypeElement("org.springframework.boot.SpringApplication") != null,
+                elements.getTypeElement("org.hibernate.boot.model.naming.PhysicalNamingStrategySnakeCaseImpl") != null);
+        // The setting may belong to one profile only.
+        return new Naming(naming.likely(), false);
+    }
+}

@@ -1,0 +1,29 @@
+package dev.fencing.table;
+
+import java.util.Locale;
+
+/**
+ * One part of a name, in the case in which it is written.
+ *
+ * @param text the name without its quotes
+ */
+public record Identifier(String text, boolean quoted) {
+
+    /** Parses a name that may be in double quotes, backticks or square brackets. */
+    public static Identifier parse(String written) {
+        String name = written.strip();
+        return QuotedNames.quoted(name)
+                .map(text -> new Identifier(text, true))
+                .orElseGet(() -> new Identifier(name, false));
+    }
+
+    public String lowerCase() {
+        return text.toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the form that {@link #parse} reads. */
+    @Override
+    public String toString() {
+        return quoted ? '"' + text + '"' : text;
+    }
+}

@@ -1,0 +1,144 @@
+package dev.fencing.input.names;
+
+import dev.fencing.input.config.ConfigSources;
+import dev.fencing.input.config.Setting;
+import dev.fencing.input.file.InputLedger;
+import dev.fencing.table.Identifier;
+import dev.fencing.table.Naming;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The settings that decide the real names of tables. A schema is empty if it is not set, if it is only known at run
+ * time, or if profiles disagree on it.
+ *
+ * @param strategies the class names of the configured physical naming strategies
+ * @param inEveryProfile whether a strategy is set outside the files of single profiles
+ * @param boot whether there are settings of Spring Boot
+ * @param quoted whether Hibernate quotes all names
+ * @param hibernateSchema Hibernate's {@code default_schema}
+ * @param flywaySchema the schema of unqualified names in Flyway's migrations
+ * @param liquibaseSchema the schema of unqualified names in Liquibase's changes
+ * @param applicationSchema the current schema of the application's connections
+ * @param unreadable the configuration files that cannot be parsed, each as {@code path:line: reason}
+ */
+public record NameSettings(
+        List<String> strategies,
+        boolean inEveryProfile,
+        boolean boot,
+        boolean quoted,
+        Optional<String> hibernateSchema,
+        Optional<String> flywaySchema,
+        Optional<String> liquibaseSchema,
+        Optional<String> applicationSchema,
+        List<String> unreadable) {
+
+    public static final NameSettings NONE = new NameSettings(
+            List.of(),
+            false,
+            false,
+            false,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of());
+
+    /** Hibernate's settings in {@code persistence.xml}, {@code hibernate.cfg.xml} and {@code hibernate.properties}. */
+    private static final Pattern HIBERNATE = Pattern.compile(
+            "<!--.*?-->|(?m:^[#!][^\\n]*+)"
+                    + "|(physical_naming_strategy|default_schema|globally_quoted_identifiers)"
+                    + "(?:\"\\s++value=\"|\"\\s*+>\\s*+|[ \\t]*+[=:][ \\t]*+)([^\"<\\s]++)",
+            Pattern.DOTALL);
+
+    private static final Pattern CURRENT_SCHEMA = Pattern.compile("(?i)[?&;](?:current)?schema=([^&;,]++)");
+
+    public static NameSettings of(ConfigSources.Result config, InputLedger ledger) {
+        List<Value> values = new ArrayList<>(hibernateFiles(ledger));
+        for (Map<String, Setting> document : config.documents()) {
+            boolean activated = document.keySet().stream()
+                    .anyMatch(key -> key.startsWith("spring.config.activate") || key.equals("spring.profiles"));
+            document.forEach((key, setting) -> values.add(new Value(
+                    key.replaceAll("[-_]", "").toLowerCase(Locale.ROOT),
+                    setting.withDefaults(),
+                    activated || setting.origin().file().name().startsWith("application-"))));
+        }
+        List<Value> strategies = matching(values, ".*\\.physical(?:naming)?strategy");
+        return new NameSettings(
+                strategies.stream().map(Value::text).distinct().toList(),
+                strategies.stream().anyMatch(value -> !value.ofProfile()),
+                values.stream().anyMatch(value -> value.key().startsWith("spring.")),
+                texts(values, ".*hibernate\\.globallyquotedidentifiers").anyMatch("true"::equalsIgnoreCase),
+                only(texts(values, ".*hibernate\\.defaultschema")),
+                only(texts(values, "(?:spring\\.)?flyway\\.defaultschema"))
+                        .or(() -> only(texts(values, "(?:spring\\.)?flyway\\.schemas")
+                                .map(list -> list.split(",", 2)[0].strip()))),
+                only(texts(values, "(?:spring\\.)?liquibase\\.(?:command\\.)?defaultschema(?:name)?")),
+                only(texts(values, "spring\\.datasource\\.hikari\\.schema"))
+                        .or(() -> only(texts(values, "spring\\.datasource\\.url")
+                                .map(CURRENT_SCHEMA::matcher)
+                                .filter(Matcher::find)
+                                .map(url -> url.group(1)))),
+                config.unreadable());
+    }
+
+    /**
+     * Returns what is known about the naming strategy.
+     *
+     * @param bootElsewhere whether the libraries or the sources show that Spring Boot is used
+     */
+    public Naming naming(boolean bootElsewhere, boolean hibernate7) {
+        Naming configured = Naming.of(strategies, boot || bootElsewhere, hibernate7);
+        return inEveryProfile
+                ? configured
+                : new Naming(
+                        Stream.concat(
+                                        Naming.of(List.of(), boot || bootElsewhere, hibernate7).likely().stream(),
+                                        configured.likely().stream())
+                                .distinct()
+                                .toList(),
+                        false);
+    }
+
+    /** A setting whose key is in lower case, without hyphens and underscores. */
+    private record Value(String key, String text, boolean ofProfile) {}
+
+    private static List<Value> hibernateFiles(InputLedger ledger) {
+        InputLedger unreported = ledger.separate();
+        return ledger.project().resources().stream()
+                .flatMap(folder -> Stream.of("META-INF/persistence.xml", "hibernate.cfg.xml", "hibernate.properties")
+                        .map(folder.path()::resolve))
+                .filter(Files::isRegularFile)
+                .flatMap(path -> unreported.load(path).stream())
+                .flatMap(file -> HIBERNATE.matcher(file.text()).results())
+                .filter(found -> found.group(1) != null)
+                .map(found -> new Value("hibernate." + found.group(1).replace("_", ""), found.group(2), false))
+                .toList();
+    }
+
+    private static List<Value> matching(List<Value> values, String key) {
+        Pattern wanted = Pattern.compile(key);
+        return values.stream()
+                .filter(value ->
+                        !value.text().isEmpty() && wanted.matcher(value.key()).matches())
+                .toList();
+    }
+
+    private static Stream<String> texts(List<Value> values, String key) {
+        return matching(values, key).stream().map(Value::text);
+    }
+
+    private static Optional<String> only(Stream<String> schemas) {
+        List<String> all = schemas.map(schema -> Identifier.parse(schema).text())
+                .distinct()
+                .toList();
+        return all.size() == 1 && !all.get(0).contains("${") ? Optional.of(all.get(0)) : Optional.empty();
+    }
+}

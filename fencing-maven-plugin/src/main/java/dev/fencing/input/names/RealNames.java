@@ -1,0 +1,203 @@
+package dev.fencing.input.names;
+
+import dev.fencing.input.file.Step;
+import dev.fencing.input.names.CreatedNames.Created;
+import dev.fencing.rule.Migration;
+import dev.fencing.sql.SqlSource;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.EntityName;
+import dev.fencing.table.Identifier;
+import dev.fencing.table.NamingStrategy;
+import dev.fencing.table.Spelling;
+import dev.fencing.table.TableName;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the one table that a declaration means, among those that the migrations create. */
+public final class RealNames {
+
+    /** The schemas that unqualified names are in, unless a setting says otherwise. */
+    private static final Set<String> USUAL_SCHEMAS = Set.of("public", "dbo");
+
+    private final NameSettings settings;
+    private final Declarations declarations;
+
+    public RealNames(NameSettings settings, Declarations declarations) {
+        this.settings = settings;
+        this.declarations = declarations;
+    }
+
+    /** Treats each script, such as {@code schema.sql}, as a history that no migration tool runs. */
+    public static List<List<Step>> asHistories(List<SqlSource> scripts) {
+        return scripts.stream()
+                .map(script -> List.of(new Step(
+                        "", List.of(script), List.of(), Migration.Timing.IN_ORDER, List.of(), Optional.empty())))
+                .toList();
+    }
+
+    /** Returns the tables with these lower-case names that any history creates, with their schemas if known. */
+    public Set<TableName> created(Set<String> names, List<List<Step>> histories) {
+        return histories.stream()
+                .flatMap(history -> CreatedNames.after(history, names, "", settings).stream())
+                .map(table -> new TableName(table.schema(), table.name().table().text()))
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Looks for a declared table.
+     *
+     * @param histories the alternative sequences of migrations; those for other databases are ignored
+     */
+    public Resolution find(TableName declared, String dialect, List<List<Step>> histories) {
+        Set<String> names = new HashSet<>(declarations.aliases(declared));
+        names.add(declared.name());
+        RealName assumed = assumed(declared, dialect);
+        Map<String, Created> matches = new LinkedHashMap<>();
+        Map<String, Created> namesakes = new LinkedHashMap<>();
+        for (List<Step> history : histories) {
+            List<Created> created = CreatedNames.after(Step.on(dialect, history), names, dialect, settings);
+            created.forEach(table -> namesakes.putIfAbsent(key(table), table));
+            matching(declared, assumed, created).forEach(table -> matches.putIfAbsent(key(table), table));
+        }
+        if (matches.size() > 1) {
+            return new Resolution.Ambiguous("The declared table " + declared + " matches " + listed(matches)
+                    + ". Declare it with its schema, and in quotes if its case matters.");
+        }
+        return matches.values().stream()
+                .<Resolution>map(table -> new Resolution.Found(table.name()))
+                .findFirst()
+                .orElseGet(() -> new Resolution.Missing(missing(declared, assumed, namesakes), assumed));
+    }
+
+    private List<Created> matching(TableName declared, RealName assumed, List<Created> created) {
+        boolean ofEntity = declarations.entity(declared).isPresent();
+        List<Created> tables = assumed.schema()
+                .map(schema -> inSchema(declared, schema, created))
+                // Hibernate does not qualify such a name, so the connection's own schema applies.
+                .orElseGet(() -> ofEntity ? preferring(created, this::isInApplicationSchema) : created);
+        return ofEntity || assumed.table().quoted()
+                ? preferring(tables, table -> exact(table.name()).equals(exact(assumed)))
+                : tables;
+    }
+
+    private List<Created> inSchema(TableName declared, Identifier schema, List<Created> created) {
+        Set<String> spellings = Stream.concat(
+                        Stream.of(schema),
+                        mappedSchema(declared).stream()
+                                .flatMap(each ->
+                                        Stream.of(NamingStrategy.values()).map(strategy -> strategy.apply(each))))
+                .map(Identifier::lowerCase)
+                .collect(Collectors.toSet());
+        List<Created> known = created.stream()
+                .filter(table -> table.schema().filter(spellings::contains).isPresent())
+                .toList();
+        if (!known.isEmpty()) {
+            return known;
+        }
+        // One entity that names its own schema suggests that this is not the schema of unqualified names.
+        boolean mayBeDefault = declared.schema().isPresent()
+                || USUAL_SCHEMAS.contains(schema.lowerCase())
+                || settings.hibernateSchema()
+                        .filter(schema.text()::equalsIgnoreCase)
+                        .isPresent()
+                || declarations.entity(declared).flatMap(EntityName::schema).isEmpty();
+        return created.stream()
+                .filter(table -> table.schema().isEmpty()
+                        && (mayBeDefault || table.name().hasPlaceholder()))
+                .map(table ->
+                        declared.schema().isPresent() && table.name().schema().isEmpty()
+                                ? new Created(
+                                        new RealName(
+                                                table.name().dialect(),
+                                                Optional.of(schema),
+                                                table.name().table(),
+                                                Optional.empty()),
+                                        table.path())
+                                : table)
+                .toList();
+    }
+
+    private boolean isInApplicationSchema(Created table) {
+        return table.schema()
+                .map(schema -> settings.applicationSchema()
+                        .map(schema::equalsIgnoreCase)
+                        .orElse(USUAL_SCHEMAS.contains(schema)))
+                .orElse(!table.name().hasPlaceholder());
+    }
+
+    /** Returns the name that the application uses, as far as the declaration and the settings tell. */
+    private RealName assumed(TableName declared, String dialect) {
+        Spelling spelling = declarations.spelling(declared);
+        Optional<EntityName> entity = declarations.entity(declared);
+        List<NamingStrategy> likely = settings.naming(false, false).likely();
+        Optional<NamingStrategy> strategy = entity.flatMap(name -> Stream.concat(
+                        likely.stream(), Stream.of(NamingStrategy.SNAKE_CASE_7, NamingStrategy.SNAKE_CASE_6))
+                .filter(each -> each.apply(name.table()).lowerCase().equals(declared.name()))
+                .findFirst());
+        Identifier table = entity.filter(
+                        name -> !name.declared() || spelling.table().isEmpty())
+                .flatMap(name -> strategy.map(each -> physical(each, name.table())))
+                .orElseGet(() -> spelled(declared.name(), spelling.table()));
+        Optional<Identifier> mapped =
+                mappedSchema(declared).map(schema -> physical(strategy.orElse(NamingStrategy.AS_WRITTEN), schema));
+        Optional<Identifier> schema = declared.schema()
+                .map(name -> mapped.filter(each -> each.lowerCase().equals(name)
+                                && spelling.schema().isEmpty())
+                        .orElseGet(() -> spelled(name, spelling.schema())))
+                .or(() -> mapped);
+        return new RealName(dialect, schema, table, Optional.empty());
+    }
+
+    private Optional<Identifier> mappedSchema(TableName declared) {
+        return declarations
+                .entity(declared)
+                .flatMap(name -> name.schema()
+                        .or(() -> settings.hibernateSchema()
+                                .map(schema -> new Identifier(schema, !schema.matches("\\w+")))));
+    }
+
+    private Identifier physical(NamingStrategy strategy, Identifier name) {
+        return strategy.apply(new Identifier(name.text(), name.quoted() || settings.quoted()));
+    }
+
+    private static Identifier spelled(String name, Optional<String> exact) {
+        return new Identifier(exact.orElse(name), exact.isPresent());
+    }
+
+    private static String exact(RealName name) {
+        return name.spelling(Spelling.UNQUOTED).table().orElse(name.table().lowerCase());
+    }
+
+    /** Histories may write one name in different ways. */
+    private static String key(Created table) {
+        Optional<String> schema = table.name().qualified().schema().map(Identifier::lowerCase);
+        return schema.filter(each -> !USUAL_SCHEMAS.contains(each)).orElse("") + "." + exact(table.name());
+    }
+
+    private static String missing(TableName declared, RealName assumed, Map<String, Created> namesakes) {
+        if (namesakes.isEmpty()) {
+            return "No migration creates the declared table " + declared
+                    + ". Create it in a migration, or give its real name in the declaration.";
+        }
+        return "No migration creates the declared table " + assumed.sql() + ", only " + listed(namesakes)
+                + ". Correct the schema in the mapping or the declaration, or set the migration tool's default schema,"
+                + " such as spring.flyway.default-schema.";
+    }
+
+    private static String listed(Map<String, Created> tables) {
+        return tables.values().stream()
+                .map(table -> table.name().qualified().sql() + " (" + table.path() + ")")
+                .collect(Collectors.joining(" and "));
+    }
+
+    private static List<Created> preferring(List<Created> all, Predicate<Created> better) {
+        return all.stream().anyMatch(better) ? all.stream().filter(better).toList() : all;
+    }
+}

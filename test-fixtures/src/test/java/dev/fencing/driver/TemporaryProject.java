@@ -1,0 +1,60 @@
+package dev.fencing.driver;
+
+import dev.fencing.input.Inputs;
+import dev.fencing.input.file.Project;
+import dev.fencing.input.file.ResourceDirectory;
+import dev.fencing.input.names.RealNames;
+import dev.fencing.input.names.Resolution;
+import dev.fencing.table.Declarations;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A project in Maven's layout that a test writes file by file. */
+record TemporaryProject(Path folder) {
+
+    Path resources() {
+        return folder.resolve("src/main/resources");
+    }
+
+    /** Writes a file. A leading {@code ~} stands for {@code src/main/resources}. */
+    TemporaryProject with(String path, String text) throws IOException {
+        Path file = folder.resolve(path.replaceFirst("^~", "src/main/resources"));
+        Files.createDirectories(file.resolveSibling(""));
+        Files.writeString(file, text);
+        return this;
+    }
+
+    /** Writes an entity that declares its table. */
+    TemporaryProject withEntity(String name, String annotations) throws IOException {
+        return with("src/main/java/shop/" + name + ".java", """
+                package shop;
+                import dev.fencing.annotations.*;
+                import jakarta.persistence.*;
+                %s @FencedTable(fence = Fence.TRANSACTION)
+                public class %s { @Id long id; }
+                """.formatted(annotations, name));
+    }
+
+    CheckConfig config() {
+        ResourceDirectory resources = new ResourceDirectory(resources(), "", List.of(), List.of(), Optional.empty());
+        Path sources = folder.resolve("src/main/java");
+        return CheckConfig.in(folder)
+                .withProject(
+                        new Project(folder, List.of(resources), List.of(sources), List.of(), Map.of(), List.of()),
+                        List.of(sources));
+    }
+
+    /** Looks for each declared table in the migrations. */
+    List<Resolution> resolve(String dialect) {
+        Inputs inputs = CheckRun.inputs(config());
+        Declarations declarations = CheckRun.declarations(config(), inputs);
+        RealNames names = new RealNames(inputs.names(), declarations);
+        return declarations.names().stream()
+                .map(table -> names.find(table, dialect, inputs.histories()))
+                .toList();
+    }
+}
