@@ -6,11 +6,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apache.maven.model.Model;
-import org.apache.maven.model.io.xpp3.MavenXpp3Reader;
 import org.apache.maven.project.MavenProject;
+import org.codehaus.plexus.util.xml.XmlStreamReader;
+import org.codehaus.plexus.util.xml.Xpp3Dom;
+import org.codehaus.plexus.util.xml.Xpp3DomBuilder;
+import org.codehaus.plexus.util.xml.pull.EntityReplacementMap;
+import org.codehaus.plexus.util.xml.pull.MXParser;
+import org.codehaus.plexus.util.xml.pull.XmlPullParser;
 import org.codehaus.plexus.util.xml.pull.XmlPullParserException;
 
 /** Finds the POM at which the whole build starts when Maven was started somewhere inside it. */
@@ -45,19 +51,51 @@ final class Aggregators {
         if (!Files.isRegularFile(pom) || !seen.add(pom)) {
             return false;
         }
-        Model model = read(pom);
-        return Stream.concat(Stream.of(model), model.getProfiles().stream())
-                .flatMap(part -> part.getModules().stream())
+        return modules(pom).stream()
                 .map(name -> pom.resolveSibling(name.replace('\\', '/')).normalize())
                 .anyMatch(
                         module -> lists(Files.isDirectory(module) ? module.resolve("pom.xml") : module, wanted, seen));
     }
 
-    private static Model read(Path pom) {
+    /** Reads the XML itself, because Maven 3's model lacks the subprojects of Maven 4. */
+    private static List<String> modules(Path pom) {
         try (InputStream in = Files.newInputStream(pom)) {
-            return new MavenXpp3Reader().read(in, false);
+            Xpp3Dom project = Xpp3DomBuilder.build(parser(in));
+            List<Xpp3Dom> lists = Stream.concat(Stream.of(project), children(project, "profiles"))
+                    .flatMap(part ->
+                            Stream.of("modules", "subprojects").flatMap(name -> Stream.ofNullable(part.getChild(name))))
+                    .toList();
+            if (lists.isEmpty()
+                    && value(project, "packaging").equals("pom")
+                    && !value(project, "modelVersion").equals("4.0.0")) {
+                // Maven 4 then takes every folder that has a POM.
+                try (Stream<Path> entries = Files.list(pom.resolveSibling(""))) {
+                    return entries.filter(Files::isDirectory)
+                            .map(folder -> String.valueOf(folder.getFileName()))
+                            .toList();
+                }
+            }
+            return lists.stream()
+                    .flatMap(list -> Stream.of(list.getChildren()))
+                    .flatMap(each -> Stream.ofNullable(each.getValue()))
+                    .toList();
         } catch (IOException | XmlPullParserException e) {
             throw Reactor.unreadable(pom, e);
         }
+    }
+
+    /** Like Maven, it accepts HTML's entities. */
+    private static XmlPullParser parser(InputStream in) throws IOException, XmlPullParserException {
+        XmlPullParser parser = new MXParser(EntityReplacementMap.defaultEntityReplacementMap);
+        parser.setInput(new XmlStreamReader(in));
+        return parser;
+    }
+
+    private static Stream<Xpp3Dom> children(Xpp3Dom parent, String name) {
+        return Stream.ofNullable(parent.getChild(name)).flatMap(list -> Stream.of(list.getChildren()));
+    }
+
+    private static String value(Xpp3Dom parent, String name) {
+        return Optional.ofNullable(parent.getChild(name)).map(Xpp3Dom::getValue).orElse("");
     }
 }
