@@ -55,6 +55,27 @@ final class CompilationTest {
     @TempDir
     private Path folder;
 
+    @ParameterizedTest
+    @ValueSource(strings = {"CamelCaseToUnderscoresNamingStrategy", "PhysicalNamingStrategyStandardImpl"})
+    void anEntityIsProtectedUnderEveryNameAndReportedUnderTheConfiguredOne(String strategy) throws IOException {
+        Files.writeString(
+                folder.resolve("application.properties"),
+                "spring.jpa.hibernate.naming.physical-strategy=org.hibernate.boot.model.naming." + strategy);
+        Source entity = new Source("UserWallet", """
+                @interface Entity {}
+                @Entity @dev.fencing.annotations.FencedTable
+                class UserWallet {}
+                class Writes {
+                  String snake = "DELETE FROM user_wallet";
+                  String plain = "DELETE FROM UserWallet";
+                }
+                """);
+
+        assertThat(errors(List.of(), List.of(), entity))
+                .hasSize(2)
+                .allMatch(error -> error.contains(strategy.startsWith("Camel") ? " user_wallet" : " userwallet"));
+    }
+
     @Test
     void aFileThatCannotBeCheckedFailsTheCompilationWithOneSentence() {
         assertThat(errors(List.of(INVENTORY), List.of(), new Vanishing()))

@@ -1,22 +1,19 @@
 package dev.fencing.maven;
 
+import java.nio.charset.StandardCharsets;
+import java.io.ByteArrayInputStream;
+import java.util.List;
 import java.io.IOException;
-import java.io.InputStream;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.maven.model.Model;
+import org.apache.maven.model.io.xpp3.MavenXpp3Reader;
 import org.apache.maven.project.MavenProject;
-import org.codehaus.plexus.util.xml.XmlStreamReader;
-import org.codehaus.plexus.util.xml.Xpp3Dom;
-import org.codehaus.plexus.util.xml.Xpp3DomBuilder;
-import org.codehaus.plexus.util.xml.pull.EntityReplacementMap;
-import org.codehaus.plexus.util.xml.pull.MXParser;
-import org.codehaus.plexus.util.xml.pull.XmlPullParser;
 import org.codehaus.plexus.util.xml.pull.XmlPullParserException;
 
 /** Finds the POM at which the whole build starts when Maven was started somewhere inside it. */
@@ -57,45 +54,32 @@ final class Aggregators {
                         module -> lists(Files.isDirectory(module) ? module.resolve("pom.xml") : module, wanted, seen));
     }
 
-    /** Reads the XML itself, because Maven 3's model lacks the subprojects of Maven 4. */
     private static List<String> modules(Path pom) {
-        try (InputStream in = Files.newInputStream(pom)) {
-            Xpp3Dom project = Xpp3DomBuilder.build(parser(in));
-            List<Xpp3Dom> lists = Stream.concat(Stream.of(project), children(project, "profiles"))
-                    .flatMap(part ->
-                            Stream.of("modules", "subprojects").flatMap(name -> Stream.ofNullable(part.getChild(name))))
+        try {
+            Model model = read(pom);
+            List<String> listed = Stream.concat(Stream.of(model), model.getProfiles().stream())
+                    .flatMap(part -> part.getModules().stream())
                     .toList();
-            if (lists.isEmpty()
-                    && value(project, "packaging").equals("pom")
-                    && !value(project, "modelVersion").equals("4.0.0")) {
-                // Maven 4 then takes every folder that has a POM.
-                try (Stream<Path> entries = Files.list(pom.resolveSibling(""))) {
-                    return entries.filter(Files::isDirectory)
-                            .map(folder -> String.valueOf(folder.getFileName()))
-                            .toList();
-                }
-            }
-            return lists.stream()
-                    .flatMap(list -> Stream.of(list.getChildren()))
-                    .flatMap(each -> Stream.ofNullable(each.getValue()))
-                    .toList();
+            boolean discovers = listed.isEmpty()
+                    && model.getPackaging().equals("pom")
+                    && !"4.0.0".equals(model.getModelVersion());
+            return discovers ? folders(pom.resolveSibling("")) : listed;
         } catch (IOException | XmlPullParserException e) {
             throw Reactor.unreadable(pom, e);
         }
     }
 
-    /** Like Maven, it accepts HTML's entities. */
-    private static XmlPullParser parser(InputStream in) throws IOException, XmlPullParserException {
-        XmlPullParser parser = new MXParser(EntityReplacementMap.defaultEntityReplacementMap);
-        parser.setInput(new XmlStreamReader(in));
-        return parser;
+    /** The reader of Maven 3 skips the subprojects of Maven 4, so they are renamed to modules first. */
+    private static Model read(Path pom) throws IOException, XmlPullParserException {
+        // This charset maps each byte to itself, which leaves the real encoding to the reader.
+        String xml = Files.readString(pom, StandardCharsets.ISO_8859_1).replaceAll("(</?)subproject(s?>)", "$1module$2");
+        return new MavenXpp3Reader().read(new ByteArrayInputStream(xml.getBytes(StandardCharsets.ISO_8859_1)), false);
     }
 
-    private static Stream<Xpp3Dom> children(Xpp3Dom parent, String name) {
-        return Stream.ofNullable(parent.getChild(name)).flatMap(list -> Stream.of(list.getChildren()));
-    }
-
-    private static String value(Xpp3Dom parent, String name) {
-        return Optional.ofNullable(parent.getChild(name)).map(Xpp3Dom::getValue).orElse("");
+    /** Without a list of subprojects, Maven 4 takes every folder that has a POM. */
+    private static List<String> folders(Path parent) throws IOException {
+        try (Stream<Path> entries = Files.list(parent)) {
+            return entries.filter(Files::isDirectory).map(folder -> String.valueOf(folder.getFileName())).toList();
+        }
     }
 }
