@@ -5,6 +5,8 @@ import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Severity;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,6 +19,9 @@ public final class ConsoleReport {
 
     /** From this many findings with one file, table and rule, only the first is printed in full. */
     private static final int GROUP_SIZE = 3;
+
+    /** From this many findings with one {@link Cause} in three or more files, only the first is printed in full. */
+    private static final int CAUSE_SIZE = 5;
 
     private ConsoleReport() {}
 
@@ -68,19 +73,56 @@ public final class ConsoleReport {
     }
 
     private static List<Message> findings(List<ReportedFinding> findings) {
-        Map<List<Object>, List<ReportedFinding>> groups =
-                findings.stream().collect(Collectors.groupingBy(ConsoleReport::groupKey));
+        Map<Cause, List<ReportedFinding>> causes =
+                new HashMap<>(findings.stream().collect(Collectors.groupingBy(Cause::of)));
+        causes.values().removeIf(group -> group.size() < CAUSE_SIZE || files(group) < GROUP_SIZE);
+        Map<List<Object>, List<ReportedFinding>> inFiles = findings.stream()
+                .filter(finding -> !causes.containsKey(Cause.of(finding)))
+                .collect(Collectors.groupingBy(ConsoleReport::groupKey));
         List<Message> messages = new ArrayList<>();
         for (ReportedFinding finding : findings) {
-            List<ReportedFinding> group = groups.getOrDefault(groupKey(finding), List.of());
+            List<ReportedFinding> ofCause = causes.getOrDefault(Cause.of(finding), List.of());
+            List<ReportedFinding> group =
+                    ofCause.isEmpty() ? inFiles.getOrDefault(groupKey(finding), List.of()) : ofCause;
             Level level = finding.severity() == Severity.ERROR ? Level.ERROR : Level.WARNING;
             if (group.size() < GROUP_SIZE) {
                 messages.add(new Message(level, text(finding)));
             } else if (group.get(0).equals(finding)) {
-                messages.add(new Message(level, text(finding) + "\n  " + repeats(group.subList(1, group.size()))));
+                List<ReportedFinding> others = group.subList(1, group.size());
+                messages.add(new Message(
+                        level, text(finding) + "\n  " + (ofCause.isEmpty() ? repeats(others) : elsewhere(others))));
             }
         }
         return messages;
+    }
+
+    private static long files(List<ReportedFinding> findings) {
+        return findings.stream().map(each -> each.finding().path()).distinct().count();
+    }
+
+    /** Lists the other findings of a cause, with one line for each file. */
+    private static String elsewhere(List<ReportedFinding> others) {
+        Map<String, List<ReportedFinding>> byFile = others.stream()
+                .collect(Collectors.groupingBy(each -> each.finding().path(), LinkedHashMap::new, Collectors.toList()));
+        StringBuilder text = new StringBuilder(oneLine("also: " + others.size() + " more "
+                + others.get(0).rule().id() + " findings "
+                + Cause.of(others.get(0)).describe() + ", in "
+                + Counted.of(byFile.size(), "file") + ":"));
+        byFile.entrySet().stream()
+                .limit(MAX_LISTED)
+                .forEach(file -> text.append("\n        ")
+                        .append(oneLine(file.getKey() + ":" + Counted.list(lines(file.getValue()), MAX_LISTED))));
+        if (byFile.size() > MAX_LISTED) {
+            text.append("\n        and ").append(Counted.of(byFile.size() - MAX_LISTED, "more file"));
+        }
+        return text.toString();
+    }
+
+    private static List<Integer> lines(List<ReportedFinding> findings) {
+        return findings.stream()
+                .map(each -> each.lines().line(each.finding().start()))
+                .distinct()
+                .toList();
     }
 
     private static List<Object> groupKey(ReportedFinding reported) {
@@ -89,10 +131,7 @@ public final class ConsoleReport {
 
     private static String repeats(List<ReportedFinding> others) {
         Finding first = others.get(0).finding();
-        List<Integer> lines = others.stream()
-                .map(each -> each.lines().line(each.finding().start()))
-                .distinct()
-                .toList();
+        List<Integer> lines = lines(others);
         return oneLine("also: " + others.size() + " more " + first.rule().id() + " findings"
                 + first.table().map(table -> " for " + table).orElse("") + " in this file, on "
                 + (lines.size() == 1 ? "line " : "lines ") + Counted.list(lines, MAX_LISTED));

@@ -3,9 +3,15 @@ package dev.fencing.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.report.ConsoleReport.Message;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ConsoleReportTest {
@@ -90,6 +96,48 @@ class ConsoleReportTest {
         Report report = Reports.of("a.sql", "\u001b[31mUPDATE c \u202E \uD800");
 
         assertThat(ConsoleReport.of(report).get(0).text()).doesNotContain("\u001b", "\u202E", "\uD800");
+    }
+
+    @Test
+    void showsOneCauseInManyFilesOnce() {
+        Map<String, String> files = new TreeMap<>(Map.of("a.sql", "UPDATE a;\n".repeat(3)));
+        IntStream.range(10, 21).forEach(number -> files.put("b" + number + ".sql", "UPDATE a;"));
+
+        List<Message> messages = ConsoleReport.of(Reports.of(files));
+
+        assertThat(messages).hasSize(2);
+        assertThat(messages.get(0).text())
+                .startsWith("a.sql:1:1: error")
+                .contains("""
+                          also: 13 more MissingEpochPredicate findings with the same message, in 12 files:
+                                a.sql:2, 3
+                                b10.sql:1
+                        """)
+                .endsWith("b18.sql:1\n        and 2 more files");
+        assertThat(messages.get(1).text()).endsWith("14 errors.");
+    }
+
+    @Test
+    void callsThatLeadToOneWriteAreOneCause() {
+        Map<String, String> files = new TreeMap<>();
+        List<Finding> findings = new ArrayList<>();
+        for (String caller : List.of("A", "B", "C", "D", "E", "F")) {
+            String writer = caller.equals("F") ? "Dao.open" : "Dao.close";
+            files.put(caller + ".java", "UPDATE");
+            findings.add(Reports.finding(
+                    Rule.UnfencedWrite,
+                    caller + ".java",
+                    0,
+                    "This call writes inventory: " + caller + ".run -> Desk.close -> " + writer + "."));
+        }
+
+        List<Message> messages =
+                ConsoleReport.of(Report.of(new CheckResult(findings, List.of()), files, Reports.coverage()));
+
+        assertThat(messages).hasSize(3);
+        assertThat(messages.get(0).text())
+                .contains("also: 4 more UnfencedWrite findings that lead to Dao.close, in 4 files:");
+        assertThat(messages.get(1).text()).startsWith("F.java").doesNotContain("also:");
     }
 
     @Test

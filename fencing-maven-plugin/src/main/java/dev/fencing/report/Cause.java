@@ -1,0 +1,37 @@
+package dev.fencing.report;
+
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What findings in different files have in common, so that the console can show them once: the method at the end of
+ * their chains of calls, or else their whole message and fix.
+ *
+ * @param writer the last method of the chain, if the message has one
+ * @param text the message and the fix, if it has no chain
+ */
+record Cause(Rule rule, Optional<String> table, Optional<String> writer, List<String> text) {
+
+    private static final Pattern LAST_CALL = Pattern.compile(" -> ([\\p{L}\\w$.]+)\\.(?: |$)(?!->)");
+
+    static Cause of(ReportedFinding reported) {
+        Finding finding = reported.finding();
+        Matcher last = LAST_CALL.matcher(finding.message());
+        return last.find()
+                ? new Cause(finding.rule(), finding.table(), Optional.of(last.group(1)), List.of())
+                : new Cause(
+                        finding.rule(),
+                        finding.table(),
+                        Optional.empty(),
+                        List.of(finding.message(), finding.remedy().orElse("")));
+    }
+
+    /** Completes "12 more findings …". */
+    String describe() {
+        return writer.map(method -> "that lead to " + method).orElse("with the same message");
+    }
+}
