@@ -79,9 +79,7 @@ final class InputAccount {
                 result.findings().stream()
                         .filter(finding -> positions.contains(finding.start() + " " + finding.path()))
                         .map(Finding::path),
-                unread.stream()
-                        .filter(part -> part.kind() != UnreadPart.Kind.UNKNOWN)
-                        .map(UnreadPart::path));
+                unread.stream().filter(part -> part.kind().isForDatabase()).map(UnreadPart::path));
         // The SQL and Java analyses report what they could not read as findings.
         Stream<Input> inAnalysis = result.findings().stream()
                 .filter(finding -> (finding.rule() == Rule.UnreadInput || finding.rule() == Rule.UnparsableSql)

@@ -17,6 +17,7 @@ import dev.fencing.input.format.TextFile;
 import dev.fencing.input.liquibase.LiquibaseHistories;
 import dev.fencing.input.mybatis.MapperFiles;
 import dev.fencing.input.mybatis.MapperStatement;
+import dev.fencing.input.mybatis.MapperTemplates;
 import dev.fencing.input.names.NameSettings;
 import dev.fencing.input.orm.MappedClasses;
 import dev.fencing.input.orm.MappingFiles;
@@ -127,8 +128,7 @@ public final class InputReader {
         List<Map<String, Setting>> config = sources.documents();
         FlywayReader flyway = new FlywayReader(config, ledger, dialects);
         flyway.configuredFiles().forEach(file -> add(file, Origin.IN_NAMED_FOLDER));
-        List<Path> initScripts = ConfiguredLocations.initScripts(config, ledger);
-        initScripts.forEach(file -> add(file, Origin.NAMED));
+        ConfiguredLocations.initScripts(config, ledger).forEach(file -> add(file, Origin.NAMED));
         found.forEach((file, origin) -> classify(file, origin, flyway));
 
         LiquibaseHistories.Result liquibase =
@@ -142,8 +142,7 @@ public final class InputReader {
         MigrationTools tools = new MigrationTools(
                 flyway.layout(sqlAndJava, List.copyOf(histories)),
                 liquibase.roots(),
-                Settings.of("fencing.runtime", config).get(0).option("leaseTable"),
-                initScripts.stream().map(ledger::path).toList());
+                Settings.of("fencing.runtime", config).get(0).option("leaseTable"));
         histories.addAll(liquibase.histories());
         List<SqlSource> scripts = scripts(histories, flyway);
 
@@ -209,6 +208,10 @@ public final class InputReader {
         }
         ledger.load(path).ifPresent(file -> {
             FileKind kind = FileKind.of(file);
+            if (kind == FileKind.MAPPER && MapperTemplates.isOne(file)) {
+                MapperTemplates.record(file, ledger);
+                return;
+            }
             if (kind == FileKind.OTHER && namedAsSql) {
                 kind = FileKind.SQL;
             }

@@ -11,7 +11,5 @@ import java.util.Optional;
  * its folder and name.
  *
  * @param leaseTable the setting {@code fencing.runtime.lease-table}
- * @param initScripts the paths of the scripts that the {@code spring.sql.init} settings name
  */
-public record MigrationTools(
-        FlywayLayout flyway, List<RootChangelog> changelogs, Optional<Setting> leaseTable, List<String> initScripts) {}
+public record MigrationTools(FlywayLayout flyway, List<RootChangelog> changelogs, Optional<Setting> leaseTable) {}

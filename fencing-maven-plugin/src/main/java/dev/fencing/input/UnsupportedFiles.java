@@ -4,6 +4,8 @@ import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Region;
 import dev.fencing.input.format.StatementText;
 import dev.fencing.input.format.TextFile;
+import dev.fencing.input.mybatis.MapperTemplates;
+import dev.fencing.input.script.JavaScriptFiles;
 import dev.fencing.rule.check.UnreadPart;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,11 +21,7 @@ final class UnsupportedFiles {
 
     private static final Set<String> SCRIPT_LANGUAGES = Set.of("ps1", "bat", "cmd", "php", "lua", "vbs");
 
-    /**
-     * The extensions of JavaScript and TypeScript. Most such files are front-end code, so unlike other scripts they are
-     * not assumed to access the database just because they are in a scanned folder.
-     */
-    private static final Set<String> JAVASCRIPT = Set.of("js", "mjs", "cjs", "ts");
+    private static final Set<String> BUILD_WRAPPERS = Set.of("mvnw.cmd", "mvnw.bat", "mvnw.ps1", "gradlew.bat");
 
     private static final Pattern COMPRESSED_SQL = Pattern.compile("(?i).*\\.sql\\.(?:gz|zip|bz2|xz|zst)");
     private static final Pattern CLIENT =
@@ -48,7 +46,7 @@ final class UnsupportedFiles {
     /** Whether a file is a script in a language that is not analysed, such as PowerShell or JavaScript. */
     static boolean isScript(Path path) {
         String extension = TextFile.extension(String.valueOf(path.getFileName()));
-        return SCRIPT_LANGUAGES.contains(extension) || JAVASCRIPT.contains(extension);
+        return SCRIPT_LANGUAGES.contains(extension) || JavaScriptFiles.hasExtension(extension);
     }
 
     /**
@@ -68,31 +66,47 @@ final class UnsupportedFiles {
             ledger.exclude(ledger.path(path), "documentation, data or a binary file");
         } else {
             ledger.load(path).ifPresent(file -> {
-                boolean isExecuted = isScript(path)
-                        && ((inNamedLocation && !JAVASCRIPT.contains(file.extension()) && !isBuildScript(path))
-                                || namedAsMigration
-                                || CLIENT.matcher(file.chars()).find());
-                if (isExecuted || StatementText.mayWrite(file.chars())) {
-                    ledger.unread(Region.of(file)
-                            .unread(
-                                    isExecuted ? UnreadPart.Kind.EXECUTED : UnreadPart.Kind.UNKNOWN,
-                                    "This type of file is not analysed.",
-                                    REMEDY));
+                if (MapperTemplates.isOne(file)) {
+                    MapperTemplates.record(file, ledger);
+                } else if (!namedAsMigration && JavaScriptFiles.isForBrowser(file)) {
+                    record(file, UnreadPart.Kind.INERT, JavaScriptFiles.code(file), ledger);
+                } else if (isScript(path) && (namedAsMigration || usesDatabase(file, inNamedLocation))) {
+                    record(file, UnreadPart.Kind.EXECUTED, file.chars(), ledger);
                 } else {
-                    ledger.exclude(file.path(), "contains no write verb");
-                    ledger.release(file);
+                    boolean isJavaScript = JavaScriptFiles.hasExtension(file.extension());
+                    record(
+                            file,
+                            UnreadPart.Kind.UNKNOWN,
+                            isJavaScript ? JavaScriptFiles.code(file) : file.chars(),
+                            ledger);
                 }
             });
         }
     }
 
+    private static void record(TextFile file, UnreadPart.Kind kind, CharSequence content, InputLedger ledger) {
+        if (kind == UnreadPart.Kind.EXECUTED || StatementText.mayWrite(content)) {
+            ledger.unread(Region.of(file).unread(kind, content, "This type of file is not analysed.", REMEDY));
+        } else {
+            ledger.exclude(file.path(), InputReader.NO_WRITE_VERB);
+            ledger.release(file);
+        }
+    }
+
     /**
-     * Whether a script is next to a build file, as {@code mvnw.cmd} is. Such a script is not assumed to run SQL just
-     * because its folder is scanned.
+     * A script in a folder that is named for checking is assumed to use the database, unless it is JavaScript, which is
+     * mostly front-end code, or belongs to the build.
      */
+    private static boolean usesDatabase(TextFile file, boolean inNamedLocation) {
+        return (inNamedLocation && !JavaScriptFiles.hasExtension(file.extension()) && !isBuildScript(file.file()))
+                || CLIENT.matcher(file.chars()).find();
+    }
+
+    /** Whether a script starts a build tool, or is next to a build file. */
     private static boolean isBuildScript(Path path) {
-        return Stream.of("pom.xml", "build.gradle", "build.gradle.kts")
-                .anyMatch(name -> Files.exists(path.resolveSibling(name)));
+        return BUILD_WRAPPERS.contains(String.valueOf(path.getFileName()))
+                || Stream.of("pom.xml", "build.gradle", "build.gradle.kts", "settings.gradle", "settings.gradle.kts")
+                        .anyMatch(name -> Files.exists(path.resolveSibling(name)));
     }
 
     /**

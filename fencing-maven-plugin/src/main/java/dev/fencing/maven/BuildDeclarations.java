@@ -66,12 +66,7 @@ final class BuildDeclarations {
             }
             indexes.addAll(new ModulePom(module).checkedInFolders());
         }
-        return new TableIndexes(
-                indexes,
-                classPath.others(),
-                annotated.without(readByGoal),
-                configured(own, annotated),
-                classPath.unresolved());
+        return new TableIndexes(indexes, classPath.others(), annotated.without(readByGoal), configured(own, annotated));
     }
 
     private Declarations annotated(MavenProject module) {

@@ -206,9 +206,7 @@ public final class SqlChecker {
             return CheckResult.empty();
         }
         ParsedScript script = ParsedScript.of(path, sql, 0);
-        EpochBindings bindings = origin instanceof SqlOrigin.Code code
-                ? EpochBindings.of(sql, code.java().bindings())
-                : EpochBindings.unknown();
+        EpochBindings bindings = EpochBindings.of(sql, origin);
         CheckResult result =
                 check(script, ProtectionTimeline.forScript(tables, script, schema), origin, bindings, commentsApply);
         return NonJobRules.markAllowed(result, origin.context());

@@ -22,6 +22,9 @@ public record UnreadPart(
 
     /** What is known about the part without analysing it. This decides when the part is reported. */
     public enum Kind {
+        /** The part is not meant to run. It is reported only if it appears to write a protected table by name. */
+        INERT,
+
         /** The part may hold anything. It is reported only if its content looks like a SQL write. */
         UNKNOWN,
         /** The part affects only the tables that it names. It is reported only if one of them is protected. */
@@ -31,6 +34,11 @@ public record UnreadPart(
         /**
          * The part is a migration, mapper or script that cannot be opened, decoded or parsed. This is always an error.
          */
-        CORRUPT
+        CORRUPT;
+
+        /** Whether the part is known to hold SQL or changes for the database. */
+        public boolean isForDatabase() {
+            return this != INERT && this != UNKNOWN;
+        }
     }
 }

@@ -93,15 +93,16 @@ public final class UnreadPartCheck {
         Set<TableName> named = new LinkedHashSet<>();
         boolean mayWrite = part.kind() == UnreadPart.Kind.TARGETED
                 ? namesProtectedTable(part.content())
-                : part.kind() != UnreadPart.Kind.UNKNOWN;
+                : part.kind().isForDatabase();
         Matcher write = WRITE.matcher(part.content());
         while (write.find()) {
             CharSequence head = part.content().subSequence(write.start(), Math.max(write.end(), write.end("joined")));
             Set<DeclaredTable> declared = WriteMentions.in(
                             List.of(QUALIFIER.matcher(head).replaceAll(" ")), tables::named)
                     .tables();
-            boolean isNew = !mayWrite || declared.stream().anyMatch(table -> !named.contains(table.name()));
-            if (isNew && (part.kind() != UnreadPart.Kind.UNKNOWN || isSql(part.content(), write))) {
+            boolean isNew = (!mayWrite && part.kind() != UnreadPart.Kind.INERT)
+                    || declared.stream().anyMatch(table -> !named.contains(table.name()));
+            if (isNew && (part.kind().isForDatabase() || isSql(part.content(), write))) {
                 mayWrite = true;
                 declared.forEach(table -> named.add(table.name()));
             }

@@ -1,8 +1,7 @@
 package dev.fencing.rule.classify;
 
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.Verbs;
-import java.util.Set;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -13,23 +12,20 @@ import java.util.regex.Pattern;
 public final class SqlShapes {
 
     private static final Pattern WHOLE_STATEMENT = Pattern.compile(
-            "("
-                    + Verbs.COMMON_WRITES
-                            .and(Verbs.DDL)
-                            .and("SELECT", "WITH", "CALL")
-                            .alternatives() + ")\\s+\\S+\\s+\\S.*",
+            "(SELECT|INSERT|UPDATE|DELETE|MERGE|REPLACE|WITH|TRUNCATE|CALL|ALTER|CREATE|DROP)\\s+\\S+\\s+\\S.*",
             Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
     private static final Pattern WRITE = Pattern.compile(
-            "(" + Verbs.COMMON_WRITES.alternatives() + ")\\s.*", Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+            "(INSERT|UPDATE|DELETE|MERGE|REPLACE|TRUNCATE)\\s.*", Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
     private static final Pattern VERB_AND_HOLE = Pattern.compile(
-            "(" + Verbs.DML.and("REPLACE").alternatives() + ")\\s+" + SqlText.HOLE + ".*",
+            "(INSERT|UPDATE|DELETE|MERGE|REPLACE)\\s+" + SqlText.HOLE + ".*",
             Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
     private static final Pattern TARGET = Pattern.compile("(?is)(\\s*+/\\*.*?\\*/)?\\W*+"
             + "(SELECT|FROM|(UPDATE|CALL|TRUNCATE)\\s+\\S|" + WHOLE_STATEMENT.pattern() + ")");
     private static final Pattern CLAUSE =
             Pattern.compile("\\b(SET|VALUES|SELECT|WHERE|USING|RETURNING)\\b|[=?(]", Pattern.CASE_INSENSITIVE);
 
-    private static final Set<String> WRITE_VERBS = Verbs.WRITES.lowerCase();
+    private static final List<String> WRITE_VERBS =
+            List.of("update", "delete", "insert", "merge", "replace", "truncate", "upsert", "copy", "load");
 
     /**
      * Matches a write verb where a statement can begin, or an unambiguous phrase such as {@code delete from} anywhere.

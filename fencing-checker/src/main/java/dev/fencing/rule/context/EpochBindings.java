@@ -18,6 +18,7 @@ public final class EpochBindings {
 
     private final Bindings bindings;
     private final Optional<ParsedSql> sql;
+    private final boolean ofMapper;
 
     /**
      * Maps the character offset of each bind parameter to its zero-based position among the parameters. Computed on
@@ -25,18 +26,31 @@ public final class EpochBindings {
      */
     private @Nullable Map<Integer, Integer> ordinals;
 
-    private EpochBindings(Bindings bindings, Optional<ParsedSql> sql) {
+    private EpochBindings(Bindings bindings, Optional<ParsedSql> sql, boolean ofMapper) {
+        this.ofMapper = ofMapper;
         this.bindings = bindings;
         this.sql = sql;
     }
 
     /** Returns bindings in which every value is unknown. */
     public static EpochBindings unknown() {
-        return new EpochBindings(Bindings.unknown(), Optional.empty());
+        return new EpochBindings(Bindings.unknown(), Optional.empty(), false);
     }
 
     public static EpochBindings of(ParsedSql sql, Bindings bindings) {
-        return new EpochBindings(bindings, Optional.of(sql));
+        return new EpochBindings(bindings, Optional.of(sql), false);
+    }
+
+    /** Returns the bindings of a statement. MyBatis binds only its own notation, and sends {@code :epoch} as it is. */
+    public static EpochBindings of(ParsedSql sql, SqlOrigin origin) {
+        boolean ofMapper = switch (origin.notation()) {
+            case MAPPER, DYNAMIC_MAPPER, SQL_MAP -> true;
+            case SQL, ENTITIES -> false;
+        };
+        if (origin instanceof SqlOrigin.Code code) {
+            return new EpochBindings(code.java().bindings(), Optional.of(sql), ofMapper);
+        }
+        return ofMapper ? new EpochBindings(Bindings.unknown(), Optional.of(sql), true) : unknown();
     }
 
     /**
@@ -74,6 +88,11 @@ public final class EpochBindings {
 
     private Bindings.Source source(EpochUse use) {
         Integer ordinal = ordinals().get(use.token().start());
+        if (ordinal != null
+                && ofMapper
+                && sql.orElseThrow().text().chars().charAt(use.token().start()) == ':') {
+            return new Bindings.Source.Other(":" + use.token().value());
+        }
         return ordinal == null
                 ? new Bindings.Source.Unknown()
                 : bindings.boundTo(use.token().value(), ordinal);

@@ -202,6 +202,14 @@ public final class Messages {
     }
 
     public static Diagnostic boundToOther(String kind, TableName table, String value, Wording wording) {
+        // No Java expression starts with a colon: this is a parameter that nothing is bound to.
+        if (value.startsWith(":")) {
+            return Diagnostic.of(
+                    Rule.EpochNotFromClaim,
+                    "The epoch in this " + kind + preposition(kind) + wording.table(table) + " is " + value
+                            + ", which MyBatis does not bind.",
+                    "Write it as #{" + value.substring(1) + "}, or in iBATIS as #" + value.substring(1) + "#.");
+        }
         return Diagnostic.of(
                 Rule.EpochNotFromClaim,
                 "The epoch in this " + kind + preposition(kind) + wording.table(table) + " is bound to " + value

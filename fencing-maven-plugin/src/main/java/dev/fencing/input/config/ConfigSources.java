@@ -115,9 +115,7 @@ public final class ConfigSources {
                             new Setting(
                                     value,
                                     Region.line(pom, Math.max(0, element), "<!--"),
-                                    element < 0
-                                            || pom.text().contains("<modules>")
-                                            || pom.text().contains("<subprojects>")));
+                                    element < 0 || pom.text().contains("<modules>")));
                 });
                 documents.add(document);
             });

@@ -78,8 +78,7 @@ final class ChangeSetReader {
                     modified(set, rollback(set), true),
                     set.timing(),
                     java,
-                    set.node().value("dbms"),
-                    !set.node().isFalse("runInTransaction")));
+                    set.node().value("dbms")));
         }
         return steps;
     }

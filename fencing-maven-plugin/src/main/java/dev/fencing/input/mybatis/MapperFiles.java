@@ -96,7 +96,7 @@ public final class MapperFiles {
                 .flatMap(folder -> FileTree.of(new Location(folder, false), ledger).stream())
                 .filter(path -> path.toString().endsWith(".xml"))
                 .flatMap(path -> ledger.load(path).stream())
-                .filter(file -> file.text().contains("<mapper"))
+                .filter(file -> file.text().contains("<mapper") && !MapperTemplates.isOne(file))
                 .toList();
     }
 
