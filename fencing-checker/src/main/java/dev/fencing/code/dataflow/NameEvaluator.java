@@ -50,7 +50,9 @@ record NameEvaluator(MethodState body, ExpressionEvaluator evaluator) {
                             .orElseGet(() -> value(own.get(), name));
         }
         if (name instanceof Expression.Select select) {
-            Optional<Value> component = new ConstantObjects(body, evaluator).field(select);
+            Optional<Value> component = new ConstantObjects(body, evaluator)
+                    .field(select)
+                    .or(() -> new StatementHolders(body, evaluator).field(select));
             if (component.isPresent()) {
                 return component.get();
             }

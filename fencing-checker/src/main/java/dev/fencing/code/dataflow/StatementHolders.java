@@ -7,61 +7,93 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.types.Creations;
-import dev.fencing.code.types.Usages;
+import dev.fencing.code.types.Setters;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.text.TextExpression;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Reads the statement that an object received in its constructor, as in {@code execute(dialect.newest().getSql())}. The
- * statement is checked where the object is created.
+ * Reads the statement that an object received in its constructor or from a setter, as in
+ * {@code execute(dialect.newest().getSql())}. The statement is checked where the object receives it.
  */
 record StatementHolders(MethodState body, ExpressionEvaluator evaluator) {
-    /** The methods that are being evaluated for the objects that they create. */
-    private record Active(Set<Object> methods) {}
+
+    /** The strings that each method passes on. A method that is still being evaluated has none. */
+    private record Strings(Map<Member, List<SqlUse>> byMethod) {}
 
     Optional<Value> getter(Expression.Call call) {
-        if (!call.arguments().isEmpty() || call.receiver().isEmpty() || !isExecuted(call)) {
+        return call.receiver()
+                .filter(any -> call.arguments().isEmpty())
+                .flatMap(object -> read(
+                        call, object, type -> new ConstantObjects(body, evaluator).returnedField(type, call.name())));
+    }
+
+    Optional<Value> field(Expression.Select select) {
+        return read(select, select.target(), type -> Optional.of(select.name()));
+    }
+
+    private Optional<Value> read(Expression access, Expression object, Function<Known, Optional<String>> name) {
+        if (!isExecuted(access)) {
             return Optional.empty();
         }
         ProgramIndex module = body.module();
-        Expression object = call.receiver().get();
-        Optional<KnownField> field = body.types()
+        return body.types()
                 .of(object)
                 .flatMap(module::type)
-                .flatMap(type -> new ConstantObjects(body, evaluator)
-                        .returnedField(type, call.name())
-                        .flatMap(name -> module.field(type.type().qualifiedName(), name))
+                .flatMap(type -> name.apply(type)
+                        .flatMap(field -> module.field(type.type().qualifiedName(), field))
                         .filter(found -> found.in().isSame(type)))
-                .filter(this::isSetOnce);
-        return field.flatMap(known -> new Creations(module)
-                .of(new Mention(body.types().member(), object), known.in())
-                .flatMap(created -> Value.DeclaredText.anyOf(
-                        created.stream().map(each -> stored(each, known)).toList()))
-                .filter(SqlValues::isWhole)
-                .flatMap(Value.DeclaredText::textOf)
-                .map(text -> new Value.DeclaredText(new TextExpression.Constant(
-                        known.qualifiedName(), body.seen(call.span()).start(), text, false))));
+                .filter(field -> Names.isTextType(field.field().type()))
+                .flatMap(field -> statements(object, field)
+                        .filter(SqlValues::isWhole)
+                        .flatMap(Value.DeclaredText::textOf)
+                        .map(text -> new Value.DeclaredText(new TextExpression.Constant(
+                                field.qualifiedName(), body.seen(access.span()).start(), text, false))));
+    }
+
+    /** The object may be any that a setter is called on, so what every call of one passes is a possible value. */
+    private Optional<Value> statements(Expression object, KnownField field) {
+        Optional<List<Mention>> created =
+                new Creations(body.module()).of(new Mention(body.types().member(), object), field.in());
+        Optional<List<Mention>> set = created.flatMap(any -> new Setters(body.module()).arguments(field));
+        if (set.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Value> values = new ArrayList<>();
+        set.get().forEach(argument -> values.add(passed(argument.member(), argument.at())));
+        for (Mention creation : created.orElseThrow()) {
+            List<Value> arguments = ((Expression.New) creation.at())
+                    .arguments().stream()
+                            .map(argument -> passed(creation.member(), argument))
+                            .toList();
+            if (!arguments.isEmpty() || !new Setters(body.module()).startsEmpty(field)) {
+                values.add(evaluator
+                        .fields()
+                        .constructed(field.in(), arguments, field.field().name()));
+            }
+        }
+        return Value.DeclaredText.anyOf(values);
     }
 
     /** Most getters return data, and following their objects would evaluate much of the module. */
-    private boolean isExecuted(Expression.Call call) {
+    private boolean isExecuted(Expression access) {
         BodySyntax syntax = body.types().syntax();
         return Stream.concat(
-                        Stream.of(call),
-                        syntax.initialized(call).stream().flatMap(local -> syntax.uses(local).stream()))
+                        Stream.of(access),
+                        syntax.initialized(access).stream().flatMap(local -> syntax.uses(local).stream()))
                 .flatMap(use ->
                         syntax
                                 .consumer(use)
@@ -71,47 +103,27 @@ record StatementHolders(MethodState body, ExpressionEvaluator evaluator) {
                 .anyMatch(each -> each instanceof Operation.Runs || each instanceof Operation.Prepares);
     }
 
-    /** An annotation may generate a setter. */
-    private boolean isSetOnce(KnownField known) {
-        boolean hidden = known.field().isPrivate()
-                && known.field().annotations().isEmpty()
-                && known.in().type().annotations().isEmpty();
-        return Names.isTextType(known.field().type())
-                && (known.field().isFinal() || hidden)
-                && new Usages(body.module())
-                        .writes(known).stream()
-                                .allMatch(
-                                        write -> write.member().method().name().equals(BodySyntax.CONSTRUCTOR)
-                                                && write.member().in().isSame(known.in()));
+    private Value passed(Member method, Expression argument) {
+        List<SqlUse> uses = strings(method);
+        Budget.spend(uses.size());
+        return uses.stream()
+                .filter(use -> use.at().equals(argument.span()) && !use.is(SqlUse.Trait.MESSAGE))
+                .map(SqlUse::text)
+                .reduce(TextExpression::either)
+                .<Value>map(Value.Text::new)
+                .orElseGet(Value::unknown);
     }
 
-    private Value stored(Mention creation, KnownField field) {
-        Member factory = creation.member();
-        Set<Object> active = body.module()
-                .shared(Active.class, "", () -> new Active(Collections.newSetFromMap(new IdentityHashMap<>())))
-                .methods();
-        if (!active.add(factory.method())) {
-            return Value.unknown();
+    private List<SqlUse> strings(Member method) {
+        Map<Member, List<SqlUse>> known = body.module()
+                .shared(Strings.class, "", () -> new Strings(new HashMap<>()))
+                .byMethod();
+        if (known.putIfAbsent(method, List.of()) == null) {
+            Budget.separately(() -> Invocation.of(body.module(), method.in(), method.method())
+                            .body()
+                            .uses())
+                    .ifPresent(uses -> known.put(method, List.copyOf(uses)));
         }
-        try {
-            List<SqlUse> uses = Invocation.of(body.module(), factory.in(), factory.method())
-                    .body()
-                    .uses();
-            List<Value> arguments = new ArrayList<>();
-            for (Expression argument : ((Expression.New) creation.at()).arguments()) {
-                Budget.spend(uses.size());
-                arguments.add(uses.stream()
-                        .filter(use -> use.at().equals(argument.span()) && !use.is(SqlUse.Trait.MESSAGE))
-                        .map(SqlUse::text)
-                        .reduce(TextExpression::either)
-                        .<Value>map(Value.Text::new)
-                        .orElseGet(Value::unknown));
-            }
-            return evaluator
-                    .fields()
-                    .constructed(field.in(), arguments, field.field().name());
-        } finally {
-            active.remove(factory.method());
-        }
+        return known.getOrDefault(method, List.of());
     }
 }

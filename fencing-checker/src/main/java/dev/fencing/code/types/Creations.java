@@ -2,11 +2,17 @@ package dev.fencing.code.types;
 
 import dev.fencing.budget.Budget;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -17,7 +23,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Traces an object back to the {@code new} expressions that can create it, through local variables and results. */
+/**
+ * Traces an object back to the {@code new} expressions that can create it, through variables, private fields and
+ * parameters, and results.
+ */
 public record Creations(ProgramIndex module) {
     /** Returns the creations, if they are all known and all of exactly this class. */
     public Optional<List<Mention>> of(Mention object, Known type) {
@@ -26,7 +35,7 @@ public record Creations(ProgramIndex module) {
         for (Deque<Mention> pending = new ArrayDeque<>(List.of(object)); !pending.isEmpty(); ) {
             Mention next = pending.pop();
             Budget.spend(50);
-            if (!visited.add(next.at())) {
+            if (!visited.add(next.at()) || Trees.isLiteral(next.at(), "null")) {
                 continue;
             } else if (next.at() instanceof Expression.New created
                     && created.body().isEmpty()
@@ -51,6 +60,10 @@ public record Creations(ProgramIndex module) {
         if (value.at() instanceof Expression.Conditional choice) {
             return List.of(
                     new Mention(value.member(), choice.whenTrue()), new Mention(value.member(), choice.whenFalse()));
+        } else if (value.at() instanceof Expression.Cast cast) {
+            return List.of(new Mention(value.member(), cast.value()));
+        } else if (value.at() instanceof Expression.Assignment assignment) {
+            return List.of(new Mention(value.member(), assignment.value()));
         } else if (value.at() instanceof Expression.Call call) {
             return types.callees()
                     .of(call)
@@ -59,9 +72,52 @@ public record Creations(ProgramIndex module) {
                     .map(this::results)
                     .orElse(List.of());
         }
-        return syntax.initialValue(value.at()).filter(any -> !syntax.isReassigned(value.at())).stream()
-                .map(initial -> new Mention(value.member(), initial))
-                .toList();
+        Optional<LocalVariable> variable = syntax.variable(value.at());
+        if (variable.isEmpty()) {
+            return types.ownField(value.at()).filter(Creations::isOwn).isPresent()
+                    ? new Usages(module).definitions(value).toList()
+                    : List.of();
+        }
+        Object declaration = variable.get().declaration();
+        int parameter = BodySyntax.position(value.member().method().parameters(), declaration);
+        if (parameter >= 0) {
+            return syntax.isReassigned(value.at()) ? List.of() : arguments(value.member(), parameter);
+        }
+        // The variable of a loop or of a lambda has values that no expression shows.
+        boolean assigned = declaration instanceof Statement.Local
+                && !(syntax.container(declaration).orElse(null) instanceof Statement.Loop);
+        return assigned ? new Usages(module).definitions(value).toList() : List.of();
+    }
+
+    /**
+     * Whether only the code of its class gives a field its values. An annotation may inject one or generate a setter.
+     */
+    private static boolean isOwn(KnownField known) {
+        Field field = known.field();
+        return (field.isFinal() && field.initializer().isPresent())
+                || (field.isPrivate()
+                        && field.annotations().isEmpty()
+                        && known.in().type().annotations().isEmpty());
+    }
+
+    /** All callers of a private method are known. */
+    private List<Mention> arguments(Member method, int parameter) {
+        if (!method.method().isPrivate() || method.method().name().equals(BodySyntax.CONSTRUCTOR)) {
+            return List.of();
+        }
+        List<Mention> arguments = new ArrayList<>();
+        for (Mention use : module.mentions()
+                .find(method.method().name(), method.in().file())
+                .toList()) {
+            if (use.at() instanceof Expression.Reference) {
+                return List.of();
+            } else if (use.at() instanceof Expression.Call call
+                    && Methods.takes(method.method(), call.arguments().size())
+                    && parameter < call.arguments().size()) {
+                arguments.add(new Mention(use.member(), call.arguments().get(parameter)));
+            }
+        }
+        return arguments;
     }
 
     private List<Mention> results(Callee callee) {

@@ -84,6 +84,17 @@ public record StringModel(MethodState body, Evaluator evaluator, StringListModel
 
     @Override
     public Optional<Value> onValue(Expression.Call call, Value receiver, Optional<String> owner) {
+        if (receiver instanceof Value.Plain plain
+                && plain.parameter().isPresent()
+                && SAME.contains(call.name())
+                && call.arguments().isEmpty()
+                && call.receiver()
+                        .flatMap(body.types()::of)
+                        .filter("java.lang.String"::equals)
+                        .isPresent()) {
+            // After sql.trim() or sql.toString(), the callers' strings are still the ones to check.
+            return Optional.of(new Value.Text(evaluator.text(receiver, call.span())));
+        }
         return filledParameter(call, receiver)
                 .or(() -> onText(
                         call, receiver instanceof Value.DeclaredText kept ? new Value.Text(kept.text()) : receiver));
