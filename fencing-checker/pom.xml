@@ -22,6 +22,7 @@
         <maven.compiler.target>17</maven.compiler.target>
 
         <test.skip>${skipTests}</test.skip>
+        <test.excludedGroups>jazzer,long</test.excludedGroups>
         <!-- The duration of each fuzz test. -->
         <fuzz.duration>4s</fuzz.duration>
         <fuzz.skip>true</fuzz.skip>
@@ -91,6 +92,7 @@
                         <configuration>
                             <skipTests>${test.skip}</skipTests>
                             <forkCount>2</forkCount>
+                            <excludedGroups>${test.excludedGroups}</excludedGroups>
                         </configuration>
                     </execution>
                     <execution>
@@ -103,7 +105,6 @@
                             <argLine>${javac.exports} -Xmx1g</argLine>
                             <skipTests>${fuzz.skip}</skipTests>
                             <groups>jazzer</groups>
-                            <excludedGroups combine.self="override"/>
                             <reuseForks>false</reuseForks>
                             <environmentVariables>
                                 <JAZZER_FUZZ>1</JAZZER_FUZZ>
@@ -163,6 +164,13 @@
     </build>
 
     <profiles>
+        <profile>
+            <!-- Adds the tests that measure growth. -->
+            <id>long</id>
+            <properties>
+                <test.excludedGroups>jazzer</test.excludedGroups>
+            </properties>
+        </profile>
         <profile>
             <!-- Runs only the fuzz tests: -Pfuzz -Dfuzz.duration=2h -->
             <id>fuzz</id>

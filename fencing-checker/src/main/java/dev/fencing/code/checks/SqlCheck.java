@@ -129,7 +129,9 @@ record SqlCheck(
                 Optional<SqlUse.Bound> wrongValue = ofBinding ? Optional.of(others.get(0)) : Optional.empty();
                 placed = withBuilderFix(placed, use, text.atUse().text(), body.place(), wrongValue);
             }
-            if (use.generated().isPresent()) {
+            if (use.is(SqlUse.Trait.POSSIBLE)) {
+                placed = possible(placed, use.generated().orElseThrow());
+            } else if (use.generated().isPresent()) {
                 placed = generated(placed, use.generated().get(), context(body, use));
             }
             if (!placed.edits().isEmpty() && Expansion.of(use.text()).size() > 1) {
@@ -262,6 +264,15 @@ record SqlCheck(
                         "The columns written to " + finding.table().orElse("a fenced table")
                                 + " cannot be determined and may not include the epoch.",
                         "Set the epoch with its own set(column, value) call, or build the values in this method.");
+    }
+
+    private static Finding possible(Finding finding, String call) {
+        return finding.as(Rule.UnverifiableWrite)
+                .saying(
+                        "The fenced table " + finding.table().orElse("") + " is passed to " + call
+                                + ", which may write it in a way that cannot be checked.",
+                        "Use an explicit statement in a @FencedWrite method. If the call writes nothing, add"
+                                + " @SuppressWarnings(\"UnverifiableWrite\").");
     }
 
     private Finding generated(Finding finding, String by, WriteContext context) {

@@ -14,6 +14,7 @@ import dev.fencing.code.library.Operation.Restricts;
 import dev.fencing.code.library.Operation.Returns;
 import dev.fencing.code.library.Operation.Same;
 import dev.fencing.code.library.Operation.Verb;
+import dev.fencing.code.library.Operation.WritesEntity;
 
 /** JPA's criteria: updates and deletes that are built call by call, of entities and their attributes. */
 final class Criteria {
@@ -29,6 +30,7 @@ final class Criteria {
             .types(BUILDER, JAVAX + "CriteriaBuilder", HIBERNATE + "HibernateCriteriaBuilder")
             .method(new Builds(Verb.UPDATE), "createCriteriaUpdate")
             .method(new Builds(Verb.DELETE), "createCriteriaDelete")
+            .method(new WritesEntity(0), "createCriteriaInsertSelect", "createCriteriaInsertValues")
             .method(new Returns(QUERY), "createQuery", "createTupleQuery")
             .method(new Compares("<"), "lessThan", "lt")
             .method(new Compares("<="), "lessThanOrEqualTo", "le")

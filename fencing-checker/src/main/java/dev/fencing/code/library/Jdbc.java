@@ -48,6 +48,8 @@ final class Jdbc {
             .method(new Returns("java.sql.Connection"), "getConnection")
             .types(ROWS, "javax.sql.RowSet", "javax.sql.rowset.JdbcRowSet", "javax.sql.rowset.CachedRowSet")
             .method(new WritesRow(), "updateRow", "insertRow", "deleteRow", "acceptChanges")
+            .types("javax.sql.RowSet", "javax.sql.rowset.JdbcRowSet", "javax.sql.rowset.CachedRowSet")
+            .method(new Prepares(0), "setCommand")
             .build();
 
     private Jdbc() {}

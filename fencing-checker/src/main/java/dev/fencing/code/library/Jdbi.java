@@ -5,6 +5,7 @@ import dev.fencing.code.library.Operation.Executes;
 import dev.fencing.code.library.Operation.Outcome;
 import dev.fencing.code.library.Operation.Passes;
 import dev.fencing.code.library.Operation.Prepares;
+import dev.fencing.code.library.Operation.Returns;
 import dev.fencing.code.library.Operation.Runs;
 import dev.fencing.code.library.Operation.Values;
 
@@ -23,6 +24,10 @@ final class Jdbi {
             .method(new Runs(0, new Values.InOrder(1), Outcome.COUNT), "execute")
             .method(new Prepares(0), "createUpdate", "createQuery", "createCall", "createScript", "prepareBatch")
             .method(new Prepares(0, new Values.InOrder(1)), "select")
+            .method(new Returns(CORE + "statement.Batch"), "createBatch")
+            .types(CORE + "statement.Batch")
+            .method(new Runs(0, new Values.None(), Outcome.LATER), "add")
+            .method(new Returns(CORE + "statement.Batch"), "add")
             .types(
                     CORE + "statement.Update",
                     CORE + "statement.PreparedBatch",
@@ -42,6 +47,10 @@ final class Jdbi {
             .method(new Runs(0, new Values.InOrder(1), Outcome.COUNT), "execute", "insert", "update")
             .method(new Prepares(0), "createStatement", "createQuery", "createCall", "createScript", "prepareBatch")
             .method(new Prepares(0, new Values.InOrder(1)), "select")
+            .method(new Returns(OLD + "Batch"), "createBatch")
+            .types(OLD + "Batch")
+            .method(new Runs(0, new Values.None(), Outcome.LATER), "add")
+            .method(new Returns(OLD + "Batch"), "add")
             .types(OLD + "Update", OLD + "PreparedBatch", OLD + "Query", OLD + "Call", OLD + "Script")
             .method(new Binds(new Values.OneFromZero()), "bind")
             .method(new Binds(new Values.ByName(0)), "bindFromMap", "bindFromProperties")

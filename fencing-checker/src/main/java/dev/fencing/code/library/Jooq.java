@@ -11,6 +11,7 @@ import dev.fencing.code.library.Operation.Compares;
 import dev.fencing.code.library.Operation.ConstantFragment;
 import dev.fencing.code.library.Operation.Executes;
 import dev.fencing.code.library.Operation.Joins;
+import dev.fencing.code.library.Operation.MayWrite;
 import dev.fencing.code.library.Operation.Names;
 import dev.fencing.code.library.Operation.Narrows;
 import dev.fencing.code.library.Operation.Negates;
@@ -23,7 +24,9 @@ import dev.fencing.code.library.Operation.Restricts;
 import dev.fencing.code.library.Operation.Returns;
 import dev.fencing.code.library.Operation.ReturnsRecord;
 import dev.fencing.code.library.Operation.ReturnsRecords;
+import dev.fencing.code.library.Operation.ReturnsSql;
 import dev.fencing.code.library.Operation.Runs;
+import dev.fencing.code.library.Operation.RunsEach;
 import dev.fencing.code.library.Operation.Same;
 import dev.fencing.code.library.Operation.TestsMembership;
 import dev.fencing.code.library.Operation.Values;
@@ -43,7 +46,10 @@ public final class Jooq {
     private static final String CONTEXT = "org.jooq.DSLContext";
     private static final String CONFIGURATION = "org.jooq.Configuration";
     private static final String DSL = "org.jooq.impl.DSL";
+    private static final String WITH = "org.jooq.WithStep";
 
+    private static final String[] RENDER = {"render", "renderInlined", "renderNamedParams", "renderNamedOrInlinedParams"
+    };
     private static final String[] RECORD = {"fetchOne", "fetchSingle", "fetchAny"};
 
     private static final Map<String, String> CLAUSES = Map.of(
@@ -78,8 +84,12 @@ public final class Jooq {
             .method(new ReturnsRecord(), RECORD)
             .method(new ReturnsRecord(), "newRecord")
             .method(new ReturnsRecords(), "selectFrom", "fetch", "fetchOptional")
-            .method(new Prepares(0, new Values.InOrder(1)), "query")
-            .method(new Passes(CONFIGURATION), "transaction", "transactionResult", "transactionAsync")
+            .method(new RunsEach(), "batch")
+            .method(new Runs(0, new Values.None(), Outcome.LATER, true), "batch")
+            .method(new Passes(CONFIGURATION), "transaction*", "batched", "batchedResult")
+            .method(new ReturnsSql(), RENDER)
+            .method(new Returns("java.lang.String"), RENDER)
+            .method(new Returns(CONTEXT), "dsl")
             .method(
                     new WritesEntity(0),
                     "batchStore",
@@ -96,13 +106,21 @@ public final class Jooq {
             .method(new Returns(CONTEXT), "dsl")
             .types("org.jooq.impl.TableImpl", "org.jooq.impl.CustomTable", "org.jooq.impl.DefaultConnectionProvider")
             .types(CONTEXT, DSL)
+            .method(new Prepares(0, new Values.InOrder(1)), "query")
+            .method(new MayWrite(), "alterTable", "alterTableIfExists", "dropTable", "dropTableIfExists")
+            .types(CONTEXT, DSL, WITH)
+            .method(new Returns(WITH), "with", "withRecursive")
             .method(new Builds(Verb.UPDATE), "update", "updateQuery")
             .method(new Builds(Verb.DELETE), "delete", "deleteFrom", "deleteQuery")
             .method(new Builds(Verb.INSERT), "insertInto", "insertQuery")
             .method(new WritesTable(0), "mergeInto", "truncate", "truncateTable", "loadInto")
+            // After with("name"), the type differs with the number of columns, but it only leads back here.
+            .types(WITH)
+            .method(new Returns(WITH), "as", "asMaterialized", "asNotMaterialized")
             .types("org.jooq.Table", "org.jooq.TableLike", "org.jooq.TableField", "org.jooq.Name", "org.jooq.Record")
             .types(DSL)
             .method(new Returns(CONTEXT), "using")
+            .method(new Prepares(0, new Values.InOrder(1)), "resultQuery")
             .method(new Names(""), "table", "field", "name", "quotedName", "unquotedName")
             .method(new Names("EXCLUDED."), "excluded")
             .method(new Same(), "val", "value", "inline")
@@ -198,6 +216,8 @@ public final class Jooq {
             .method(new WritesOwn(), "store", "insert", "update", "delete", "merge")
             .types("org.jooq.DAO", "org.jooq.impl.DAOImpl")
             .method(new WritesOwn(), "insert", "update", "delete", "deleteById", "merge")
+            .method(new Returns(CONTEXT), "ctx")
+            .method(new Returns(CONFIGURATION), "configuration")
             .build();
 
     private Jooq() {}
@@ -220,6 +240,26 @@ public final class Jooq {
     /** Whether a call starts a query. */
     public static boolean selects(String owner, String method) {
         return (owner.equals(DSL) || owner.equals(CONTEXT)) && method.equals("select");
+    }
+
+    /** Whether every query of a type is a {@code SELECT}. */
+    public static boolean isSelect(String type) {
+        return type.matches("org\\.jooq\\.Select(\\w*Step\\d*|Query)?");
+    }
+
+    /** Whether a method starts a chain of steps that builds a {@code SELECT}. */
+    public static boolean beginsSelect(String owner, String method) {
+        return Set.of(CONTEXT, DSL, WITH).contains(owner) && method.startsWith("select");
+    }
+
+    /** Whether a method of a {@code SELECT} returns something else, such as its rows. */
+    public static boolean endsSelect(String method) {
+        return method.matches("(fetch|get|as|field|collect|stream|iterator|spliterator|execute|toString)\\w*");
+    }
+
+    /** Whether a method of a query returns its SQL. */
+    public static boolean returnsSql(String method) {
+        return method.equals("getSQL") || method.equals("toString");
     }
 
     /** Whether a query of this owner can only be part of another statement, because it has no connection. */

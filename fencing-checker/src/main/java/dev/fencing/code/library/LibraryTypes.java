@@ -83,6 +83,11 @@ public final class LibraryTypes {
         return type.startsWith("org.jooq.");
     }
 
+    /** Whether a type belongs to a library whose queries return records that can store themselves. */
+    public static boolean hasStoredRecords(String type) {
+        return Jooq.isImport(type);
+    }
+
     public static boolean isMutableCondition(String type) {
         return type.equals(QueryDsl.BUILDER);
     }

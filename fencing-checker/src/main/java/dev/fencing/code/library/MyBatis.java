@@ -6,7 +6,10 @@ import dev.fencing.code.library.Operation.BeginsRow;
 import dev.fencing.code.library.Operation.Clause;
 import dev.fencing.code.library.Operation.EndsGroup;
 import dev.fencing.code.library.Operation.NoEffect;
+import dev.fencing.code.library.Operation.Outcome;
 import dev.fencing.code.library.Operation.Renders;
+import dev.fencing.code.library.Operation.Runs;
+import dev.fencing.code.library.Operation.Values;
 import java.util.List;
 import java.util.Set;
 
@@ -54,6 +57,10 @@ public final class MyBatis {
                     "OFFSET_ROWS",
                     "FETCH_FIRST_ROWS_ONLY")
             .method(new Renders(), "toString")
+            .types(JDBC + "SqlRunner")
+            .method(new Runs(0, new Values.InOrder(1), Outcome.COUNT), "update", "delete")
+            .method(new Runs(0, new Values.InOrder(1), Outcome.ROWS), "insert", "selectOne", "selectAll")
+            .method(new Runs(0, new Values.None(), Outcome.NOTHING), "run")
             .build();
 
     private MyBatis() {}

@@ -1,5 +1,10 @@
 package dev.fencing.code.library;
 
+import dev.fencing.code.library.Operation.MayWrite;
+import dev.fencing.code.library.Operation.Outcome;
+import dev.fencing.code.library.Operation.Returns;
+import dev.fencing.code.library.Operation.Runs;
+import dev.fencing.code.library.Operation.Values;
 import dev.fencing.code.library.Operation.WritesEntity;
 import dev.fencing.code.library.Operation.WritesOwn;
 import java.util.Set;
@@ -13,6 +18,7 @@ final class MyBatisFlex {
             FLEX + "core.BaseMapper",
             FLEX + "core.service.IService",
             FLEX + "core.activerecord.Model",
+            FLEX + "core.activerecord.MapperModel",
             FLEX + "spring.service.impl.ServiceImpl");
 
     static final Library LIBRARY = Library.named("MyBatis-Flex")
@@ -20,6 +26,12 @@ final class MyBatisFlex {
             .method(new WritesOwn(), "insert*", "update*", "delete*", "save*", "remove*")
             .types(FLEX + "core.update.UpdateChain")
             .method(new WritesEntity(0), "of", "create")
+            .types(FLEX + "core.row.Db")
+            .method(new Returns(FLEX + "core.row.RowMapperInvoker"), "invoker")
+            .types(FLEX + "core.row.Db", FLEX + "core.row.RowMapperInvoker")
+            .method(new Runs(0, new Values.InOrder(1), Outcome.COUNT), "insertBySql", "updateBySql", "deleteBySql")
+            // The table is named by the first argument, or by the second after a schema.
+            .method(new MayWrite(), "insert*", "update*", "delete*", "executeBatch")
             .build();
 
     private MyBatisFlex() {}

@@ -5,8 +5,12 @@ import dev.fencing.code.library.Operation.Compares;
 import dev.fencing.code.library.Operation.CreatesWrapper;
 import dev.fencing.code.library.Operation.Narrows;
 import dev.fencing.code.library.Operation.NoEffect;
+import dev.fencing.code.library.Operation.Outcome;
 import dev.fencing.code.library.Operation.Restricts;
+import dev.fencing.code.library.Operation.Returns;
+import dev.fencing.code.library.Operation.Runs;
 import dev.fencing.code.library.Operation.RunsPart;
+import dev.fencing.code.library.Operation.Values;
 import dev.fencing.code.library.Operation.Verb;
 import dev.fencing.code.library.Operation.Writes;
 import dev.fencing.code.library.Operation.WritesEntity;
@@ -19,6 +23,7 @@ public final class MyBatisPlus {
 
     private static final String EXTENSION = "com.baomidou.mybatisplus.extension.";
     private static final String CORE = "com.baomidou.mybatisplus.core.";
+    private static final String RUNNER = EXTENSION + "toolkit.SqlRunner";
     private static final String MAPPER = CORE + "mapper.BaseMapper";
 
     /** The base class of condition wrappers. */
@@ -30,7 +35,8 @@ public final class MyBatisPlus {
             EXTENSION + "repository.IRepository",
             EXTENSION + "repository.AbstractRepository",
             EXTENSION + "repository.CrudRepository");
-    private static final Set<String> OTHERS = Set.of(MAPPER, EXTENSION + "activerecord.Model");
+    private static final Set<String> OTHERS =
+            Set.of(MAPPER, EXTENSION + "activerecord.Model", EXTENSION + "activerecord.AbstractModel");
 
     private static final List<String> OF_MAPPERS = List.of(
             "insert",
@@ -55,14 +61,21 @@ public final class MyBatisPlus {
             .method(new RunsPart(Verb.UPDATE), "update")
             .method(new RunsPart(Verb.DELETE), "delete", "remove")
             .method(new WritesOwn(), OF_MAPPERS.toArray(String[]::new))
-            .method(new WritesOwn(), "remove", "save*", "remove*", "updateBatchById", "lambdaUpdate")
+            .method(new WritesOwn(), "remove", "save*", "remove*", "updateBatchById", "lambdaUpdate", "ktUpdate")
             .types(EXTENSION + "toolkit.Db")
             .method(new CreatesWrapper(true), "update", "lambdaUpdate")
             .method(new RunsPart(Verb.UPDATE), "update")
             .method(new RunsPart(Verb.DELETE), "remove")
-            .method(new WritesEntity(0), "update", "remove", "save*", "update*", "removeById")
+            .method(new WritesEntity(0), "update", "remove", "save*", "update*", "removeBy*", "ktUpdate")
+            // The entity's class follows a key, which may be a string.
+            .method(new WritesEntity(1), "removeBy*")
+            .types(RUNNER, EXTENSION + "activerecord.Model", EXTENSION + "activerecord.AbstractModel")
+            .method(new Returns(RUNNER), "db", "sql")
+            .types(RUNNER)
+            .method(new Runs(0, new Values.None(), Outcome.COUNT), "insert", "update", "delete")
             .types(EXTENSION + "toolkit.ChainWrappers")
             .method(new CreatesWrapper(true), "updateChain", "lambdaUpdateChain")
+            .method(new WritesEntity(0), "ktUpdateChain")
             .types(
                     EXTENSION + "conditions.update.UpdateChainWrapper",
                     EXTENSION + "conditions.update.LambdaUpdateChainWrapper")

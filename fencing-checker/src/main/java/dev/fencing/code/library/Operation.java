@@ -1,6 +1,7 @@
 package dev.fencing.code.library;
 
 import java.util.Optional;
+import java.util.Set;
 
 /** What a method of a library does with SQL. Arguments are counted from 0. */
 public sealed interface Operation {
@@ -24,15 +25,24 @@ public sealed interface Operation {
                 || this instanceof WritesEntity
                 || this instanceof WritesOwn
                 || this instanceof WritesRow
-                || this instanceof WritesTypeArgument;
+                || this instanceof WritesTypeArgument
+                || this instanceof MayWrite
+                || this instanceof ReturnsWriter;
     }
 
     /** Executes a SQL argument. {@code overloaded} is set if overloads take other types in its place. */
-    record Runs(int text, Values values, Outcome outcome, boolean overloaded) implements Operation {
+    record Runs(int text, Values values, Outcome outcome, boolean overloaded, Language language) implements Operation {
+        Runs(int text, Values values, Outcome outcome, boolean overloaded) {
+            this(text, values, outcome, overloaded, Language.SQL);
+        }
+
         Runs(int text, Values values, Outcome outcome) {
             this(text, values, outcome, false);
         }
     }
+
+    /** Executes each of several arguments, if all of them are strings. */
+    record RunsEach() implements Operation {}
 
     /** Executes the script files in the arguments from {@code from} up to, but excluding, {@code to}. */
     record RunsFiles(int from, int to) implements Operation {}
@@ -220,6 +230,17 @@ public sealed interface Operation {
 
     /** Writes the table of its receiver, a repository or record, with generated SQL. */
     record WritesOwn() implements Operation {}
+
+    /**
+     * May write any table, entity or record among its arguments. This is assumed of the methods that are not listed.
+     */
+    record MayWrite() implements Operation {}
+
+    /** Returns an object that writes the receiver's table, unless its chain of calls ends in one of {@code readers}. */
+    record ReturnsWriter(Set<String> readers) implements Operation {}
+
+    /** Returns the SQL of its first argument or, without arguments, of its receiver. */
+    record ReturnsSql() implements Operation {}
 
     /** Creates a writer for the entity that is its type argument. */
     record WritesTypeArgument() implements Operation {}

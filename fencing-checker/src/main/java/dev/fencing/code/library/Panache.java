@@ -1,7 +1,11 @@
 package dev.fencing.code.library;
 
+import dev.fencing.code.library.Operation.Language;
+import dev.fencing.code.library.Operation.Outcome;
 import dev.fencing.code.library.Operation.Returns;
+import dev.fencing.code.library.Operation.Runs;
 import dev.fencing.code.library.Operation.RunsPart;
+import dev.fencing.code.library.Operation.Values;
 import dev.fencing.code.library.Operation.Verb;
 import dev.fencing.code.library.Operation.WritesOwn;
 import java.util.List;
@@ -28,8 +32,11 @@ final class Panache {
             .method(new RunsPart(Verb.UPDATE), "update")
             .method(new RunsPart(Verb.DELETE), "delete")
             .method(new WritesOwn(), "persist*", "delete", "deleteAll", "deleteById")
+            .method(new Returns(Persistence.SESSION), "getSession")
             .method(new Returns(Persistence.MANAGER), "getEntityManager")
             .types(ORM + "Panache")
+            .method(new Runs(0, new Values.InOrder(1), Outcome.COUNT, false, Language.ENTITIES), "executeUpdate")
+            .method(new Returns(Persistence.SESSION), "getSession")
             .method(new Returns(Persistence.MANAGER), "getEntityManager")
             .build();
 

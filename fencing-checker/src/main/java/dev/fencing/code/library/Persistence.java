@@ -7,6 +7,7 @@ import dev.fencing.code.library.Operation.Outcome;
 import dev.fencing.code.library.Operation.Passes;
 import dev.fencing.code.library.Operation.Prepares;
 import dev.fencing.code.library.Operation.Returns;
+import dev.fencing.code.library.Operation.Runs;
 import dev.fencing.code.library.Operation.Values;
 import dev.fencing.code.library.Operation.WritesEntity;
 
@@ -34,7 +35,12 @@ public final class Persistence {
                     TEMPLATE_4,
                     TEMPLATE_3,
                     "org.springframework.boot.test.autoconfigure.orm.jpa.TestEntityManager")
-            .method(new Passes("java.sql.Connection"), "doWork", "doReturningWork")
+            .method(
+                    new Passes("java.sql.Connection"),
+                    "doWork",
+                    "doReturningWork",
+                    "runWithConnection",
+                    "callWithConnection")
             .method(
                     new Operation.PreparesNamed(),
                     "createNamedQuery",
@@ -65,7 +71,17 @@ public final class Persistence {
                     "deleteAll",
                     "replicate")
             // Hibernate's forms with the entity's name in front.
-            .method(new WritesEntity(1), "persist", "merge", "insert", "update", "upsert", "delete", "save")
+            .method(
+                    new WritesEntity(1),
+                    "persist",
+                    "merge",
+                    "insert",
+                    "update",
+                    "upsert",
+                    "delete",
+                    "save",
+                    "saveOrUpdate",
+                    "replicate")
             .method(new Returns(Criteria.BUILDER), "getCriteriaBuilder")
             .method(new Returns(FACTORY), "getEntityManagerFactory")
             .method(new Returns(SESSIONS), "getSessionFactory", "getFactory")
@@ -87,6 +103,7 @@ public final class Persistence {
                     "fromStatelessTransaction")
             .types(TEMPLATE, TEMPLATE_4, TEMPLATE_3)
             .method(new Passes(SESSION), "execute", "executeWithNativeSession")
+            .method(new Runs(0, new Values.InOrder(1), Outcome.COUNT, false, Language.ENTITIES), "bulkUpdate")
             .types("org.springframework.orm.hibernate5.support.HibernateDaoSupport")
             .method(new Returns(TEMPLATE), "getHibernateTemplate")
             .method(new Returns(SESSION), "currentSession")

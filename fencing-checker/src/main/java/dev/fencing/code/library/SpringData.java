@@ -55,7 +55,10 @@ public final class SpringData {
                     SPRING + "jdbc.core.JdbcAggregateTemplate",
                     SPRING + "jdbc.core.JdbcAggregateOperations",
                     SPRING + "r2dbc.core.R2dbcEntityTemplate",
-                    SPRING + "r2dbc.core.R2dbcEntityOperations")
+                    SPRING + "r2dbc.core.R2dbcEntityOperations",
+                    SPRING + "r2dbc.core.ReactiveInsertOperation",
+                    SPRING + "r2dbc.core.ReactiveUpdateOperation",
+                    SPRING + "r2dbc.core.ReactiveDeleteOperation")
             .method(new WritesEntity(0), "save*", "insert*", "update*", "delete*")
             .build();
 

@@ -7,6 +7,7 @@ import dev.fencing.code.library.Operation.Outcome;
 import dev.fencing.code.library.Operation.Passes;
 import dev.fencing.code.library.Operation.Prepares;
 import dev.fencing.code.library.Operation.Runs;
+import dev.fencing.code.library.Operation.RunsEach;
 import dev.fencing.code.library.Operation.RunsFiles;
 import dev.fencing.code.library.Operation.Values;
 import dev.fencing.code.library.Operation.WrapsValues;
@@ -23,10 +24,11 @@ public final class SpringJdbc {
 
     static final Library LIBRARY = Library.named("Spring JDBC")
             .types(CORE + "JdbcTemplate", CORE + "JdbcOperations")
+            .method(new RunsEach(), "batchUpdate")
             .method(new Runs(0, new Values.InOrder(1), Outcome.COUNT), "update", "batchUpdate")
             .method(new Runs(0, new Values.InOrder(1), Outcome.ROWS), "query", "queryFor*")
             .method(new Runs(0, new Values.None(), Outcome.NOTHING), "execute")
-            .method(new Passes(CONNECTION), "update", "batchUpdate", "query", "execute")
+            .method(new Passes(CONNECTION), "update", "batchUpdate", "query", "execute", "call")
             .types(CORE + "ConnectionCallback", CORE + "PreparedStatementCreator", CORE + "CallableStatementCreator")
             .method(new Passes(CONNECTION), "*")
             .types(CORE + "StatementCallback")
@@ -63,8 +65,11 @@ public final class SpringJdbc {
             .method(new Binds(new Values.ByName(0)), "params", "paramSource")
             .method(new Executes(Outcome.COUNT), "update")
             .method(new Executes(Outcome.ROWS), "query")
-            .types(CORE + "simple.SimpleJdbcInsert", CORE + "simple.SimpleJdbcInsertOperations")
-            .method(new WritesTable(0), "withTableName")
+            .types(
+                    CORE + "simple.SimpleJdbcInsert",
+                    CORE + "simple.SimpleJdbcInsertOperations",
+                    CORE + "simple.AbstractJdbcInsert")
+            .method(new WritesTable(0), "withTableName", "setTableName")
             .types(
                     "org.springframework.jdbc.datasource.SingleConnectionDataSource",
                     CORE + "BatchPreparedStatementSetter",

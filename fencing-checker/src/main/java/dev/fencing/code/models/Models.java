@@ -2,6 +2,7 @@ package dev.fencing.code.models;
 
 import dev.fencing.code.models.builders.JooqQueryModel;
 import dev.fencing.code.models.builders.QueryBuilderModel;
+import dev.fencing.code.models.builders.RenderedSelectModel;
 import dev.fencing.code.models.jdbc.BatchWriterModel;
 import dev.fencing.code.models.jdbc.DeclaredStatementModel;
 import dev.fencing.code.models.jdbc.ScriptFileModel;
@@ -41,6 +42,7 @@ public final class Models {
                 new SqlBuilderModel(body, evaluator),
                 new DynamicSqlModel(body, evaluator),
                 wrappers,
+                new RenderedSelectModel(body, evaluator),
                 new JooqQueryModel(body, evaluator, builders),
                 builders,
                 new StatementModel(body, evaluator, parameters, wrappers));

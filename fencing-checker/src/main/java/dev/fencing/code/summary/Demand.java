@@ -54,6 +54,7 @@ public final class Demand {
     private final ProgramIndex module;
     private final SinkCalls sinks;
     private final SqlLiterals literals;
+    private final UnlistedCalls unlisted;
     private final Set<String> mappers = new HashSet<>();
 
     private final Set<String> seedFiles = new HashSet<>();
@@ -66,6 +67,7 @@ public final class Demand {
         this.module = module;
         this.sinks = new SinkCalls(module, summaries);
         this.literals = new SqlLiterals(declared);
+        this.unlisted = UnlistedCalls.of(module, declared);
         Map<String, List<String>> dependents = new HashMap<>();
         for (SourceFile file : module.files()) {
             boolean fencing = usesFencing(file);
@@ -94,7 +96,8 @@ public final class Demand {
     public Optional<Predicate<Span>> in(SourceFile file) {
         if (seedFiles.contains(file.path())
                 || file.types().stream()
-                        .anyMatch(type -> module.type(type.qualifiedName()).isEmpty() || isDeclarative(type))) {
+                        .anyMatch(type -> module.type(type.qualifiedName()).isEmpty() || isDeclarative(type))
+                || unlisted.occurIn(file)) {
             return Optional.of(member -> true);
         }
         TreeSet<Integer> triggers = new TreeSet<>();

@@ -212,11 +212,14 @@ public final class Callees {
         }
         // No other library has a method such as deleteRow() without arguments.
         boolean mayBeRows = owner.isEmpty() && call.arguments().isEmpty();
-        return StoredRecords.base(owner, module)
-                .or(() -> new Repositories(module).base(owner))
-                .or(() -> Optional.of(LibraryTypes.RESULT_SET).filter(any -> mayBeRows))
-                .map(base -> Libraries.ALL.operations(base, call.name()))
-                .orElse(List.of());
+        List<Operation> unlisted = new UnlistedMethods(types).operations(call, owner);
+        return !unlisted.isEmpty()
+                ? unlisted
+                : StoredRecords.base(owner, module)
+                        .or(() -> new Repositories(module).base(owner))
+                        .or(() -> Optional.of(LibraryTypes.RESULT_SET).filter(any -> mayBeRows))
+                        .map(base -> Libraries.ALL.operations(base, call.name()))
+                        .orElse(List.of());
     }
 
     public boolean isKnown(String type) {

@@ -1,17 +1,25 @@
 package dev.fencing.code.types;
 
+import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Libraries;
+import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.StoredRecords;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Guesses the calls of jOOQ whose receiver has no known type, so that their writes are not missed. */
 record UntypedCalls(BodyTypes types) {
+
+    private static final Pattern ROOT_PACKAGE = Pattern.compile("(?:\\p{Ll}\\w*+\\.){1,2}");
 
     List<Operation> operations(Expression.Call call) {
         if (call.receiver().isEmpty()) {
@@ -29,14 +37,55 @@ record UntypedCalls(BodyTypes types) {
                 : List.of();
     }
 
-    /** Many libraries have {@code delete()} or {@code update()}, so these need a table or record as their origin. */
+    /**
+     * Many libraries have {@code delete()} or {@code update()}. In a file that uses jOOQ, such a call counts unless its
+     * receiver is known to come from another library. In other files, the receiver must come from a missing class of an
+     * application that uses jOOQ.
+     */
     private boolean mayBeRecord(Expression.Call call) {
-        return StoredRecords.isImportedBy(types.member().in().file())
-                && (call.name().equals("store") || origins(types.receiver(call)).anyMatch(this::isGenerated));
+        Expression receiver = types.receiver(call);
+        if (StoredRecords.isImportedBy(types.member().in().file())) {
+            return call.name().equals("store")
+                    || origins(receiver).anyMatch(this::isGenerated)
+                    || sourceTypes(receiver).noneMatch(this::isOfOtherLibrary);
+        }
+        return usesJooq(types.module) && sourceTypes(receiver).anyMatch(this::isMissingFromApplication);
     }
 
-    /** Returns the receivers and arguments that a value is made from, or whose elements a lambda receives in it. */
+    private static boolean usesJooq(ProgramIndex module) {
+        return module.shared(
+                Boolean.class, "uses jOOQ", () -> module.files().stream().anyMatch(StoredRecords::isImportedBy));
+    }
+
+    private Stream<String> sourceTypes(Expression value) {
+        return receivers(value).flatMap(each -> types.ofReceiver(each).stream());
+    }
+
+    private boolean isOfOtherLibrary(String type) {
+        return (LibraryTypes.isStandard(type) || Libraries.ALL.knows(type))
+                && !LibraryTypes.hasStoredRecords(type)
+                && !Containers.isContainer(type)
+                && !type.equals(Names.OBJECT);
+    }
+
+    /** The classes of an application share the first two parts of their package, such as {@code com.example}. */
+    private boolean isMissingFromApplication(String type) {
+        Matcher root = ROOT_PACKAGE.matcher(types.member().className());
+        return root.lookingAt()
+                && type.startsWith(root.group())
+                && !types.callees().isKnown(type);
+    }
+
+    /** Returns the expressions that a value is made from, with their arguments. */
     private Stream<Expression> origins(Expression value) {
+        return receivers(value)
+                .flatMap(each -> each instanceof Expression.Call step
+                        ? Stream.concat(Stream.of(each), step.arguments().stream())
+                        : Stream.of(each));
+    }
+
+    /** Returns the receivers that a value is made from, or whose elements a lambda receives in it. */
+    private Stream<Expression> receivers(Expression value) {
         BodySyntax syntax = types.syntax();
         Stream<Expression> outer = syntax.chain(value)
                 .flatMap(each -> syntax.variable(each).stream())
@@ -44,11 +93,7 @@ record UntypedCalls(BodyTypes types) {
                 .flatMap(container -> container instanceof Expression.Lambda lambda
                         ? syntax.consumer(lambda).flatMap(Expression.Call::receiver).stream()
                         : container instanceof Statement.Loop loop ? loop.over().stream() : Stream.empty());
-        return Stream.concat(Stream.of(value), outer)
-                .flatMap(syntax::chain)
-                .flatMap(each -> each instanceof Expression.Call step
-                        ? Stream.concat(Stream.of(each), step.arguments().stream())
-                        : Stream.of(each));
+        return Stream.concat(Stream.of(value), outer).flatMap(syntax::chain);
     }
 
     /** Whether an expression is a table constant, or holds records. */

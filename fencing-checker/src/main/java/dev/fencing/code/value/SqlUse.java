@@ -87,6 +87,8 @@ public final class SqlUse {
 
         /** Its bind values may change before it is executed. */
         REBOUND,
+        /** It stands for a call that receives the table, and that is not known to write it. */
+        POSSIBLE,
         /** It may have values that are not checked. */
         INCOMPLETE;
 

@@ -1,6 +1,5 @@
 package dev.fencing.write.parse;
 
-import dev.fencing.sql.Verbs;
 import dev.fencing.sql.syntax.TokenCursor;
 import java.util.Optional;
 
@@ -9,8 +8,6 @@ import java.util.Optional;
  * either invalid or uses a grammar that is not supported, so it cannot be proved fenced.
  */
 final class MalformedWrites {
-
-    private static final Verbs VERBS = Verbs.COMMON_WRITES.and("UPSERT");
 
     private static final String[] BEFORE_TABLE = {"INTO", "FROM", "ONLY", "TABLE", "LOW_PRIORITY", "IGNORE"};
 
@@ -22,7 +19,7 @@ final class MalformedWrites {
      */
     static boolean parse(ParseContext context, int verb, int end) {
         TokenCursor code = context.code();
-        if (!code.isAny(verb, VERBS)) {
+        if (!code.isAny(verb, "UPDATE", "DELETE", "INSERT", "REPLACE", "UPSERT", "MERGE", "TRUNCATE")) {
             return false;
         }
         int at = verb + 1;

@@ -1,7 +1,6 @@
 package dev.fencing.write.parse;
 
 import dev.fencing.sql.TokenKind;
-import dev.fencing.sql.Verbs;
 import dev.fencing.sql.syntax.Keywords;
 import dev.fencing.sql.syntax.ObjectName;
 import dev.fencing.sql.syntax.TokenCursor;
@@ -13,40 +12,45 @@ import java.util.Set;
 final class StatementStarts {
 
     /** The keywords that always begin a statement, for databases in which semicolons are optional. */
-    private static final Set<String> STATEMENT_KEYWORDS = Verbs.STANDARD_WRITES
-            .and(Verbs.DDL)
-            .and(
-                    "SELECT",
-                    "DECLARE",
-                    "IF",
-                    "WHILE",
-                    "BEGIN",
-                    "PRINT",
-                    "EXEC",
-                    "EXECUTE",
-                    "RETURN",
-                    "COMMIT",
-                    "ROLLBACK",
-                    "RAISERROR",
-                    "THROW",
-                    "GOTO",
-                    "FETCH",
-                    "OPEN",
-                    "CLOSE",
-                    "DEALLOCATE",
-                    "WAITFOR",
-                    "GRANT",
-                    "REVOKE",
-                    "DENY",
-                    "USE",
-                    "SAVE",
-                    "BREAK",
-                    "CONTINUE",
-                    "GO",
-                    "BULK",
-                    "WRITETEXT",
-                    "UPDATETEXT")
-            .upperCase();
+    private static final Set<String> STATEMENT_KEYWORDS = Set.of(
+            "SELECT",
+            "INSERT",
+            "UPDATE",
+            "DELETE",
+            "MERGE",
+            "TRUNCATE",
+            "DECLARE",
+            "IF",
+            "WHILE",
+            "BEGIN",
+            "PRINT",
+            "EXEC",
+            "EXECUTE",
+            "RETURN",
+            "COMMIT",
+            "ROLLBACK",
+            "CREATE",
+            "ALTER",
+            "DROP",
+            "RAISERROR",
+            "THROW",
+            "GOTO",
+            "FETCH",
+            "OPEN",
+            "CLOSE",
+            "DEALLOCATE",
+            "WAITFOR",
+            "GRANT",
+            "REVOKE",
+            "DENY",
+            "USE",
+            "SAVE",
+            "BREAK",
+            "CONTINUE",
+            "GO",
+            "BULK",
+            "WRITETEXT",
+            "UPDATETEXT");
 
     private StatementStarts() {}
 

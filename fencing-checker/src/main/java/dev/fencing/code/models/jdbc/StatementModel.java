@@ -1,5 +1,6 @@
 package dev.fencing.code.models.jdbc;
 
+import dev.fencing.code.library.Jooq;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.Library;
 import dev.fencing.code.library.LibraryTypes;
@@ -15,6 +16,7 @@ import dev.fencing.code.models.orm.ImplicitWrites;
 import dev.fencing.code.models.orm.QueryParts;
 import dev.fencing.code.models.orm.ReadOnlyQueries;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.spi.LibraryModel;
 import dev.fencing.code.state.MethodState;
@@ -105,6 +107,12 @@ public final class StatementModel implements LibraryModel {
 
     Optional<Value> call(Expression.Call call, String owner, List<Operation> operations) {
         for (Operation operation : operations) {
+            if (operation instanceof Operation.RunsEach && takesOnlyTexts(call)) {
+                call.arguments()
+                        .forEach(text ->
+                                body.execute(call, use(call, text, owner, Operation.Language.SQL), Outcome.COUNT));
+                return Optional.of(evaluator.opaque(call));
+            }
             if (operation instanceof Operation.Runs runs
                     && prepared(call, runs.text()).isPresent()) {
                 SqlUse use = prepared(call, runs.text()).get();
@@ -117,7 +125,12 @@ public final class StatementModel implements LibraryModel {
             }
             if (operation instanceof Operation.Prepares prepares
                     && (takesText(call, prepares.text(), false) || takesBuilt(call, prepares.text()))) {
-                SqlUse use = use(call, call.arguments().get(prepares.text()), owner, prepares.language());
+                SqlUse use = use(
+                        call,
+                        call.arguments().get(prepares.text()),
+                        owner,
+                        prepares.language(),
+                        onlyReads(call, prepares));
                 if (prepares.values() instanceof Values.None) {
                     others(call, prepares.text());
                 } else {
@@ -186,13 +199,28 @@ public final class StatementModel implements LibraryModel {
                 return true;
             }
 
-            if (operation instanceof Operation.WritesOwn) {
+            if (operation instanceof Operation.MayWrite) {
+                // The call is still evaluated as an unknown one, so that the SQL among its arguments is checked.
+                new PossibleWrites(body, evaluator).of(call);
+            }
+            if (operation instanceof Operation.WritesOwn
+                    || (operation instanceof Operation.ReturnsWriter writer
+                            && !writer.readers().contains(lastOfChain(call).name()))) {
                 others(call, -1);
                 generated.own(call);
                 return true;
             }
         }
         return false;
+    }
+
+    private Expression.Call lastOfChain(Expression.Call first) {
+        BodySyntax syntax = body.types().syntax();
+        Expression.Call last = first;
+        while (syntax.consumer(last).isEmpty() && syntax.parent(last).orElse(null) instanceof Expression.Call next) {
+            last = next;
+        }
+        return last;
     }
 
     /** Returns the statement in a variable, also for {@code factory.newPreparedStatementCreator(values)}. */
@@ -248,6 +276,16 @@ public final class StatementModel implements LibraryModel {
         return more == 1 || (more > 1 && !takesText(call, writes.entity(), true));
     }
 
+    /** No overload that takes values has a string as its second argument. */
+    private boolean takesOnlyTexts(Expression.Call call) {
+        return call.arguments().size() > 1
+                && (call.arguments().get(1) instanceof Expression.Concatenation
+                        || body.types()
+                                .of(call.arguments().get(1))
+                                .filter(TEXTS::contains)
+                                .isPresent());
+    }
+
     private boolean takesText(Expression.Call call, int at, boolean overloaded) {
         if (call.arguments().size() <= at) {
             return false;
@@ -263,7 +301,8 @@ public final class StatementModel implements LibraryModel {
                         .of(argument)
                         .filter(any -> !body.types().type(argument).guessed()));
         if (overloaded) {
-            return type.map(TEXTS::contains).orElseGet(() -> isText(evaluator.read(argument)));
+            return type.map(TEXTS::contains)
+                    .orElseGet(() -> Jooq.returnsSql(Trees.methodOf(argument)) || isText(evaluator.read(argument)));
         }
         boolean made = argument instanceof Expression.New;
         return type.map(known -> TEXTS.contains(known) || (!made && !known.contains(".")))
@@ -280,7 +319,23 @@ public final class StatementModel implements LibraryModel {
                 && evaluator.read(name) instanceof Value.Building;
     }
 
+    /** A query with a result class can only read (Jakarta Persistence 3.1, EntityManager.createQuery). */
+    private boolean onlyReads(Expression.Call call, Operation.Prepares prepares) {
+        return prepares.language() == Operation.Language.ENTITIES
+                && (call.arguments().size() == 2
+                        || body.types()
+                                .of(call.arguments().get(prepares.text()))
+                                .filter(QUERIES::contains)
+                                .isPresent()
+                        || new ReadOnlyQueries(body.module()).isOne(body.types(), call));
+    }
+
     SqlUse use(Expression.Call call, Expression text, String owner, Operation.Language language) {
+        return use(call, text, owner, language, false);
+    }
+
+    private SqlUse use(
+            Expression.Call call, Expression text, String owner, Operation.Language language, boolean reads) {
         Value value = evaluator.read(text);
         if (value instanceof Value.Building building) {
             return building.statements().stream().map(evaluator::use).toList().get(0);
@@ -291,11 +346,6 @@ public final class StatementModel implements LibraryModel {
                 : value instanceof Value.StringList list
                         ? StringListModel.element(list)
                         : Optional.of(value).filter(Value.DeclaredText.class::isInstance);
-        // A query with a result class can only read (Jakarta Persistence 3.1, EntityManager.createQuery).
-        boolean reads = language == Operation.Language.ENTITIES
-                && (call.arguments().size() == 2
-                        || body.types().of(text).filter(QUERIES::contains).isPresent()
-                        || new ReadOnlyQueries(body.module()).isOne(body.types(), call));
         SqlUse use =
                 new SqlUse(evaluator.text(kept.orElse(value), text.span()), call.span(), !reads, library, language);
         kept.ifPresent(elsewhere -> use.mark(SqlUse.Trait.CHECKED_ELSEWHERE));
@@ -315,7 +365,7 @@ public final class StatementModel implements LibraryModel {
     }
 
     private Value run(Expression.Call call, String owner, Operation.Runs runs) {
-        SqlUse use = use(call, call.arguments().get(runs.text()), owner, Operation.Language.SQL);
+        SqlUse use = use(call, call.arguments().get(runs.text()), owner, runs.language());
         boolean rows = runs.outcome() == Outcome.ROWS;
         if (rows) {
             checkMappedRows(call);

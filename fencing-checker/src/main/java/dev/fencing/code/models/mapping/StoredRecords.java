@@ -61,7 +61,8 @@ public final class StoredRecords {
 
     /** Whether a type may be a record of any table. */
     public static boolean isAny(String type) {
-        return BASES.contains(type);
+        // Inference gives up at the bound of a type variable, although the record that is stored has a table.
+        return BASES.contains(type) || type.equals("org.jooq.Record");
     }
 
     /** Returns a record type itself, or the record of a data access object. */
@@ -71,7 +72,7 @@ public final class StoredRecords {
                 .flatMap(parent -> parent.arguments().stream())
                 .map(StaticType::name);
         return Stream.concat(Stream.of(type), arguments)
-                .filter(each -> isOne(each, module))
+                .filter(each -> isOne(each, module) || isAny(each))
                 .findFirst();
     }
 
@@ -82,7 +83,7 @@ public final class StoredRecords {
 
     /** Returns the library type whose methods a record is assumed to have. */
     public static Optional<String> base(String type, ProgramIndex module) {
-        return isOne(type, module) ? Optional.of(ANY) : Optional.empty();
+        return isOne(type, module) || isAny(type) ? Optional.of(ANY) : Optional.empty();
     }
 
     /** Returns the table in {@code super(Inventory.INVENTORY)}, or else the one that the class name suggests. */

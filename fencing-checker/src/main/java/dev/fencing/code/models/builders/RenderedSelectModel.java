@@ -1,0 +1,65 @@
+package dev.fencing.code.models.builders;
+
+import dev.fencing.code.library.Jooq;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.spi.Evaluator;
+import dev.fencing.code.spi.LibraryModel;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Value;
+import dev.fencing.text.TextExpression;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Evaluates the SQL of a jOOQ query, as in {@code db.renderInlined(select)} or {@code select.getSQL()}, to a
+ * {@code SELECT}. A write in one of its common table expressions is checked where it is built.
+ */
+public record RenderedSelectModel(MethodState body, Evaluator evaluator) implements LibraryModel {
+
+    @Override
+    public Optional<Value> onValue(Expression.Call call, Value receiver, Optional<String> owner) {
+        return Jooq.returnsSql(call.name()) ? rendered(call, call.receiver()) : Optional.empty();
+    }
+
+    @Override
+    public Optional<Value> onCall(Expression.Call call, Optional<String> owner, List<Operation> operations) {
+        return operations.contains(new Operation.ReturnsSql())
+                ? rendered(call, call.arguments().stream().findFirst())
+                : Optional.empty();
+    }
+
+    private Optional<Value> rendered(Expression.Call call, Optional<Expression> query) {
+        if (query.filter(this::isSelect).isEmpty()) {
+            return Optional.empty();
+        }
+        call.arguments().forEach(evaluator::read);
+        int at = body.seen(call.span()).start();
+        return Optional.of(
+                new Value.Text(TextExpression.literal("SELECT * FROM ", at).then(TextExpression.hole(at))));
+    }
+
+    private boolean isSelect(Expression query) {
+        BodySyntax syntax = body.types().syntax();
+        Expression built = syntax.initialValue(query)
+                .filter(any -> !syntax.isReassigned(query))
+                .orElse(query);
+        if (body.types().of(query).filter(Jooq::isSelect).isPresent()) {
+            return true;
+        }
+        // Without jOOQ's jar, only the start of a chain has a type. After a fetch, the chain is no longer a query.
+        List<Expression.Call> chain = built instanceof Expression.Call last ? Trees.chain(last) : List.of();
+        return chain.stream().noneMatch(step -> Jooq.endsSelect(step.name()))
+                && chain.stream().anyMatch(this::beginsSelect);
+    }
+
+    private boolean beginsSelect(Expression.Call step) {
+        if (!step.name().startsWith("select")) {
+            return false;
+        }
+        String owner = body.callees().owner(step).orElseGet(() -> body.callees().receiverType(step));
+        return Jooq.beginsSelect(owner, step.name());
+    }
+}

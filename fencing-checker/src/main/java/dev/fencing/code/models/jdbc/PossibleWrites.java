@@ -1,0 +1,63 @@
+package dev.fencing.code.models.jdbc;
+
+import dev.fencing.code.models.generated.BuilderNames;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.mapping.StoredRecords;
+import dev.fencing.code.models.orm.ImplicitWrites;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.spi.Evaluator;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.Value;
+import dev.fencing.table.TableName;
+import dev.fencing.text.Expansion;
+import dev.fencing.text.TextExpression;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Records the tables that a call may write because it receives them, their entities or their records. */
+record PossibleWrites(MethodState body, Evaluator evaluator) {
+
+    void of(Expression.Call call) {
+        call.arguments().stream()
+                .filter(argument -> !(argument instanceof Expression.Lambda))
+                .flatMap(argument -> Stream.concat(ofRows(argument), named(argument)))
+                .distinct()
+                .forEach(table -> ImplicitWrites.add(
+                                body,
+                                TextExpression.literal(
+                                        table.toString(), call.span().start()),
+                                call.span(),
+                                call.name())
+                        .mark(SqlUse.Trait.POSSIBLE));
+    }
+
+    /** Returns the tables of an entity or record, of its class, or of a collection of them. */
+    private Stream<TableName> ofRows(Expression argument) {
+        StaticType type = body.types().type(argument);
+        return Stream.concat(Stream.of(type), type.arguments().stream())
+                .map(StaticType::content)
+                .filter(StaticType::isKnown)
+                .map(StaticType::name)
+                .flatMap(name -> StoredRecords.isOne(name, body.module())
+                        ? Stream.of(Names.table(StoredRecords.table(name, body.module())))
+                        : Entities.of(body.module()).of(name).stream().flatMap(entity -> entity.tables().stream()));
+    }
+
+    /** Returns the tables that a string, or a table of a query builder, names. */
+    private Stream<TableName> named(Expression argument) {
+        Value value = evaluator.read(argument);
+        Optional<TextExpression> text = Value.DeclaredText.textOf(value)
+                .or(() -> (value instanceof Value.Fragment part
+                                ? Optional.of(part)
+                                : Optional.of(new BuilderNames(body, evaluator))
+                                        .filter(names -> names.looksGenerated(argument) || names.isPath(argument))
+                                        .flatMap(names -> names.table(argument)))
+                        .map(Value.Fragment::text));
+        return text.stream()
+                .flatMap(Expansion::strings)
+                .flatMap(name -> TableName.parse(name.replaceFirst(" AS \\S+$", "")).stream());
+    }
+}
