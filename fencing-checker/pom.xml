@@ -22,7 +22,6 @@
         <maven.compiler.target>17</maven.compiler.target>
 
         <test.skip>${skipTests}</test.skip>
-        <test.excludedGroups>jazzer,long</test.excludedGroups>
         <!-- The duration of each fuzz test. -->
         <fuzz.duration>4s</fuzz.duration>
         <fuzz.skip>true</fuzz.skip>
@@ -92,7 +91,6 @@
                         <configuration>
                             <skipTests>${test.skip}</skipTests>
                             <forkCount>2</forkCount>
-                            <excludedGroups>${test.excludedGroups}</excludedGroups>
                         </configuration>
                     </execution>
                     <execution>
@@ -105,6 +103,7 @@
                             <argLine>${javac.exports} -Xmx1g</argLine>
                             <skipTests>${fuzz.skip}</skipTests>
                             <groups>jazzer</groups>
+                            <excludedGroups combine.self="override"/>
                             <reuseForks>false</reuseForks>
                             <environmentVariables>
                                 <JAZZER_FUZZ>1</JAZZER_FUZZ>
@@ -164,13 +163,6 @@
     </build>
 
     <profiles>
-        <profile>
-            <!-- Adds the tests that measure growth. -->
-            <id>long</id>
-            <properties>
-                <test.excludedGroups>jazzer</test.excludedGroups>
-            </properties>
-        </profile>
         <profile>
             <!-- Runs only the fuzz tests: -Pfuzz -Dfuzz.duration=2h -->
             <id>fuzz</id>

@@ -104,6 +104,13 @@
             <resource>
                 <directory>src/main/resources</directory>
             </resource>
+            <resource>
+                <directory>..</directory>
+                <includes>
+                    <include>LICENSE</include>
+                </includes>
+                <targetPath>META-INF</targetPath>
+            </resource>
             <!-- The pages for the explain goal, and the rule help in SARIF and HTML reports. -->
             <resource>
                 <directory>../docs</directory>

@@ -5,6 +5,7 @@ import dev.fencing.mapper.MapperText.Plain;
 import dev.fencing.mapper.MapperText.Repeated;
 import dev.fencing.mapper.MapperText.Sequence;
 import dev.fencing.mapper.MapperText.Trimmed;
+import dev.fencing.sql.Verbs;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -19,7 +20,10 @@ final class PlainQuery {
     private static final Pattern QUERY = Pattern.compile("\\b(?:SELECT|FROM)\\b", Pattern.CASE_INSENSITIVE);
 
     private static final Pattern WRITES = Pattern.compile(
-            "\\b(?:INSERT|UPDATE|DELETE|MERGE|UPSERT|TRUNCATE|INTO|COPY|LOAD|CALL|EXEC(?:UTE)?|REPLACE(?!\\s{0,9}+\\())\\b",
+            "\\b(?:"
+                    + Verbs.STANDARD_WRITES
+                            .and("UPSERT", "INTO", "COPY", "LOAD", "CALL")
+                            .alternatives() + "|EXEC(?:UTE)?|REPLACE(?!\\s{0,9}+\\())\\b",
             Pattern.CASE_INSENSITIVE);
 
     private PlainQuery() {}

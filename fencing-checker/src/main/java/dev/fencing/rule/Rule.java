@@ -34,7 +34,8 @@ public enum Rule {
     JobInTransaction(Severity.WARNING, "A job starts inside another transaction, and therefore throws"),
     UnproxiedJob(Severity.WARNING, "A @FencedJob method runs without its proxy, and therefore without its lease"),
     MergedTransactions(Severity.WARNING, "A @FencedJob method merges a loop of transactions into one"),
-    UnknownEntryPoint(Severity.WARNING, "A fenced table is written from an entry point that may be a job");
+    UnknownEntryPoint(Severity.WARNING, "A fenced table is written from an entry point that may be a job"),
+    RefusedWrite(Severity.WARNING, "The guards will refuse a write in a migration, a script or seed data");
 
     /** The command that prints a documentation page. Append the page's name. */
     public static final String EXPLAIN = "mvn fencing:explain -Dpage=";

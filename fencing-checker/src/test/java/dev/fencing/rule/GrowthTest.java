@@ -64,6 +64,7 @@ class GrowthTest {
 
     @ParameterizedTest
     @CsvSource({"1", "2000"})
+    @Tag("slow")
     void longDynamicSqlIsNotParsedForEachExecution(int runs) {
         String text = "DECLARE @s varchar(max) = 'DELETE FROM inventory WHERE " + "a = 1 OR ".repeat(20_000) + "a = 1';"
                 + " EXEC(@s);".repeat(runs);

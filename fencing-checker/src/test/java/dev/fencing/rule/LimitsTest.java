@@ -124,6 +124,7 @@ final class LimitsTest {
 
     @ParameterizedTest
     @MethodSource("cases")
+    @Tag("slow")
     void sqlIsAnalysedAtALimitAndReportedPastIt(Case example) {
         Examples in = Examples.in(example.dialect());
         String past = example.sql().apply(example.limit().value() + 1);

@@ -3,6 +3,7 @@ package dev.fencing.table;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Map;
 import java.util.List;
 import java.util.Optional;
 import net.jqwik.api.ForAll;
@@ -67,6 +68,18 @@ class TableIndexTest {
 
         assertThat(TableIndex.write(declared)).isEqualTo(WITHOUT_LEASE_KIND);
         assertThat(TableIndex.read(WITHOUT_LEASE_KIND)).isEqualTo(declared);
+    }
+
+    @Test
+    void theNameInAMappingSurvivesARoundTrip() {
+        TableName declared = TableName.of("userwallet");
+        EntityName entity = new EntityName(Optional.of(Identifier.parse("billing")), Identifier.parse("`UserWallet`"), false);
+        Declarations read = TableIndex.read(
+                TableIndex.write(TableOptions.parse("userwallet", "").withEntities(Map.of(declared, entity))));
+
+        assertThat(read.entity(declared)).contains(entity);
+        assertThat(Naming.of(List.of(), true, false).apply(read, List.of()).names())
+                .containsExactly(TableName.of("user_wallet"));
     }
 
     @Test

@@ -88,6 +88,7 @@ public final class CheckRun {
         DeclaredNames names = new DeclaredNames(config, found);
         Declarations declarations = names.of(declarations(config, here));
         List<String> notes = new ArrayList<>(names.warnings(declarations));
+        config.declaring().warning().ifPresent(notes::add);
         inputs.sources().stream()
                 .filter(file -> file.malformed().isPresent())
                 .forEach(file -> notes.add(file.path() + " is not valid " + file.encoding() + ": set its encoding with "
@@ -112,14 +113,18 @@ public final class CheckRun {
                 sources,
                 declarations,
                 today,
-                new MigrationCheck(inputs, each),
+                new MigrationCheck(inputs, each, config.dialect()),
                 each.knowing(schema),
                 progress));
         CheckResult analysed = checked.result();
         progress.now("preparing the report");
         InputAccount account = new InputAccount(
                 inputs, analysed, sources.ofUnknownEntities(inputs.entityWrites(), declarations, today));
+        CheckResult foreign = ForeignDeclarations.in(inputs, declarations);
+        RefusedWrites refused = RefusedWrites.in(config, inputs, declarations, analysed);
         CheckResult result = UnreadPartCheck.addTo(analysed, account.toReport(), declarations, today)
+                .and(refused.result())
+                .and(foreign)
                 .and(BrokenGuards.in(inputs, declarations));
         Coverage coverage = account.coverage(
                 result,
@@ -129,9 +134,9 @@ public final class CheckRun {
                 notes,
                 overrides);
         if (!config.allowEmpty()) {
-            requireSomething(declarations, coverage);
+            requireSomething(declarations, coverage, foreign);
         }
-        return Report.of(result, inputs.texts(), coverage).withEntryPoints(checked.entryPoints(), inputs.texts());
+        return Report.of(result, refused.texts(), coverage).withEntryPoints(checked.entryPoints(), inputs.texts());
     }
 
     static Inputs inputs(CheckConfig config) {
@@ -211,9 +216,14 @@ public final class CheckRun {
         }
     }
 
-    private static void requireSomething(Declarations declarations, Coverage coverage) {
+    private static void requireSomething(Declarations declarations, Coverage coverage, CheckResult foreign) {
         if (declarations.isEmpty()) {
-            throw new ConfigurationException(frontEnd -> nothingDeclared(frontEnd) + orAllowEmpty(frontEnd));
+            String unread = foreign.findings().stream()
+                    .map(finding ->
+                            " The declaration in " + finding.path() + " is not read, because it is not in Java.")
+                    .findFirst()
+                    .orElse("");
+            throw new ConfigurationException(frontEnd -> nothingDeclared(frontEnd) + orAllowEmpty(frontEnd) + unread);
         }
         if (coverage.nothing()) {
             throw new ConfigurationException(

@@ -16,10 +16,12 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Checks migration histories, and places Java migrations in them. */
@@ -40,7 +42,15 @@ final class MigrationCheck {
     private final Inputs inputs;
     private final FenceChecker checker;
 
+    private final String dialect;
+
     MigrationCheck(Inputs inputs, FenceChecker checker) {
+        this(inputs, checker, "auto");
+    }
+
+    /** @param dialect the value of {@code fencing.dialect} */
+    MigrationCheck(Inputs inputs, FenceChecker checker, String dialect) {
+        this.dialect = dialect.strip().toLowerCase(Locale.ROOT);
         this.inputs = inputs;
         this.checker = checker;
     }
@@ -60,7 +70,7 @@ final class MigrationCheck {
         List<WriteSite> sites = new ArrayList<>();
         Set<String> reported = new HashSet<>();
         for (List<Step> history : inputs.histories()) {
-            CheckResult result = checker.history(migrations(history));
+            CheckResult result = check(history);
             result.findings().stream()
                     .filter(finding -> !reported.contains(key(finding)))
                     .forEach(findings::add);
@@ -108,6 +118,28 @@ final class MigrationCheck {
                                 protectedIn.get(site.path()),
                                 Optional.of(site.table()).filter(table -> !table.equals("*"))))
                         .toList());
+    }
+
+    /** The epoch column is added only for the configured database, so the folders of the others need not have it. */
+    private CheckResult check(List<Step> history) {
+        CheckResult result = checker.history(migrations(history));
+        Set<String> folders = vendorFolders(history);
+        boolean ofAnother = !folders.isEmpty()
+                && !folders.contains(dialect)
+                && inputs.histories().stream()
+                        .anyMatch(each -> vendorFolders(each).contains(dialect));
+        return new CheckResult(
+                result.findings().stream()
+                        .filter(finding -> !ofAnother || finding.rule() != Rule.EpochColumnMissing)
+                        .toList(),
+                result.sites());
+    }
+
+    private static Set<String> vendorFolders(List<Step> history) {
+        return history.stream()
+                .filter(step -> !step.isChangeSet())
+                .flatMap(step -> step.databases().stream())
+                .collect(Collectors.toSet());
     }
 
     private static boolean counts(@Nullable Set<String> protectedTables, Optional<String> written) {

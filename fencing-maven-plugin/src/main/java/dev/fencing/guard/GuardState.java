@@ -67,7 +67,8 @@ public final class GuardState {
         return after(List.of(new SqlSource("", script, Dialects.named(dialect))));
     }
 
-    private static boolean mentionsGuard(SqlSource script) {
+    /** Whether a script may create, change or drop a guard. */
+    public static boolean mentionsGuard(SqlSource script) {
         return script.text().chars().indexOf(GuardName.PREFIX, 0) >= 0;
     }
 
@@ -115,6 +116,16 @@ public final class GuardState {
                         .forEach(change -> apply(change, action -> new Cause(script.path(), change.at(), action)));
             }
         }
+    }
+
+    /** Returns the guards after one more statement, which makes these changes. */
+    public GuardState then(String path, List<SchemaChange> changes) {
+        GuardState next = new GuardState();
+        next.guards.addAll(guards);
+        next.functions.addAll(functions);
+        next.removedTables.addAll(removedTables);
+        changes.forEach(change -> next.apply(change, action -> new Cause(path, change.at(), action)));
+        return next;
     }
 
     private void apply(SchemaChange change, Function<String, Cause> cause) {

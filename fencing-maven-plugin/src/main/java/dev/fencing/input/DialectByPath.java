@@ -6,6 +6,7 @@ import dev.fencing.sql.SqlText;
 import dev.fencing.sql.dialect.Dialects;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -34,6 +35,11 @@ public final class DialectByPath implements DialectChoice {
 
     @Override
     public Dialect of(String path, SqlText text) {
+        return named(path).map(Dialects::named).orElseGet(() -> Dialects.detect(text));
+    }
+
+    /** Returns the dialect that a path names. */
+    public static Optional<String> named(String path) {
         // Keep the last database name in the path, because it is the nearest to the file.
         String nearest = "";
         Matcher words = WORD.matcher(path.toLowerCase(Locale.ROOT));
@@ -43,6 +49,6 @@ public final class DialectByPath implements DialectChoice {
             nearest = NAMES.getOrDefault(
                     word, NAMES.getOrDefault(VERSION.matcher(word).replaceFirst(""), nearest));
         }
-        return nearest.isEmpty() ? Dialects.detect(text) : Dialects.named(nearest);
+        return Optional.of(nearest).filter(name -> !name.isEmpty());
     }
 }

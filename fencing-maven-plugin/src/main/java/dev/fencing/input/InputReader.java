@@ -128,7 +128,8 @@ public final class InputReader {
         List<Map<String, Setting>> config = sources.documents();
         FlywayReader flyway = new FlywayReader(config, ledger, dialects);
         flyway.configuredFiles().forEach(file -> add(file, Origin.IN_NAMED_FOLDER));
-        ConfiguredLocations.initScripts(config, ledger).forEach(file -> add(file, Origin.NAMED));
+        List<Path> initScripts = ConfiguredLocations.initScripts(config, ledger);
+        initScripts.forEach(file -> add(file, Origin.NAMED));
         found.forEach((file, origin) -> classify(file, origin, flyway));
 
         LiquibaseHistories.Result liquibase =
@@ -142,7 +143,8 @@ public final class InputReader {
         MigrationTools tools = new MigrationTools(
                 flyway.layout(sqlAndJava, List.copyOf(histories)),
                 liquibase.roots(),
-                Settings.of("fencing.runtime", config).get(0).option("leaseTable"));
+                Settings.of("fencing.runtime", config).get(0).option("leaseTable"),
+                initScripts.stream().map(ledger::path).toList());
         histories.addAll(liquibase.histories());
         List<SqlSource> scripts = scripts(histories, flyway);
 

@@ -11,5 +11,7 @@ import java.util.Optional;
  * its folder and name.
  *
  * @param leaseTable the setting {@code fencing.runtime.lease-table}
+ * @param initScripts the paths of the scripts that the {@code spring.sql.init} settings name
  */
-public record MigrationTools(FlywayLayout flyway, List<RootChangelog> changelogs, Optional<Setting> leaseTable) {}
+public record MigrationTools(
+        FlywayLayout flyway, List<RootChangelog> changelogs, Optional<Setting> leaseTable, List<String> initScripts) {}

@@ -219,6 +219,11 @@ abstract class AbstractFencingMojo extends AbstractMojo {
     }
 
     final CheckConfig config() {
+        return config(true);
+    }
+
+    /** @param complete whether a library that cannot be resolved is an error */
+    private CheckConfig config(boolean complete) {
         ProjectLayout layout = ProjectLayout.of(project, session);
         Reactor reactor = Reactor.of(session, builder, searchModules);
         UsedModules used = UsedModules.of(project, reactor.modules());
@@ -242,7 +247,7 @@ abstract class AbstractFencingMojo extends AbstractMojo {
                                         .toList(),
                                 session.getUserProperties()),
                 used.sources(),
-                declaredElsewhere(reactor, used),
+                declaredElsewhere(reactor, used, complete),
                 dialect,
                 CompilerRelease.of(project),
                 Optional.ofNullable(encoding).orElse("UTF-8"),
@@ -259,12 +264,12 @@ abstract class AbstractFencingMojo extends AbstractMojo {
         return ModuleDependencies.of(project, reactor.modules(), module -> places.libraries(module, reactor));
     }
 
-    private TableIndexes declaredElsewhere(Reactor reactor, UsedModules used) {
+    private TableIndexes declaredElsewhere(Reactor reactor, UsedModules used, boolean complete) {
         Properties commandLine = session.getUserProperties();
         String group = tableGroup == null ? new ModulePom(project).tableGroup(commandLine) : tableGroup;
         return new BuildDeclarations(reactor, project, group, commandLine, getLog()::warn)
                 .addTo(
-                        new DeclaringPlaces(project, session, resolver).beside(used, reactor),
+                        new DeclaringPlaces(project, session, resolver).beside(used, reactor, complete),
                         new ModulePom.Tables(String.join(",", given(tables)), String.join(",", given(claimTables))));
     }
 
@@ -281,7 +286,8 @@ abstract class AbstractFencingMojo extends AbstractMojo {
         Report report;
         try {
             threshold = FailOn.named(failOn);
-            report = CheckRun.of(config(), moduleLog());
+            // A run that cannot fail promises nothing, so it may go on without a library.
+            report = CheckRun.of(config(threshold != FailOn.NEVER), moduleLog());
         } catch (ConfigurationException | DeclarationException wrong) {
             aggregate.ifPresent(
                     all -> all.addFailure(project, execution.getExecutionId(), String.valueOf(wrong.getMessage())));

@@ -1,7 +1,10 @@
 package dev.fencing.maven;
 
+import java.nio.charset.StandardCharsets;
+import java.io.ByteArrayInputStream;
+import java.util.List;
 import java.io.IOException;
-import java.io.InputStream;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -45,19 +48,38 @@ final class Aggregators {
         if (!Files.isRegularFile(pom) || !seen.add(pom)) {
             return false;
         }
-        Model model = read(pom);
-        return Stream.concat(Stream.of(model), model.getProfiles().stream())
-                .flatMap(part -> part.getModules().stream())
+        return modules(pom).stream()
                 .map(name -> pom.resolveSibling(name.replace('\\', '/')).normalize())
                 .anyMatch(
                         module -> lists(Files.isDirectory(module) ? module.resolve("pom.xml") : module, wanted, seen));
     }
 
-    private static Model read(Path pom) {
-        try (InputStream in = Files.newInputStream(pom)) {
-            return new MavenXpp3Reader().read(in, false);
+    private static List<String> modules(Path pom) {
+        try {
+            Model model = read(pom);
+            List<String> listed = Stream.concat(Stream.of(model), model.getProfiles().stream())
+                    .flatMap(part -> part.getModules().stream())
+                    .toList();
+            boolean discovers = listed.isEmpty()
+                    && model.getPackaging().equals("pom")
+                    && !"4.0.0".equals(model.getModelVersion());
+            return discovers ? folders(pom.resolveSibling("")) : listed;
         } catch (IOException | XmlPullParserException e) {
             throw Reactor.unreadable(pom, e);
+        }
+    }
+
+    /** The reader of Maven 3 skips the subprojects of Maven 4, so they are renamed to modules first. */
+    private static Model read(Path pom) throws IOException, XmlPullParserException {
+        // This charset maps each byte to itself, which leaves the real encoding to the reader.
+        String xml = Files.readString(pom, StandardCharsets.ISO_8859_1).replaceAll("(</?)subproject(s?>)", "$1module$2");
+        return new MavenXpp3Reader().read(new ByteArrayInputStream(xml.getBytes(StandardCharsets.ISO_8859_1)), false);
+    }
+
+    /** Without a list of subprojects, Maven 4 takes every folder that has a POM. */
+    private static List<String> folders(Path parent) throws IOException {
+        try (Stream<Path> entries = Files.list(parent)) {
+            return entries.filter(Files::isDirectory).map(folder -> String.valueOf(folder.getFileName())).toList();
         }
     }
 }

@@ -66,7 +66,12 @@ final class BuildDeclarations {
             }
             indexes.addAll(new ModulePom(module).checkedInFolders());
         }
-        return new TableIndexes(indexes, classPath.others(), annotated.without(readByGoal), configured(own, annotated));
+        return new TableIndexes(
+                indexes,
+                classPath.others(),
+                annotated.without(readByGoal),
+                configured(own, annotated),
+                classPath.unresolved());
     }
 
     private Declarations annotated(MavenProject module) {

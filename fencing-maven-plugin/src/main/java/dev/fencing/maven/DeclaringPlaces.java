@@ -3,6 +3,7 @@ package dev.fencing.maven;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.Dependencies;
 import dev.fencing.driver.TableIndexes;
+import dev.fencing.table.Declarations;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,14 +32,18 @@ final class DeclaringPlaces {
         this.resolver = resolver;
     }
 
-    /** @param used the modules whose sources are read with the project's own */
-    TableIndexes beside(UsedModules used, Reactor reactor) {
+    /**
+     * @param used the modules whose sources are read with the project's own
+     * @param complete whether a library that cannot be resolved is an error
+     */
+    TableIndexes beside(UsedModules used, Reactor reactor, boolean complete) {
         if (project.getFile() == null) {
             return TableIndexes.none();
         }
         Set<String> modules = reactor.modules().stream().map(Reactor::name).collect(Collectors.toSet());
         Set<Path> built = new LinkedHashSet<>();
         Set<Path> libraries = new LinkedHashSet<>();
+        Set<String> unresolved = new LinkedHashSet<>();
         for (MavenProject module :
                 Stream.concat(Stream.of(project), used.modules().stream()).toList()) {
             // A current index adds what generated sources declare. The compiler plugin sets the artifact's file.
@@ -49,7 +54,9 @@ final class DeclaringPlaces {
             // Maven cannot follow the dependencies of a module that is neither selected nor installed.
             boolean own = module.equals(project);
             if (own || !session.getProjects().contains(module)) {
-                dependencies(module, modules).getResolvedDependencies().stream()
+                DependencyResolutionResult result = complete ? dependencies(module, modules) : resolve(module);
+                unresolved.addAll(missing(result.getUnresolvedDependencies(), modules));
+                result.getResolvedDependencies().stream()
                         .filter(each -> own || isTransitive(each))
                         .map(Dependency::getArtifact)
                         .filter(each -> each.getFile() != null
@@ -57,7 +64,12 @@ final class DeclaringPlaces {
                         .forEach(each -> libraries.add(each.getFile().toPath()));
             }
         }
-        return new TableIndexes(List.copyOf(built), List.copyOf(libraries));
+        return new TableIndexes(
+                List.copyOf(built),
+                List.copyOf(libraries),
+                Declarations.none(),
+                Declarations.none(),
+                List.copyOf(unresolved));
     }
 
     /** Returns the libraries on a module's class path. */
@@ -79,14 +91,29 @@ final class DeclaringPlaces {
 
     /** Modules of this build need no jar, because their sources are read. */
     private DependencyResolutionResult dependencies(MavenProject module, Set<String> modules) {
+        DependencyResolutionResult result = resolve(module);
+        unknown(result.getUnresolvedDependencies(), modules).ifPresent(sentence -> {
+            throw new ConfigurationException(sentence);
+        });
+        return result;
+    }
+
+    private DependencyResolutionResult resolve(MavenProject module) {
         try {
             return resolver.resolve(new DefaultDependencyResolutionRequest(module, session.getRepositorySession()));
         } catch (DependencyResolutionException e) {
-            unknown(e.getResult().getUnresolvedDependencies(), modules).ifPresent(sentence -> {
-                throw new ConfigurationException(sentence);
-            });
             return e.getResult();
         }
+    }
+
+    private static List<String> missing(List<Dependency> unresolved, Set<String> modules) {
+        return unresolved.stream()
+                .filter(dependency -> !dependency.getScope().equals("test"))
+                .map(Dependency::getArtifact)
+                .map(artifact -> artifact.getGroupId() + ":" + artifact.getArtifactId())
+                .filter(name -> !modules.contains(name))
+                .distinct()
+                .toList();
     }
 
     /**
@@ -95,13 +122,7 @@ final class DeclaringPlaces {
      * @param modules the modules of this build, as {@code groupId:artifactId}
      */
     static Optional<String> unknown(List<Dependency> unresolved, Set<String> modules) {
-        List<String> names = unresolved.stream()
-                .filter(dependency -> !dependency.getScope().equals("test"))
-                .map(Dependency::getArtifact)
-                .map(artifact -> artifact.getGroupId() + ":" + artifact.getArtifactId())
-                .filter(name -> !modules.contains(name))
-                .distinct()
-                .toList();
+        List<String> names = missing(unresolved, modules);
         return names.isEmpty()
                 ? Optional.empty()
                 : Optional.of(

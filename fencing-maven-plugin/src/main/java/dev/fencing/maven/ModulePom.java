@@ -100,6 +100,8 @@ record ModulePom(MavenProject project) {
                                 "src/main/kotlin",
                                 "src/main/groovy",
                                 "src/main/scala"),
+                        PomInputs.originalSources(project.getModel(), folder()).stream()
+                                .map(Path::toString),
                         configurations(COMPILER).flatMap(each -> values(each.getChild("compileSourceRoots"))),
                         configurations("build-helper-maven-plugin").flatMap(each -> values(each.getChild("sources"))),
                         configurations(FENCING)

@@ -3,6 +3,7 @@ package dev.fencing.maven;
 import dev.fencing.input.file.Glob;
 import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ResourceDirectory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -55,8 +56,23 @@ public final class PomInputs {
         Stream<String> flyway = pom.getBuild().getPlugins().stream()
                 .filter(plugin -> plugin.getArtifactId().equals("flyway-maven-plugin"))
                 .map(plugin -> "src/main/resources/db/migration");
-        return Stream.concat(OTHER_PLACES.stream(), flyway)
-                .map(folder(pom)::resolve)
+        return Stream.concat(
+                        Stream.concat(OTHER_PLACES.stream(), flyway).map(folder(pom)::resolve),
+                        originalSources(pom, folder(pom)).stream())
+                .toList();
+    }
+
+    /**
+     * Returns the folders from which a step such as delombok copies the sources that the build compiles. The copy is
+     * build output, which is not read and which a fresh checkout lacks.
+     */
+    static List<Path> originalSources(Model pom, Path folder) {
+        Path compiled = folder.resolve(pom.getBuild().getSourceDirectory()).normalize();
+        Path output = folder.resolve(Objects.requireNonNullElse(pom.getBuild().getDirectory(), "target"));
+        boolean isCopy = compiled.startsWith(output) || !Files.exists(compiled);
+        return Stream.concat(isCopy ? Stream.of("src/main/java") : Stream.empty(), Stream.of("src/main/lombok"))
+                .map(folder::resolve)
+                .filter(Files::isDirectory)
                 .toList();
     }
 
@@ -74,7 +90,10 @@ public final class PomInputs {
         return new Project(
                 folder(pom),
                 resources(pom),
-                List.of(folder(pom).resolve(pom.getBuild().getSourceDirectory())),
+                Stream.concat(
+                                Stream.of(folder(pom).resolve(pom.getBuild().getSourceDirectory())),
+                                originalSources(pom, folder(pom)).stream())
+                        .toList(),
                 others.stream()
                         .flatMap(other -> resources(other).stream())
                         .map(ResourceDirectory::path)

@@ -51,6 +51,28 @@ final class ReactorTest {
     }
 
     @Test
+    void theOriginalOfCopiedSourcesDeclaresTables() throws Exception {
+        module("a", "").getBuild().setSourceDirectory("target/generated-sources/delombok");
+        source("a", "Stock", "@FencedTable class Stock {}");
+
+        assertThat(CheckRun.names(declared(module("db", "")))).containsExactly("stock");
+    }
+
+    @Test
+    void maven4ListsSubprojectsOrFindsThem() throws Exception {
+        MavenProject app = module("app", "");
+        String top =
+                "<project><modelVersion>%s</modelVersion><packaging>pom</packaging><name>&oslash;</name>%s</project>";
+
+        write("pom.xml", top.formatted("4.1.0", "<subprojects><subproject>app</subproject></subprojects>"));
+        assertThat(Aggregators.outermost(app)).isEqualTo(folder.resolve("pom.xml"));
+        write("pom.xml", top.formatted("4.1.0", ""));
+        assertThat(Aggregators.outermost(app)).isEqualTo(folder.resolve("pom.xml"));
+        write("pom.xml", top.formatted("4.0.0", ""));
+        assertThat(Aggregators.outermost(app)).isEqualTo(folder.resolve("app/pom.xml"));
+    }
+
+    @Test
     void configurationOfMainCodeIsShared() throws Exception {
         module("a", "<properties><fencing.tables>a1,a2</fencing.tables></properties>");
         module("b", plugin("fencing-maven-plugin", "check", "<claimTables><t>b1</t><t>b2</t></claimTables>"));

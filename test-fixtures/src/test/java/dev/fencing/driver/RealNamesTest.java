@@ -85,6 +85,23 @@ final class RealNamesTest {
     }
 
     @Test
+    void onlyTheConfiguredDatabaseNeedsTheEpochColumn() throws IOException {
+        String create = "CREATE TABLE inventory (id INT);";
+        CheckConfig config = new TemporaryProject(folder)
+                .with("~/db/migration/mysql/V1__init.sql", create)
+                .with("~/db/migration/postgresql/V1__init.sql", create)
+                .with(
+                        "~/db/migration/postgresql/V2__epoch.sql",
+                        "ALTER TABLE inventory ADD writer_epoch BIGINT DEFAULT 0 NOT NULL;")
+                .config()
+                .withTables("inventory", "");
+
+        assertThat(CheckRun.of(config.withDialect("postgresql")).findings()).isEmpty();
+        assertThat(CheckRun.of(config.withDialect("mysql")).findings()).hasSize(1);
+        assertThat(CheckRun.of(config).findings()).hasSize(1);
+    }
+
+    @Test
     void theNamesSelectTheTablesOnH2() throws Exception {
         try (DatabaseServer server = H2Server.start()) {
             assertSelectable(server, "h2");

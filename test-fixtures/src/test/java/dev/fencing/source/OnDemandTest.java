@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class OnDemandTest {
 
     @Test
+    @Tag("slow")
     void labelledCases() {
         for (JavaCase each : Corpus.java()) {
             assertSame(

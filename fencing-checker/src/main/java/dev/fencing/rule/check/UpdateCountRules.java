@@ -8,6 +8,7 @@ import dev.fencing.proof.fence.ClaimCheck;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.context.ConfiguredTables;
 import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.sql.Verbs;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
@@ -17,7 +18,6 @@ import dev.fencing.write.Write;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
-import java.util.stream.Stream;
 
 /**
  * Decides whether a statement's update count can show that the worker was fenced out. The count of a plain INSERT
@@ -61,7 +61,7 @@ public final class UpdateCountRules {
         return anyWrite(
                 sql,
                 (write, table) -> declarations.fenced(table).isPresent()
-                        && Stream.of("INSERT", "MERGE", "REPLACE", "UPSERT")
+                        && Verbs.INSERTING.upperCase().stream()
                                 .anyMatch(verb -> write.at().is(0, verb)));
     }
 

@@ -4,6 +4,7 @@ import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sql.Verbs;
 import dev.fencing.write.Write;
 import java.util.Locale;
 import java.util.Set;
@@ -14,7 +15,7 @@ import java.util.regex.Pattern;
 public final class Sentences {
 
     private static final Pattern WORDS = Pattern.compile("\\s*(\\p{L}+)\\s+\\p{L}.*", Pattern.DOTALL);
-    private static final Set<String> WRITE_VERBS = Set.of("update", "insert", "delete", "merge", "truncate");
+    private static final Set<String> WRITE_VERBS = Verbs.STANDARD_WRITES.lowerCase();
 
     /** The keywords that can start a statement or a clause in some database. */
     private static final Set<String> FIRST_KEYWORDS = Set.of("""

@@ -1,7 +1,8 @@
 package dev.fencing.rule.classify;
 
 import dev.fencing.sql.SqlText;
-import java.util.List;
+import dev.fencing.sql.Verbs;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -12,20 +13,23 @@ import java.util.regex.Pattern;
 public final class SqlShapes {
 
     private static final Pattern WHOLE_STATEMENT = Pattern.compile(
-            "(SELECT|INSERT|UPDATE|DELETE|MERGE|REPLACE|WITH|TRUNCATE|CALL|ALTER|CREATE|DROP)\\s+\\S+\\s+\\S.*",
+            "("
+                    + Verbs.COMMON_WRITES
+                            .and(Verbs.DDL)
+                            .and("SELECT", "WITH", "CALL")
+                            .alternatives() + ")\\s+\\S+\\s+\\S.*",
             Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
     private static final Pattern WRITE = Pattern.compile(
-            "(INSERT|UPDATE|DELETE|MERGE|REPLACE|TRUNCATE)\\s.*", Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+            "(" + Verbs.COMMON_WRITES.alternatives() + ")\\s.*", Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
     private static final Pattern VERB_AND_HOLE = Pattern.compile(
-            "(INSERT|UPDATE|DELETE|MERGE|REPLACE)\\s+" + SqlText.HOLE + ".*",
+            "(" + Verbs.DML.and("REPLACE").alternatives() + ")\\s+" + SqlText.HOLE + ".*",
             Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
     private static final Pattern TARGET = Pattern.compile("(?is)(\\s*+/\\*.*?\\*/)?\\W*+"
             + "(SELECT|FROM|(UPDATE|CALL|TRUNCATE)\\s+\\S|" + WHOLE_STATEMENT.pattern() + ")");
     private static final Pattern CLAUSE =
             Pattern.compile("\\b(SET|VALUES|SELECT|WHERE|USING|RETURNING)\\b|[=?(]", Pattern.CASE_INSENSITIVE);
 
-    private static final List<String> WRITE_VERBS =
-            List.of("update", "delete", "insert", "merge", "replace", "truncate", "upsert", "copy", "load");
+    private static final Set<String> WRITE_VERBS = Verbs.WRITES.lowerCase();
 
     /**
      * Matches a write verb where a statement can begin, or an unambiguous phrase such as {@code delete from} anywhere.

@@ -3,6 +3,7 @@ package dev.fencing.rule.classify;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.Verbs;
 import dev.fencing.write.Write;
 import java.util.Locale;
 import java.util.Set;
@@ -32,29 +33,8 @@ public final class SqlStringClassifier {
      */
     private static final int MAX_INTRODUCTION = 200;
 
-    private static final Set<String> STATEMENT_KEYWORDS = Set.of(
-            "SELECT",
-            "INSERT",
-            "UPDATE",
-            "DELETE",
-            "MERGE",
-            "REPLACE",
-            "TRUNCATE",
-            "WITH",
-            "BEGIN",
-            "DECLARE",
-            "DO",
-            "CALL",
-            "EXEC",
-            "EXECUTE",
-            "EXPLAIN",
-            "PREPARE",
-            "COPY",
-            "LOAD",
-            "CREATE",
-            "ALTER",
-            "DROP",
-            "SET");
+    private static final Set<String> STATEMENT_KEYWORDS =
+            Verbs.STATEMENTS.and("PREPARE").upperCase();
 
     private SqlStringClassifier() {}
 

@@ -2,6 +2,7 @@ package dev.fencing.rule.context;
 
 import dev.fencing.rule.parse.TableNamePrefilter;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sql.Verbs;
 import dev.fencing.table.TableName;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,24 +22,9 @@ import java.util.stream.Stream;
  */
 public record WriteMentions(Set<DeclaredTable> tables, boolean mayWrite) {
 
-    private static final Set<String> WRITES = Set.of(
-            "insert",
-            "update",
-            "delete",
-            "merge",
-            "replace",
-            "upsert",
-            "truncate",
-            "copy",
-            "load",
-            "into",
-            "alter",
-            "drop",
-            "rename",
-            "bcp",
-            "flashback",
-            "writetext",
-            "updatetext");
+    private static final Set<String> WRITES = Verbs.WRITES
+            .and("INTO", "ALTER", "DROP", "RENAME", "BCP", "FLASHBACK", "WRITETEXT", "UPDATETEXT")
+            .lowerCase();
 
     /**
      * Matches a word, a semicolon, a hole (the marker for unknown text), or an escape such as {@code \n}, whose letter

@@ -3,6 +3,7 @@ package dev.fencing.rule.fix;
 import dev.fencing.rule.Edit;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.Verbs;
 import dev.fencing.write.Write;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +32,7 @@ final class MergeFixes {
         List<Edit> edits = new ArrayList<>();
         int branch = 0;
         for (int then : layout.indexesOf("THEN")) {
-            boolean writes = List.of("UPDATE", "DELETE", "INSERT").stream()
+            boolean writes = Verbs.ROW_EVENTS.upperCase().stream()
                     .anyMatch(verb -> layout.tokens().is(then + 1, verb));
             if (!writes) {
                 continue;

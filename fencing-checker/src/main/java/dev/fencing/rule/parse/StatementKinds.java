@@ -1,5 +1,6 @@
 package dev.fencing.rule.parse;
 
+import dev.fencing.sql.Verbs;
 import dev.fencing.sql.syntax.Select;
 import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.sql.syntax.WithClause;
@@ -78,7 +79,7 @@ public final class StatementKinds {
     }
 
     private static boolean isWriteVerb(TokenCursor code, int i) {
-        return code.isAny(i, "UPDATE", "DELETE", "INSERT", "MERGE");
+        return code.isAny(i, Verbs.DML);
     }
 
     private static int mainVerb(TokenCursor code) {

@@ -2,6 +2,7 @@ package dev.fencing.rule.parse;
 
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sql.Verbs;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -39,19 +40,9 @@ public final class TableNamePrefilter {
     private static final List<String> ALLOWANCE_PREFIXES = List.of("fencing", "fence", "fenced");
 
     /** The keywords that precede a table name. A placeholder after one of them may be any table. */
-    private static final List<String> BEFORE_TABLE = List.of(
-            "update",
-            "into",
-            "from",
-            "table",
-            "only",
-            "truncate",
-            "merge",
-            "replace",
-            "insert",
-            "delete",
-            "copy",
-            "join");
+    private static final Set<String> BEFORE_TABLE = Verbs.COMMON_WRITES
+            .and("INTO", "FROM", "TABLE", "ONLY", "COPY", "JOIN")
+            .lowerCase();
 
     private final Words relevantWords = new Words();
     private final Words beforeTable = new Words();

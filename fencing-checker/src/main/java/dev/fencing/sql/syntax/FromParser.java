@@ -3,6 +3,7 @@ package dev.fencing.sql.syntax;
 import dev.fencing.sql.Limit;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.Verbs;
 import dev.fencing.sql.syntax.TableSource.Kind;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,8 +135,7 @@ final class FromParser {
             return Optional.of(parenthesis && !code.is(open - 1, "WITH") ? Kind.FUNCTION : Kind.TABLE);
         }
         if (parenthesis) {
-            boolean query =
-                    Query.isEnclosedAt(code, open) || code.isAny(open + 1, "UPDATE", "DELETE", "INSERT", "MERGE");
+            boolean query = Query.isEnclosedAt(code, open) || code.isAny(open + 1, Verbs.DML);
             return Optional.of(query ? Kind.SUBQUERY : Kind.JOIN);
         }
         return code.isKind(open, TokenKind.PARAMETER) ? Optional.of(Kind.VARIABLE) : Optional.empty();

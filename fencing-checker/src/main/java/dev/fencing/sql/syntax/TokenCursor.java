@@ -5,6 +5,7 @@ import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.TokenList;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.Verbs;
 import dev.fencing.sql.dialect.Dialects;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,6 +101,11 @@ public final class TokenCursor {
             }
         }
         return false;
+    }
+
+    /** Whether the token at index {@code i} is one of these verbs. */
+    public boolean isAny(int i, Verbs verbs) {
+        return has(i) && verbs.includes(list.get(i));
     }
 
     public boolean isKind(int i, TokenKind kind) {

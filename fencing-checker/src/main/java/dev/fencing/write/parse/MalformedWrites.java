@@ -1,5 +1,6 @@
 package dev.fencing.write.parse;
 
+import dev.fencing.sql.Verbs;
 import dev.fencing.sql.syntax.TokenCursor;
 import java.util.Optional;
 
@@ -8,6 +9,8 @@ import java.util.Optional;
  * either invalid or uses a grammar that is not supported, so it cannot be proved fenced.
  */
 final class MalformedWrites {
+
+    private static final Verbs VERBS = Verbs.COMMON_WRITES.and("UPSERT");
 
     private static final String[] BEFORE_TABLE = {"INTO", "FROM", "ONLY", "TABLE", "LOW_PRIORITY", "IGNORE"};
 
@@ -19,7 +22,7 @@ final class MalformedWrites {
      */
     static boolean parse(ParseContext context, int verb, int end) {
         TokenCursor code = context.code();
-        if (!code.isAny(verb, "UPDATE", "DELETE", "INSERT", "REPLACE", "UPSERT", "MERGE", "TRUNCATE")) {
+        if (!code.isAny(verb, VERBS)) {
             return false;
         }
         int at = verb + 1;

@@ -3,6 +3,7 @@ package dev.fencing.write.parse;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Verbs;
 import dev.fencing.sql.lex.StringContents;
 import dev.fencing.sql.procedural.Variables;
 import dev.fencing.sql.script.Batch;
@@ -18,6 +19,8 @@ import java.util.Set;
  * triggers and rules.
  */
 final class RoutineParser {
+
+    private static final Verbs BODY_STARTS = Verbs.ROW_EVENTS.and("BEGIN", "IS", "DECLARE", "CREATE");
 
     /** How many tokens after CREATE are searched for the object type, such as PROCEDURE. */
     private static final int MAX_HEADER = 24;
@@ -181,7 +184,7 @@ final class RoutineParser {
             if (code.is(i, "AS") && code.isKind(i + 1, TokenKind.STRING)) {
                 return i + 1;
             }
-            if (code.isAny(i, "BEGIN", "IS", "DECLARE", "UPDATE", "DELETE", "INSERT", "CREATE")) {
+            if (code.isAny(i, BODY_STARTS)) {
                 return -1;
             }
         }

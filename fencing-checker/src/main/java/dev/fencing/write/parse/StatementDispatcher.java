@@ -3,6 +3,7 @@ package dev.fencing.write.parse;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Verbs;
 import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.sql.syntax.WithClause;
 import dev.fencing.write.Write;
@@ -15,6 +16,12 @@ import java.util.Set;
  * for its kind.
  */
 final class StatementDispatcher {
+
+    private static final String[] AFTER_FORALL =
+            Verbs.DML.and(";", "FORALL", "EXECUTE").toArray();
+
+    private static final Verbs EXPLAINED =
+            Verbs.COMMON_WRITES.and("WITH", "SELECT", "EXECUTE", "EXPLAIN", "CREATE", "TABLE", "VALUES");
 
     /** The keywords after which a statement may begin. */
     private static final Set<String> BEFORE_STATEMENT = Set.of(
@@ -43,33 +50,10 @@ final class StatementDispatcher {
             Set.of("FOR", "OF", "AFTER", "BEFORE", "GRANT", "REVOKE", "DENY");
 
     /** The verbs of statements that write. */
-    private static final Set<String> WRITES =
-            Set.of("UPDATE", "DELETE", "INSERT", "REPLACE", "UPSERT", "MERGE", "TRUNCATE", "COPY", "LOAD", "BULK");
+    private static final Set<String> WRITES = Verbs.WRITES.and("BULK").upperCase();
 
     /** The keywords that identify text as a SQL statement. */
-    static final Set<String> VERBS = Set.of(
-            "SELECT",
-            "WITH",
-            "VALUES",
-            "INSERT",
-            "UPDATE",
-            "DELETE",
-            "MERGE",
-            "REPLACE",
-            "TRUNCATE",
-            "CREATE",
-            "ALTER",
-            "DROP",
-            "SET",
-            "CALL",
-            "EXEC",
-            "EXECUTE",
-            "BEGIN",
-            "DECLARE",
-            "DO",
-            "EXPLAIN",
-            "COPY",
-            "LOAD");
+    static final Set<String> VERBS = Verbs.STATEMENTS.and("VALUES").upperCase();
 
     /**
      * Keywords that start a T-SQL statement which another statement often follows without a semicolon, as in
@@ -204,7 +188,7 @@ final class StatementDispatcher {
 
     /** Returns the start of the statement in Oracle's {@code FORALL i IN … UPDATE …}, or {@code i} if there is none. */
     private int forAllBody(int i) {
-        int verb = code.find(i + 1, code.size(), ";", "FORALL", "INSERT", "UPDATE", "DELETE", "MERGE", "EXECUTE");
+        int verb = code.find(i + 1, code.size(), AFTER_FORALL);
         return verb < code.size() && !code.isAny(verb, ";", "FORALL") ? verb : i;
     }
 
@@ -411,21 +395,7 @@ final class StatementDispatcher {
                 at = code.closing(at) + 1;
                 continue;
             }
-            if (code.isAny(
-                    at,
-                    "UPDATE",
-                    "DELETE",
-                    "INSERT",
-                    "REPLACE",
-                    "MERGE",
-                    "WITH",
-                    "SELECT",
-                    "EXECUTE",
-                    "EXPLAIN",
-                    "CREATE",
-                    "TABLE",
-                    "VALUES",
-                    "TRUNCATE")) {
+            if (code.isAny(at, EXPLAINED)) {
                 break;
             }
             analyses |= explains && code.isAny(at, "ANALYZE", "ANALYSE");

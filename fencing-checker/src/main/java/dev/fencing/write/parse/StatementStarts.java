@@ -1,6 +1,7 @@
 package dev.fencing.write.parse;
 
 import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Verbs;
 import dev.fencing.sql.syntax.Keywords;
 import dev.fencing.sql.syntax.ObjectName;
 import dev.fencing.sql.syntax.TokenCursor;
@@ -12,45 +13,40 @@ import java.util.Set;
 final class StatementStarts {
 
     /** The keywords that always begin a statement, for databases in which semicolons are optional. */
-    private static final Set<String> STATEMENT_KEYWORDS = Set.of(
-            "SELECT",
-            "INSERT",
-            "UPDATE",
-            "DELETE",
-            "MERGE",
-            "TRUNCATE",
-            "DECLARE",
-            "IF",
-            "WHILE",
-            "BEGIN",
-            "PRINT",
-            "EXEC",
-            "EXECUTE",
-            "RETURN",
-            "COMMIT",
-            "ROLLBACK",
-            "CREATE",
-            "ALTER",
-            "DROP",
-            "RAISERROR",
-            "THROW",
-            "GOTO",
-            "FETCH",
-            "OPEN",
-            "CLOSE",
-            "DEALLOCATE",
-            "WAITFOR",
-            "GRANT",
-            "REVOKE",
-            "DENY",
-            "USE",
-            "SAVE",
-            "BREAK",
-            "CONTINUE",
-            "GO",
-            "BULK",
-            "WRITETEXT",
-            "UPDATETEXT");
+    private static final Set<String> STATEMENT_KEYWORDS = Verbs.STANDARD_WRITES
+            .and(Verbs.DDL)
+            .and(
+                    "SELECT",
+                    "DECLARE",
+                    "IF",
+                    "WHILE",
+                    "BEGIN",
+                    "PRINT",
+                    "EXEC",
+                    "EXECUTE",
+                    "RETURN",
+                    "COMMIT",
+                    "ROLLBACK",
+                    "RAISERROR",
+                    "THROW",
+                    "GOTO",
+                    "FETCH",
+                    "OPEN",
+                    "CLOSE",
+                    "DEALLOCATE",
+                    "WAITFOR",
+                    "GRANT",
+                    "REVOKE",
+                    "DENY",
+                    "USE",
+                    "SAVE",
+                    "BREAK",
+                    "CONTINUE",
+                    "GO",
+                    "BULK",
+                    "WRITETEXT",
+                    "UPDATETEXT")
+            .upperCase();
 
     private StatementStarts() {}
 

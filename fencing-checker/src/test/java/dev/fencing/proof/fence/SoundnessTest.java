@@ -15,12 +15,14 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the soundness of the proofs: if a generated condition is proved to be fenced, it is evaluated for every
  * combination of a few small column and parameter values, including NULL. It must never match a row with a newer epoch.
  */
+@Tag("slow")
 class SoundnessTest {
 
     private static final int TRIES = 1_500;

@@ -115,7 +115,9 @@ public final class ConfigSources {
                             new Setting(
                                     value,
                                     Region.line(pom, Math.max(0, element), "<!--"),
-                                    element < 0 || pom.text().contains("<modules>")));
+                                    element < 0
+                                            || pom.text().contains("<modules>")
+                                            || pom.text().contains("<subprojects>")));
                 });
                 documents.add(document);
             });

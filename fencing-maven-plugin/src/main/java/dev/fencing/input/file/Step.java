@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * @param undoing the SQL that rolls it back
  * @param javaFiles the paths of the Java sources that it runs
  * @param databases the databases that it is limited to, in the syntax of Liquibase's {@code dbms}
+ * @param transactional whether its tool runs it in a transaction
  */
 public record Step(
         String name,
@@ -23,12 +24,29 @@ public record Step(
         List<SqlSource> undoing,
         Migration.Timing timing,
         List<String> javaFiles,
-        Optional<String> databases) {
+        Optional<String> databases,
+        boolean transactional) {
+
+    /** Creates a migration that runs in a transaction. */
+    public Step(
+            String name,
+            List<SqlSource> texts,
+            List<SqlSource> undoing,
+            Migration.Timing timing,
+            List<String> javaFiles,
+            Optional<String> databases) {
+        this(name, texts, undoing, timing, javaFiles, databases, true);
+    }
 
     public Step {
         texts = List.copyOf(texts);
         undoing = List.copyOf(undoing);
         javaFiles = List.copyOf(javaFiles);
+    }
+
+    /** Whether this is a Liquibase changeSet, whose name has the form {@code path::author:id}. */
+    public boolean isChangeSet() {
+        return name.contains("::");
     }
 
     public Migration migration() {

@@ -186,7 +186,12 @@ public final class FlywayReader {
                         .toList(),
                 config.outOfOrder() ? Migration.Timing.OUT_OF_ORDER : Migration.Timing.IN_ORDER,
                 java.map(TextFile::path).stream().toList(),
-                run.file().flatMap(file -> FlywayLayout.database(Path.of(file.folder()))));
+                run.file().flatMap(file -> FlywayLayout.database(Path.of(file.folder()))),
+                run.file()
+                        .map(file -> scriptSettings(file).get("executeInTransaction"))
+                        .or(() -> config.settings().value("executeInTransaction"))
+                        .filter("false"::equalsIgnoreCase)
+                        .isEmpty());
     }
 
     /**

@@ -78,7 +78,8 @@ final class ChangeSetReader {
                     modified(set, rollback(set), true),
                     set.timing(),
                     java,
-                    set.node().value("dbms")));
+                    set.node().value("dbms"),
+                    !set.node().isFalse("runInTransaction")));
         }
         return steps;
     }

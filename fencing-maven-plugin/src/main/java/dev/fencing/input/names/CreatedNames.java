@@ -162,7 +162,7 @@ final class CreatedNames {
                 ? Optional.of(qualifier(at, index - 2))
                 : table.schema().map(schema -> new Identifier(schema, false));
         boolean generated = ObjectQuoting.in(at.text()).isPresent();
-        boolean liquibase = migration.name().contains("::");
+        boolean liquibase = migration.isChangeSet();
         Optional<Identifier> toolSchema = migration.name().isEmpty()
                 ? Optional.empty()
                 : (liquibase ? settings.liquibaseSchema() : settings.flywaySchema())

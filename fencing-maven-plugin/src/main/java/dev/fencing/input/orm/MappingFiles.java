@@ -6,6 +6,7 @@ import dev.fencing.input.mybatis.MapperStatement;
 import dev.fencing.rule.Notation;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sql.Verbs;
 import dev.fencing.xml.XmlComments;
 import dev.fencing.xml.XmlNode;
 import dev.fencing.xml.XmlNode.Element;
@@ -25,7 +26,8 @@ public final class MappingFiles {
 
     private static final String NATIVE = "named-native-query";
     private static final String QUERY = "query";
-    private static final Pattern WRITE = Pattern.compile("\\s*+(?:update|delete|insert)\\s", Pattern.CASE_INSENSITIVE);
+    private static final Pattern WRITE =
+            Pattern.compile("\\s*+(?:" + Verbs.ROW_EVENTS.alternatives() + ")\\s", Pattern.CASE_INSENSITIVE);
     private static final Set<String> CUSTOM_SQL_ELEMENTS =
             Set.of("sql-insert", "sql-update", "sql-delete", "sql-delete-all");
 

@@ -1,7 +1,7 @@
 import groovy.json.JsonSlurper
 import java.util.zip.ZipFile
 
-def artifact = { name, suffix -> new File(localRepositoryPath, "dev/fencing/fencing-$name/$version/fencing-$name-$version$suffix") }
+def artifact = { name, suffix -> new File(repository, "dev/fencing/fencing-$name/$version/fencing-$name-$version$suffix") }
 def entries = { jar -> new ZipFile(jar).withCloseable { it.entries().toList()*.name } }
 def entry = { jar, name -> new ZipFile(jar).withCloseable { it.getInputStream(it.getEntry(name)).text } }
 def findings = { sarif ->

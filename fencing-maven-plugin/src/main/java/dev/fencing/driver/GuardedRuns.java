@@ -1,0 +1,134 @@
+package dev.fencing.driver;
+
+import dev.fencing.driver.Refused.Runner;
+import dev.fencing.guard.GuardState;
+import dev.fencing.input.DialectByPath;
+import dev.fencing.input.Inputs;
+import dev.fencing.input.file.Step;
+import dev.fencing.rule.FenceChecker;
+import dev.fencing.rule.Migration;
+import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.context.DeclaredTables;
+import dev.fencing.rule.context.TableResolver;
+import dev.fencing.rule.parse.ParsedScript;
+import dev.fencing.rule.parse.TableNamePrefilter;
+import dev.fencing.schema.Schema;
+import dev.fencing.sql.Chars;
+import dev.fencing.sql.SqlSource;
+import dev.fencing.table.Declarations;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Follows the migrations and scripts of a module on a database with guards, each in a session of its own. */
+final class GuardedRuns {
+
+    private static final Pattern CALLBACK = Pattern.compile("(?:.*/)?(?:before|after)[A-Z][^/]*");
+    private static final Pattern BEFORE_EACH = Pattern.compile("(?:.*/)?beforeEachMigrate(?:__[^/]*)?\\.\\w+");
+    private static final Pattern MARKED_IN_JAVA =
+            Pattern.compile("NonJobWrite|PresentedEpoch|fencing[._](?:non_job|epoch)");
+
+    private final Inputs inputs;
+    private final List<WriteSite> javaWrites;
+    private final GuardedSession.Tables tables;
+    private final TableNamePrefilter relevant;
+    private final Set<String> versioned;
+    private final IdentityHashMap<SqlSource, Optional<ParsedScript>> parsed = new IdentityHashMap<>();
+
+    /** @param javaWrites the writes that Java sources are allowed to make */
+    GuardedRuns(Inputs inputs, Declarations declarations, List<WriteSite> javaWrites) {
+        Schema schema = new MigrationCheck(inputs, new FenceChecker(declarations)).schema();
+        Set<String> names = new HashSet<>(TableResolver.relevantNames(new DeclaredTables(declarations), schema));
+        names.addAll(SessionMarks.WORDS);
+        names.addAll(List.of("trigger", "function", "commit"));
+        this.inputs = inputs;
+        this.javaWrites = javaWrites;
+        this.versioned = inputs.tools().flyway().versions().keySet().stream()
+                .map(file -> String.valueOf(file.getFileName()))
+                .collect(Collectors.toSet());
+        this.tables = GuardedSession.Tables.of(declarations, schema);
+        this.relevant = TableNamePrefilter.forNames(names);
+    }
+
+    /** Runs a migration, and returns the session at its end. */
+    GuardedSession migration(Step step, GuardState guards) {
+        GuardedSession session = run(step, step.texts(), guards);
+        javaWrites.stream()
+                .filter(site -> step.javaFiles().contains(site.path())
+                        && !MARKED_IN_JAVA
+                                .matcher(inputs.texts().getOrDefault(site.path(), Chars.of("")))
+                                .find())
+                .forEach(session::run);
+        return session;
+    }
+
+    /** Runs the undo migration or the rollback of a migration. */
+    List<Refused> undo(Step step, GuardState guards) {
+        return run(step, step.undoing(), guards).refused();
+    }
+
+    /** Runs what can run again in a later deployment, wherever it stands in the history. */
+    List<Refused> repeated(List<Step> history, GuardState guards) {
+        return history.stream()
+                .filter(this::repeats)
+                .flatMap(step -> migration(step, guards).refused().stream())
+                .toList();
+    }
+
+    /** A Flyway migration without a version is a repeatable one. */
+    boolean repeats(Step step) {
+        return step.isChangeSet() ? step.timing() == Migration.Timing.REPEATED : !versioned.contains(step.name());
+    }
+
+    /** Runs callbacks, seed data and other scripts, except those whose path names another database. */
+    List<Refused> scripts(List<SqlSource> scripts, GuardState guards) {
+        List<Refused> refused = new ArrayList<>();
+        for (SqlSource script : scripts) {
+            Runner runner = CALLBACK.matcher(script.path()).matches() ? Runner.FLYWAY : Runner.SCRIPT;
+            GuardedSession session = new GuardedSession(tables, guards, runner);
+            parse(script).ifPresent(session::run);
+            session.refused().stream()
+                    .filter(each -> isFor(each.postgreSql(), script.path()))
+                    .forEach(refused::add);
+        }
+        return refused;
+    }
+
+    private GuardedSession run(Step step, List<SqlSource> texts, GuardState guards) {
+        boolean liquibase = step.isChangeSet();
+        Runner runner = step.transactional()
+                ? (liquibase ? Runner.LIQUIBASE : Runner.FLYWAY)
+                : (liquibase ? Runner.LIQUIBASE_WITHOUT_TRANSACTION : Runner.FLYWAY_WITHOUT_TRANSACTION);
+        GuardedSession session = new GuardedSession(tables, guards, runner);
+        List<ParsedScript> scripts =
+                texts.stream().flatMap(text -> parse(text).stream()).toList();
+        if (!liquibase && (!scripts.isEmpty() || !step.javaFiles().isEmpty())) {
+            inputs.scripts().stream()
+                    .filter(script -> BEFORE_EACH.matcher(script.path()).matches())
+                    .forEach(script -> parse(script).ifPresent(session::prepare));
+        }
+        scripts.forEach(session::run);
+        return session;
+    }
+
+    private Optional<ParsedScript> parse(SqlSource source) {
+        return parsed.computeIfAbsent(
+                source,
+                any -> Optional.of(source)
+                        .filter(each -> relevant.mayBeRelevant(each.text().chars()))
+                        .map(each -> ParsedScript.of(each, 0)));
+    }
+
+    private static boolean isFor(boolean postgreSql, String path) {
+        return DialectByPath.named(path)
+                .map(name -> postgreSql
+                        ? name.equals("postgresql")
+                        : Set.of("mysql", "mariadb", "h2").contains(name))
+                .orElse(true);
+    }
+}

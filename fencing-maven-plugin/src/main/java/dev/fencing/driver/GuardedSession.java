@@ -1,0 +1,190 @@
+package dev.fencing.driver;
+
+import dev.fencing.driver.Refused.Runner;
+import dev.fencing.guard.GuardState;
+import dev.fencing.guard.GuardedTable;
+import dev.fencing.guard.ScriptedGuard;
+import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.context.DeclaredTables;
+import dev.fencing.rule.context.TableResolver;
+import dev.fencing.rule.context.WrittenTable;
+import dev.fencing.rule.message.WriteKindNames;
+import dev.fencing.rule.parse.ParsedScript;
+import dev.fencing.schema.Schema;
+import dev.fencing.sql.StatementDigest;
+import dev.fencing.sql.Token;
+import dev.fencing.sql.Tokens;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.TableName;
+import dev.fencing.write.Target;
+import dev.fencing.write.Write;
+import dev.fencing.write.WriteScope;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Follows one migration or script on a database that has guards, and collects the writes that they refuse. */
+final class GuardedSession {
+
+    /** The declared tables, and the names through which they can be written. */
+    record Tables(Map<TableName, GuardedTable> guarded, TableResolver resolver, Schema schema) {
+
+        static Tables of(Declarations declarations, Schema schema) {
+            return new Tables(
+                    GuardedTable.of(declarations).stream()
+                            .collect(Collectors.toMap(GuardedTable::name, Function.identity())),
+                    new TableResolver(new DeclaredTables(declarations), List.of(), schema),
+                    schema);
+        }
+
+        List<GuardedTable> written(TableName name) {
+            return resolver.written(name, schema).stream()
+                    .map(WrittenTable::declared)
+                    .flatMap(table -> Optional.ofNullable(guarded.get(table.name())).stream())
+                    .toList();
+        }
+    }
+
+    private final Tables tables;
+    private final Runner runner;
+    private final SessionMarks marks;
+    private final List<Refused> refused = new ArrayList<>();
+    private GuardState guards;
+
+    GuardedSession(Tables tables, GuardState guards, Runner runner) {
+        this.tables = tables;
+        this.guards = guards;
+        this.runner = runner;
+        this.marks = new SessionMarks(runner.isTransactional());
+    }
+
+    GuardState guards() {
+        return guards;
+    }
+
+    List<Refused> refused() {
+        return List.copyOf(refused);
+    }
+
+    void run(ParsedScript script) {
+        script.forEachStep(step -> {
+            Tokens statement = step.statement().tokens();
+            boolean setsMarks = !script.statements().get(step.index()).dataOnly();
+            int read = statement.start();
+            for (Write write : step.writes().stream()
+                    .sorted(Comparator.comparingInt(each -> source(each.at())))
+                    .toList()) {
+                // A block can set a mark before its own writes.
+                int before = Math.max(read, offsetIn(statement, source(write.at())));
+                marks.read(statement, read, before);
+                read = before;
+                check(write, script.path());
+            }
+            if (setsMarks) {
+                marks.read(statement, read, statement.end());
+            }
+            marks.end(statement);
+            if (!step.changes().isEmpty()) {
+                guards = guards.then(script.path(), step.changes());
+            }
+        });
+    }
+
+    /** Takes the marks that a script leaves, and nothing else from it. */
+    void prepare(ParsedScript script) {
+        script.statements()
+                .forEach(each -> marks.read(
+                        each.tokens(), each.tokens().start(), each.tokens().end()));
+    }
+
+    /**
+     * Checks a write of a Java migration. Only its kind is known, so the table must be one that refuses all such
+     * writes.
+     */
+    void run(WriteSite site) {
+        for (GuardedTable table : tables.guarded().values()) {
+            boolean always = table.order() == GuardedTable.Order.TRANSACTION
+                    || (table.order() != GuardedTable.Order.COUNTER
+                            && site.kind().equals("DELETE"));
+            if (always && table.name().toString().equals(site.table())) {
+                guardOf(table)
+                        .filter(guard -> !marks.isNonJobWriter(guard.function().isPresent()))
+                        .ifPresent(guard -> refused.add(new Refused(
+                                site.path(),
+                                site.start(),
+                                site.start(),
+                                site.kind(),
+                                table.name(),
+                                Optional.empty(),
+                                Refusal.UNMARKED,
+                                Runner.JAVA,
+                                guard.function().isPresent(),
+                                observes(guard))));
+            }
+        }
+    }
+
+    private void check(Write any, String path) {
+        if (!(any instanceof Write.ToTable write)
+                || write.writeScope().kind() != WriteScope.Kind.SCRIPT
+                || !(write.target().name() instanceof Target.Name.Known known)) {
+            return;
+        }
+        Tokens at = write.at();
+        for (GuardedTable table : tables.written(known.table())) {
+            guardOf(table).ifPresent(guard -> {
+                boolean postgreSql = guard.function().isPresent();
+                Refusal.of(write, table, postgreSql, marks)
+                        .ifPresent(refusal -> refused.add(new Refused(
+                                path,
+                                source(at),
+                                Math.max(source(at), at.text().sourceOffset(at.end() - 1) + 1),
+                                WriteKindNames.of(write),
+                                table.name(),
+                                Optional.of(
+                                        StatementDigest.of(at.list().stream().map(Token::value))),
+                                refusal,
+                                runner,
+                                postgreSql,
+                                observes(guard))));
+            });
+        }
+    }
+
+    /** Returns a trigger of the table, unless one of them is disabled: then a repair is under way. */
+    private Optional<ScriptedGuard> guardOf(GuardedTable table) {
+        List<ScriptedGuard> own = guards.guards().stream()
+                .filter(guard -> guard.exists() && table.name().matches(guard.table()))
+                .toList();
+        return own.stream()
+                .findFirst()
+                .filter(any -> own.stream().allMatch(guard -> guard.disabledBy().isEmpty()));
+    }
+
+    private boolean observes(ScriptedGuard guard) {
+        return guards.functionDefinition(guard).orElse(guard.definition()).contains("fencing_observed_write");
+    }
+
+    private static int source(Tokens at) {
+        return at.text().sourceOffset(at.start());
+    }
+
+    /** Returns the offset in a statement's text that stands at a position of the file. */
+    private static int offsetIn(Tokens statement, int source) {
+        int low = statement.start();
+        int high = statement.end();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (statement.text().sourceOffset(middle) < source) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+}

@@ -1,0 +1,127 @@
+package dev.fencing.driver;
+
+import dev.fencing.guard.GuardScript;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
+import dev.fencing.sql.StatementDigest;
+import dev.fencing.table.TableName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A write that the guards of one database refuse, and the lines that let it pass.
+ *
+ * @param postgreSql whether these are PostgreSQL's guards; the other databases share one syntax
+ * @param observed whether the guards only observe so far
+ */
+record Refused(
+        String path,
+        int start,
+        int end,
+        String kind,
+        TableName table,
+        Optional<StatementDigest> statement,
+        Refusal refusal,
+        Runner runner,
+        boolean postgreSql,
+        boolean observed) {
+
+    /** What runs a statement, which decides where the lines go and whether there is a transaction. */
+    enum Runner {
+        FLYWAY(true),
+        FLYWAY_WITHOUT_TRANSACTION(false),
+        LIQUIBASE(true),
+        LIQUIBASE_WITHOUT_TRANSACTION(false),
+        SCRIPT(false),
+        JAVA(true);
+
+        private final boolean transactional;
+
+        Runner(boolean transactional) {
+            this.transactional = transactional;
+        }
+
+        boolean isTransactional() {
+            return transactional;
+        }
+
+        boolean isLiquibase() {
+            return this == LIQUIBASE || this == LIQUIBASE_WITHOUT_TRANSACTION;
+        }
+    }
+
+    /** Combines the refusals of one statement on several databases. */
+    static Finding finding(List<Refused> same, boolean ofTest) {
+        Refused first = same.get(0);
+        String when = same.stream().allMatch(Refused::observed) ? ", once they enforce" : "";
+        return new Finding(
+                Rule.RefusedWrite,
+                first.path,
+                first.start,
+                first.end,
+                Optional.of(first.table.toString()),
+                "The guards of " + first.table + " will refuse this " + first.kind + when + ".",
+                Optional.of(remedy(same, ofTest)),
+                List.of(),
+                first.statement);
+    }
+
+    /** Returns the remedies of these refusals, all in one file. */
+    static String remedy(List<Refused> refusals, boolean ofTest) {
+        List<String> lines = new ArrayList<>();
+        if (ofTest && refusals.stream().anyMatch(each -> each.refusal == Refusal.UNMARKED)) {
+            lines.add("In Spring Boot tests, setting fencing.test.allow-fixtures=true is enough.");
+        }
+        refusals.stream().map(Refused::remedy).distinct().sorted().forEach(lines::add);
+        boolean shared = refusals.stream().map(Refused::postgreSql).distinct().count() > 1;
+        if (shared && refusals.get(0).runner == Runner.FLYWAY) {
+            lines.add("A file that these databases share cannot hold both. Put the lines into beforeEachMigrate.sql and"
+                    + " afterEachMigrate.sql, in a Flyway location for each database.");
+        } else if (shared && refusals.get(0).runner == Runner.SCRIPT) {
+            lines.add("A file that these databases share cannot hold both: keep a copy for each.");
+        }
+        return String.join("\n", lines);
+    }
+
+    private String remedy() {
+        return switch (refusal) {
+            case UNMARKED -> marking();
+            case TRUNCATE ->
+                "On PostgreSQL, write DELETE FROM " + table + " instead, because nobody may truncate a guarded table.\n"
+                        + marking();
+            case EPOCH ->
+                "Leave the epoch of " + table + " unchanged, or remove the guards for the repair: see "
+                        + GuardScript.PAGE;
+        };
+    }
+
+    private String marking() {
+        String before = !postgreSql
+                ? "SET @fencing_non_job = 1"
+                : runner.isTransactional()
+                        ? "SELECT set_config('fencing.non_job', 'on', true)"
+                        : "SET fencing.non_job = 'on'";
+        Optional<String> after = postgreSql
+                ? Optional.of("RESET fencing.non_job").filter(any -> !runner.isTransactional())
+                : Optional.of("SET @fencing_non_job = NULL");
+        String where = runner == Runner.JAVA
+                ? "execute this on the same connection before the write"
+                : runner.isLiquibase() ? "add this to the changeSet before the write" : "add this before the write";
+        return "On " + (postgreSql ? "PostgreSQL" : "MySQL, MariaDB and H2") + ", " + where + ":\n    " + line(before)
+                + after.map(sql -> "\nand this after it:\n    " + line(sql)).orElse("");
+    }
+
+    /** Writes a statement in the format of the file. */
+    private String line(String sql) {
+        String dbms = postgreSql ? "postgresql" : "mysql,mariadb,h2";
+        if (runner.isLiquibase() && path.endsWith(".xml")) {
+            return "<sql dbms=\"" + dbms + "\">" + sql + "</sql>";
+        } else if (runner.isLiquibase() && path.matches(".*\\.ya?ml")) {
+            return "- sql: {dbms: \"" + dbms + "\", sql: \"" + sql + "\"}";
+        } else if (runner.isLiquibase() && path.endsWith(".json")) {
+            return "{\"sql\": {\"dbms\": \"" + dbms + "\", \"sql\": \"" + sql + "\"}}";
+        }
+        return sql + ";";
+    }
+}
