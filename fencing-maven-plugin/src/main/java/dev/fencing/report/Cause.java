@@ -4,6 +4,7 @@ import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,22 +13,29 @@ import java.util.regex.Pattern;
  * their chains of calls, or else their whole message and fix.
  *
  * @param writer the last method of the chain, if the message has one
- * @param text the message and the fix, if it has no chain
+ * @param text the message, the fix and, for a wrong statement, its file; empty if there is a chain
  */
 record Cause(Rule rule, Optional<String> table, Optional<String> writer, List<String> text) {
 
     private static final Pattern LAST_CALL = Pattern.compile(" -> ([\\p{L}\\w$.]+)\\.(?: |$)(?!->)");
 
+    /** These say that something is unknown, which is usually one helper or one missing input for all its uses. */
+    private static final Set<Rule> OF_UNKNOWN =
+            Set.of(Rule.UnverifiableSql, Rule.UnverifiableWrite, Rule.UnverifiableEpoch, Rule.UnreadInput);
+
     static Cause of(ReportedFinding reported) {
         Finding finding = reported.finding();
         Matcher last = LAST_CALL.matcher(finding.message());
-        return last.find()
-                ? new Cause(finding.rule(), finding.table(), Optional.of(last.group(1)), List.of())
-                : new Cause(
-                        finding.rule(),
-                        finding.table(),
-                        Optional.empty(),
-                        List.of(finding.message(), finding.remedy().orElse("")));
+        if (last.find()) {
+            return new Cause(finding.rule(), finding.table(), Optional.of(last.group(1)), List.of());
+        }
+        // A statement that is wrong is a cause of its own, however many others are wrong in the same way.
+        boolean ownCause = finding.statement().isPresent() && !OF_UNKNOWN.contains(finding.rule());
+        return new Cause(
+                finding.rule(),
+                finding.table(),
+                Optional.empty(),
+                List.of(finding.message(), finding.remedy().orElse(""), ownCause ? finding.path() : ""));
     }
 
     /** Completes "12 more findings …". */

@@ -103,18 +103,25 @@ class ConsoleReportTest {
         Map<String, String> files = new TreeMap<>(Map.of("a.sql", "UPDATE a;\n".repeat(3)));
         IntStream.range(10, 21).forEach(number -> files.put("b" + number + ".sql", "UPDATE a;"));
 
-        List<Message> messages = ConsoleReport.of(Reports.of(files));
+        Report statements = Reports.of(files);
+        List<Finding> unknown = statements.findings().stream()
+                .map(each -> each.finding().as(Rule.UnverifiableWrite))
+                .toList();
+
+        List<Message> messages =
+                ConsoleReport.of(Report.of(new CheckResult(unknown, List.of()), files, Reports.coverage()));
 
         assertThat(messages).hasSize(2);
         assertThat(messages.get(0).text())
                 .startsWith("a.sql:1:1: error")
                 .contains("""
-                          also: 13 more MissingEpochPredicate findings with the same message, in 12 files:
+                          also: 13 more UnverifiableWrite findings with the same message, in 12 files:
                                 a.sql:2, 3
                                 b10.sql:1
                         """)
                 .endsWith("b18.sql:1\n        and 2 more files");
         assertThat(messages.get(1).text()).endsWith("14 errors.");
+        assertThat(ConsoleReport.of(statements)).as("wrong statements stay apart").hasSize(13);
     }
 
     @Test
