@@ -535,6 +535,13 @@
                     <artifactId>spring-kafka-test</artifactId>
                     <version>${spring-kafka.version}</version>
                     <scope>test</scope>
+                    <exclusions>
+                        <exclusion>
+                            <!-- ZooKeeper brings a version that Boot cannot start with. -->
+                            <groupId>ch.qos.logback</groupId>
+                            <artifactId>*</artifactId>
+                        </exclusion>
+                    </exclusions>
                 </dependency>
             </dependencies>
             <build>
