@@ -656,7 +656,7 @@
                 </plugins>
             </build>
             <properties>
-                <!-- Which: sql, update, size, claims; all if none is named. -->
+                <!-- The names in docs/benchmarks.md. Without one, the benchmarks that need nothing installed run. -->
                 <bench/>
             </properties>
         </profile>
