@@ -1,49 +1,22 @@
 package dev.fencing.cli;
 
 import dev.fencing.driver.CheckRun;
-import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.FailOn;
-import dev.fencing.driver.Outputs;
-import dev.fencing.report.ConsoleReport;
-import dev.fencing.report.HtmlReport;
-import dev.fencing.report.JUnitReport;
 import dev.fencing.report.Report;
-import dev.fencing.report.SarifReport;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Prints the findings, writes the requested reports, and fails at the threshold. */
 @Command(name = "check", description = "Checks files and folders for unfenced writes.")
 final class CheckCommand implements Callable<Integer> {
 
-    private static final int HEAD_BYTES = 1_024;
-
     @Mixin
     InputOptions input = new InputOptions();
 
-    @Option(
-            names = "--fail-on",
-            paramLabel = "LEVEL",
-            description = "Lowest severity that exits with 1: error (default), warning or never.")
-    String failOn = "error";
-
-    @Option(names = "--sarif", paramLabel = "FILE", description = "Writes a SARIF 2.1.0 report.")
-    Optional<Path> sarif = Optional.empty();
-
-    @Option(names = "--html", paramLabel = "FILE", description = "Writes an HTML report.")
-    Optional<Path> html = Optional.empty();
-
-    @Option(names = "--junit", paramLabel = "FILE", description = "Writes a JUnit XML report.")
-    Optional<Path> junit = Optional.empty();
+    @Mixin
+    ReportOptions reports = new ReportOptions();
 
     private final Path folder;
     private final Terminal terminal;
@@ -55,20 +28,9 @@ final class CheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        FailOn threshold = FailOn.named(failOn);
-        sarif.ifPresent(file -> requireReplaceable("--sarif", file, "sarif-schema"));
-        html.ifPresent(file -> requireReplaceable("--html", file, "<title>Fencing"));
-        junit.ifPresent(file -> requireReplaceable("--junit", file, "<testsuite"));
+        FailOn threshold = reports.validate(folder);
         Report report = CheckRun.of(input.config(folder), terminal.err()::println);
-        for (ConsoleReport.Message message : ConsoleReport.of(report, "'baseline --prune'")) {
-            // Only findings have several lines, and they state their own severity.
-            boolean needsLevel = message.level() == ConsoleReport.Level.WARNING
-                    && !message.text().contains("\n");
-            terminal.out().println((needsLevel ? "warning: " : "") + message.text());
-        }
-        sarif.ifPresent(file -> write(file, SarifReport.of(report, Main.version())));
-        html.ifPresent(file -> write(file, HtmlReport.of(report, Objects.toString(folder.getFileName(), "/"))));
-        junit.ifPresent(file -> write(file, JUnitReport.of(report)));
+        reports.publish(report, folder, terminal);
         if (threshold.fails(report)) {
             return Main.FINDINGS;
         }
@@ -76,30 +38,5 @@ final class CheckCommand implements Callable<Integer> {
                 ? Main.CLEAN
                 : terminal.fail(
                         "Nothing was checked, because every file is excluded or unreadable: correct the paths or --exclude.");
-    }
-
-    /**
-     * A report option that is mistaken for a switch takes the next input file as its value, and must not destroy it.
-     */
-    private void requireReplaceable(String option, Path name, String marker) {
-        Path file = folder.resolve(name);
-        if (!Files.isRegularFile(file)) {
-            return;
-        }
-        try (InputStream content = Files.newInputStream(file)) {
-            String head = new String(content.readNBytes(HEAD_BYTES), StandardCharsets.UTF_8);
-            if (!head.isEmpty() && !head.contains(marker)) {
-                throw new ConfigurationException("The option " + option + " would overwrite '" + name
-                        + "', which is not such a report: name another output file.");
-            }
-        } catch (IOException unreadable) {
-            throw new ConfigurationException(
-                    "The option " + option + " names '" + name + "', which cannot be read: name another output file.");
-        }
-    }
-
-    private void write(Path file, String text) {
-        Outputs.write(folder.resolve(file), text);
-        terminal.out().println("Wrote " + file);
     }
 }

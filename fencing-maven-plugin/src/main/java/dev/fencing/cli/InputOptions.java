@@ -14,14 +14,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The options that {@code check} and {@code baseline} share: what to read, and how. */
+/** The options that the commands share: what to read, and how. */
 final class InputOptions {
+
+    private static final String USUAL_RESOURCES = "src/main/resources";
 
     @Parameters(paramLabel = "PATH", description = "Files and folders with SQL, changelogs, mappers or Java sources.")
     List<String> paths = new ArrayList<>();
@@ -95,13 +98,44 @@ final class InputOptions {
         if (paths.isEmpty() && resources.isEmpty()) {
             throw new ConfigurationException("No path was given: name the files or folders to check, such as db/.");
         }
+        return configOfAnyPaths(folder);
+    }
+
+    /**
+     * Takes the resource roots from the paths, unless {@code --resources} names them. A migration that ignored the
+     * application's configuration would be written to the wrong place.
+     */
+    InputOptions withUsualResources(Path folder) {
+        if (resources.isEmpty()) {
+            resources = paths.stream()
+                    .map(name -> Locations.resolved("path", name, folder))
+                    .flatMap(path -> Stream.iterate(path, Objects::nonNull, Path::getParent)
+                            .map(each -> each.resolve(USUAL_RESOURCES))
+                            .filter(root -> root.startsWith(path) || path.startsWith(root)))
+                    .filter(Files::isDirectory)
+                    .map(Path::toString)
+                    .distinct()
+                    .toList();
+        }
+        return this;
+    }
+
+    List<Path> libraries(Path folder) {
+        return entries(folder, "--class-path", classPath);
+    }
+
+    static List<Path> entries(Path folder, String option, String classPath) {
+        return Stream.of(classPath.split(File.pathSeparator))
+                .filter(name -> !name.isEmpty())
+                .map(name -> existing(folder, option + " entry", name))
+                .toList();
+    }
+
+    /** Returns the configuration, even if no path is given. */
+    CheckConfig configOfAnyPaths(Path folder) {
         List<Path> folders = paths.stream()
                 .map(name -> existing(folder, name.startsWith("@") ? "argument file" : "path", name))
                 .filter(Files::isDirectory)
-                .toList();
-        List<Path> libraries = Stream.of(classPath.split(File.pathSeparator))
-                .filter(name -> !name.isEmpty())
-                .map(name -> existing(folder, "--class-path entry", name))
                 .toList();
         Project project = new Project(
                 folder,
@@ -123,7 +157,7 @@ final class InputOptions {
                 List.of(),
                 project,
                 List.of(),
-                new TableIndexes(List.of(), libraries),
+                new TableIndexes(List.of(), libraries(folder)),
                 dialect,
                 release.map(OptionalInt::of).orElse(OptionalInt.empty()),
                 encoding,

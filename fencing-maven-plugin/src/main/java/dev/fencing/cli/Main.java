@@ -14,7 +14,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** The command line: {@code check}, {@code baseline} and {@code explain}. Run {@code explain cli} for its manual. */
+/** The command line: its entry point and exit codes. Run {@code explain cli} for its manual. */
 @Command(
         name = "fencing",
         scope = ScopeType.INHERIT,
@@ -50,6 +50,8 @@ public final class Main implements Callable<Integer> {
             CommandLine command = new CommandLine(new Main())
                     .addSubcommand(new CheckCommand(folder, terminal))
                     .addSubcommand(new BaselineCommand(folder, terminal))
+                    .addSubcommand(new MigrationCommand(folder, terminal))
+                    .addSubcommand(new VerifyDatabaseCommand(folder, terminal))
                     .addSubcommand(new ExplainCommand(terminal))
                     .setOut(terminal.out())
                     .setErr(terminal.err())
@@ -68,7 +70,7 @@ public final class Main implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        throw new ConfigurationException("No command was given: use check, baseline, explain or --help.");
+        throw new ConfigurationException("No command was given: use check, baseline, migration, verify-database, explain or --help.");
     }
 
     static String version() {
@@ -80,7 +82,7 @@ public final class Main implements Callable<Integer> {
                 && !unknown.getUnmatched().isEmpty()) {
             String argument = "'" + unknown.getUnmatched().get(0) + "'";
             if (wrong.getCommandLine().getParent() == null) {
-                return "Unknown command " + argument + ": start with check, baseline, explain or --help.";
+                return "Unknown command " + argument + ": start with check, baseline, migration, verify-database, explain or --help.";
             }
             return (unknown.isUnknownOption() ? "Unknown option " : "Unexpected argument ")
                     + argument

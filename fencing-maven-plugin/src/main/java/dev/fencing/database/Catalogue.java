@@ -53,6 +53,16 @@ sealed interface Catalogue permits PostgreSqlCatalogue, MySqlCatalogue, H2Catalo
         return Optional.empty();
     }
 
+    /** Returns the schema in which a table's observing guards keep their records. */
+    default String recordsSchema(Connection connection, LiveTable table) throws SQLException {
+        return table.schema();
+    }
+
+    /** Returns what an observing guard counts, in the singular. */
+    default String recordedUnit() {
+        return "row";
+    }
+
     /** Returns a table's triggers, or empty if the user may not read them. */
     Optional<List<GuardTrigger>> triggers(Connection connection, LiveTable table) throws SQLException;
 }

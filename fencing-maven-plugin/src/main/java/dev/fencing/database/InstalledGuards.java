@@ -1,17 +1,21 @@
 package dev.fencing.database;
 
 import dev.fencing.guard.GuardDialect;
+import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.GuardTrigger;
 import dev.fencing.guard.GuardVersion;
 import dev.fencing.guard.GuardedTable;
+import dev.fencing.guard.ObservedWrites;
 import dev.fencing.guard.UnguardedDialectException;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** Compares the triggers on a live table with the guards that would be generated from the table's declaration. */
 final class InstalledGuards {
@@ -38,31 +42,39 @@ final class InstalledGuards {
      * Compares a table's triggers with its expected guards, and records a note or a finding if they differ.
      *
      * @param triggers the table's triggers, or an empty {@code Optional} if the user may not read them
+     * @return the mode of the guards, if they are intact
      */
-    void compare(GuardedTable declared, LiveTable table, String dialect, Optional<List<GuardTrigger>> triggers) {
+    Optional<GuardMode> compare(GuardedTable declared, LiveTable table, String dialect, Optional<List<GuardTrigger>> triggers) {
         if (triggers.isEmpty()) {
             note(table, "may or may not be guarded: this user cannot read its triggers");
-            return;
+            return Optional.empty();
         }
         GuardDialect guards;
         try {
             guards = GuardDialect.named(dialect);
         } catch (UnguardedDialectException unsupported) {
             note(table, "has no guards that can be verified on this database");
-            return;
+            return Optional.empty();
         }
         List<GuardTrigger> installed = triggers.get().stream()
                 .filter(trigger -> trigger.name().contains("fencing_guard_"))
                 .toList();
-        List<String> differences = differences(installed, guards.triggers(declared, GuardVersion.CURRENT));
+        Function<GuardVersion, List<String>> from = version -> declared.variants().stream()
+                .map(variant -> differences(installed, guards.triggers(variant, version)))
+                .min(Comparator.comparingInt(List::size))
+                .orElseThrow();
+        GuardMode mode = installed.stream().anyMatch(trigger -> trigger.body().contains(ObservedWrites.TABLE))
+                ? GuardMode.OBSERVE
+                : GuardMode.ENFORCE;
+        List<String> differences = from.apply(mode.version());
         if (differences.isEmpty()) {
-            return;
+            return Optional.of(mode);
         }
         if (installed.isEmpty()) {
             note(table, "has no guards, so any session can write it unfenced. " + REMEDY);
-        } else if (differences(installed, guards.triggers(declared, GuardVersion.JOBS_ONLY))
-                .isEmpty()) {
+        } else if (from.apply(GuardVersion.JOBS_ONLY).isEmpty()) {
             note(table, "has the guards of an earlier release, which fence jobs but refuse NonJobWrite. " + REMEDY);
+            return Optional.of(GuardMode.ENFORCE);
         } else {
             findings.add(new Finding(
                     Rule.BrokenGuard,
@@ -74,9 +86,10 @@ final class InstalledGuards {
                             + String.join(", ", differences) + ".",
                     Optional.of(REMEDY + ".")));
         }
+        return Optional.empty();
     }
 
-    private void note(LiveTable table, String text) {
+    void note(LiveTable table, String text) {
         notes.add(table.tableName() + " " + text);
     }
 

@@ -1,5 +1,6 @@
 package dev.fencing.database;
 
+import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.GuardedTable;
 import dev.fencing.rule.Finding;
 import dev.fencing.sql.Dialect;
@@ -14,6 +15,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -29,6 +31,7 @@ public final class LiveSchema {
     private final InstalledGuards guards;
     private final List<UnreadableDefinitions> unreadableDefinitions;
     private final List<StorageEngine> engines;
+    private final List<LiveGuards> modes;
 
     private LiveSchema(
             Map<GuardedTable, List<LiveTable>> tables,
@@ -37,7 +40,8 @@ public final class LiveSchema {
             List<String> unread,
             InstalledGuards guards,
             List<UnreadableDefinitions> unreadableDefinitions,
-            List<StorageEngine> engines) {
+            List<StorageEngine> engines,
+            List<LiveGuards> modes) {
         this.tables = tables;
         this.texts = texts;
         this.dialect = dialect;
@@ -45,6 +49,7 @@ public final class LiveSchema {
         this.guards = guards;
         this.unreadableDefinitions = List.copyOf(unreadableDefinitions);
         this.engines = List.copyOf(engines);
+        this.modes = List.copyOf(modes);
     }
 
     /**
@@ -60,13 +65,18 @@ public final class LiveSchema {
         InstalledGuards guards = new InstalledGuards();
         Set<String> schemas = new HashSet<>();
         List<StorageEngine> engines = new ArrayList<>();
+        List<LiveGuards> modes = new ArrayList<>();
         for (GuardedTable declared : GuardedTable.of(declarations)) {
             List<LiveTable> found = reader.tables(declared);
             tables.put(declared, found);
             for (LiveTable table : found) {
                 definitions.add(table.definition());
                 schemas.add(table.schema());
-                guards.compare(declared, table, catalogue.dialect().id(), catalogue.triggers(connection, table));
+                Optional<GuardMode> mode =
+                        guards.compare(declared, table, catalogue.dialect().id(), catalogue.triggers(connection, table));
+                if (mode.isPresent()) {
+                    modes.add(LiveGuards.read(connection, catalogue, table, mode.get(), note -> guards.note(table, note)));
+                }
                 catalogue
                         .nonTransactionalEngine(connection, table)
                         .ifPresent(name -> engines.add(new StorageEngine(declared, table, name)));
@@ -80,7 +90,8 @@ public final class LiveSchema {
                 catalogue.unread(connection),
                 guards,
                 catalogue.unreadableDefinitions(connection, schemas),
-                engines);
+                engines,
+                modes);
     }
 
     /**
@@ -139,6 +150,11 @@ public final class LiveSchema {
     /** Returns a note for each table whose guards are absent, outdated or unreadable. */
     public List<String> guardNotes() {
         return guards.notes();
+    }
+
+    /** Returns the mode and the records of each table whose guards are intact. */
+    public List<LiveGuards> intactGuards() {
+        return modes;
     }
 
     /** Returns a finding for each table whose guards are incomplete, disabled or changed. */

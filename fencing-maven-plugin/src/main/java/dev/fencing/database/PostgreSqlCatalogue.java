@@ -72,16 +72,29 @@ final class PostgreSqlCatalogue implements Catalogue {
 
     /**
      * Lists the triggers of one table. A trigger fires in ordinary sessions only if {@code tgenabled} is {@code O}
-     * (origin) or {@code A} (always).
+     * (origin) or {@code A} (always). A function's settings count as part of its body, except the two that
+     * observing guards have.
      */
     private static final String TABLE_TRIGGERS = """
-            SELECT t.tgname, pg_get_triggerdef(t.oid, true), p.prosrc || COALESCE(p.proconfig::text, ''),
+            SELECT t.tgname, pg_get_triggerdef(t.oid, true),
+                   p.prosrc || COALESCE((SELECT string_agg(setting, ',') FROM unnest(p.proconfig) setting
+                                          WHERE NOT p.prosecdef OR setting !~ '^(search_path|lock_timeout)='), ''),
                    t.tgenabled IN ('O', 'A')
               FROM pg_trigger t
               JOIN pg_proc p ON p.oid = t.tgfoid
               JOIN pg_class c ON c.oid = t.tgrelid
               JOIN pg_namespace n ON n.oid = c.relnamespace
              WHERE n.nspname = ? AND c.relname = ?
+            """;
+
+    private static final String GUARD_SCHEMA = """
+            SELECT f.nspname
+              FROM pg_trigger t
+              JOIN pg_proc p ON p.oid = t.tgfoid
+              JOIN pg_namespace f ON f.oid = p.pronamespace
+              JOIN pg_class c ON c.oid = t.tgrelid
+              JOIN pg_namespace n ON n.oid = c.relnamespace
+             WHERE n.nspname = ? AND c.relname = ? AND t.tgname = 'zz_fencing_guard_update'
             """;
 
     private static final Pattern TRIGGER =
@@ -112,6 +125,19 @@ final class PostgreSqlCatalogue implements Catalogue {
     public Optional<List<GuardTrigger>> triggers(Connection connection, LiveTable table) throws SQLException {
         return Optional.of(
                 Query.rows(connection, TABLE_TRIGGERS, PostgreSqlCatalogue::trigger, table.schema(), table.name()));
+    }
+
+    /** The records are created with the guard's function, which may be earlier on the search path than the table. */
+    @Override
+    public String recordsSchema(Connection connection, LiveTable table) throws SQLException {
+        return Query.rows(connection, GUARD_SCHEMA, row -> row.getString(1), table.schema(), table.name()).stream()
+                .findFirst()
+                .orElse(table.schema());
+    }
+
+    @Override
+    public String recordedUnit() {
+        return "transaction";
     }
 
     private static GuardTrigger trigger(ResultSet row) throws SQLException {

@@ -1,6 +1,7 @@
 package dev.fencing.driver;
 
 import dev.fencing.guard.GuardDialect;
+import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.GuardScript;
 import dev.fencing.guard.GuardState;
 import dev.fencing.guard.GuardVersion;
@@ -9,6 +10,7 @@ import dev.fencing.guard.ScriptedGuard;
 import dev.fencing.guard.ScriptedGuard.Cause;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.file.Step;
+import dev.fencing.report.GuardStatus;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
@@ -17,6 +19,7 @@ import dev.fencing.sql.StatementDigest;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.Tokens;
 import dev.fencing.table.Declarations;
+import dev.fencing.table.TableName;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -25,23 +28,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reports the migrations that drop, disable or change a guard which no later migration restores. */
-final class BrokenGuards {
+/**
+ * What the migrations leave of the guards.
+ *
+ * @param result the migrations that drop, disable or change a guard which no later migration restores
+ * @param status the tables whose guards are intact but only observe
+ */
+record BrokenGuards(CheckResult result, GuardStatus status) {
 
     private static final String REMEDY =
             "Restore the guards in a later migration: mvn fencing:migration writes one. See " + GuardScript.PAGE;
 
-    private BrokenGuards() {}
-
     /** Checks each history as it runs on each database. Undo scripts and rollbacks are not part of it. */
-    static CheckResult in(Inputs inputs, Declarations declarations) {
+    static BrokenGuards in(Inputs inputs, Declarations declarations) {
         // Flyway runs these callbacks after every deployment.
         List<SqlSource> afterwards = inputs.scripts().stream()
                 .filter(script -> script.path().matches("(?:.*/)?afterMigrate(?:Applied)?(?:__[^/]*)?\\.\\w+"))
                 .toList();
         Set<Finding> findings = new LinkedHashSet<>();
+        Set<String> observed = new TreeSet<>();
         for (List<Step> history : inputs.histories()) {
             boolean varies = history.stream().anyMatch(step -> step.databases().isPresent());
             for (String dialect : varies ? GuardDialect.IDS : GuardDialect.IDS.subList(0, 1)) {
@@ -49,12 +58,34 @@ final class BrokenGuards {
                                 Step.on(dialect, history).stream().flatMap(step -> step.texts().stream()),
                                 afterwards.stream())
                         .toList());
-                GuardedTable.of(declarations).stream()
-                        .filter(table -> !state.isRemoved(table.name()))
-                        .forEach(table -> findings.addAll(check(table, state)));
+                for (GuardedTable table : GuardedTable.of(declarations)) {
+                    if (!state.isRemoved(table.name())) {
+                        findings.addAll(check(table, state));
+                    }
+                    if (state.mode(table.name()).equals(Optional.of(GuardMode.OBSERVE))) {
+                        observed.add(table.name().toString());
+                    }
+                }
             }
         }
-        return new CheckResult(List.copyOf(findings), List.of());
+        observed.addAll(observedByScripts(inputs, declarations));
+        return new BrokenGuards(
+                new CheckResult(List.copyOf(findings), List.of()), new GuardStatus(List.copyOf(observed), List.of()));
+    }
+
+    /** Plain scripts have no order, so a table counts as observed until one of them enforces its guards. */
+    private static List<String> observedByScripts(Inputs inputs, Declarations declarations) {
+        List<GuardState> states = inputs.scripts().stream()
+                .map(script -> GuardState.after(List.of(script)))
+                .toList();
+        return GuardedTable.of(declarations).stream()
+                .map(GuardedTable::name)
+                .filter(table -> states.stream()
+                        .flatMap(state -> state.mode(table).stream())
+                        .collect(Collectors.toSet())
+                        .equals(Set.of(GuardMode.OBSERVE)))
+                .map(TableName::toString)
+                .toList();
     }
 
     private static List<Finding> check(GuardedTable table, GuardState state) {
@@ -64,10 +95,20 @@ final class BrokenGuards {
         if (guards.isEmpty()) {
             return List.of();
         }
-        List<GuardState> generated = GuardDialect.IDS.stream()
-                .flatMap(dialect ->
-                        Stream.of(GuardVersion.values()).map(version -> GuardState.generated(table, dialect, version)))
+        // The guards name the table as its CREATE TABLE does, with or without a schema.
+        List<GuardedTable> spellings = guards.stream()
+                .flatMap(guard -> table.variants().stream()
+                        .map(each -> each.at(guard.table().schema(), Optional.empty())))
+                .distinct()
                 .toList();
+        List<GuardState> generated = new ArrayList<>();
+        for (GuardedTable spelt : spellings) {
+            for (String dialect : GuardDialect.IDS) {
+                for (GuardVersion version : GuardVersion.values()) {
+                    generated.add(GuardState.generated(spelt, dialect, version));
+                }
+            }
+        }
         Map<Cause, List<String>> broken = new LinkedHashMap<>();
         for (ScriptedGuard guard : guards) {
             cause(guard, state, generated)

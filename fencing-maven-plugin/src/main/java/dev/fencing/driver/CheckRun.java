@@ -120,19 +120,20 @@ public final class CheckRun {
         progress.now("preparing the report");
         InputAccount account = new InputAccount(
                 inputs, analysed, sources.ofUnknownEntities(inputs.entityWrites(), declarations, today));
+        BrokenGuards guards = BrokenGuards.in(inputs, declarations);
         CheckResult foreign = ForeignDeclarations.in(inputs, declarations);
         RefusedWrites refused = RefusedWrites.in(config, inputs, declarations, analysed);
         CheckResult result = UnreadPartCheck.addTo(analysed, account.toReport(), declarations, today)
                 .and(refused.result())
                 .and(foreign)
-                .and(BrokenGuards.in(inputs, declarations));
+                .and(guards.result());
         Coverage coverage = account.coverage(
                 result,
                 names(declarations),
                 MissingEpochColumns.in(result, declarations, schema, found.scripts()),
                 sources.unreadable(),
                 notes,
-                overrides);
+                overrides).withGuards(guards.status());
         if (!config.allowEmpty()) {
             requireSomething(declarations, coverage, foreign);
         }

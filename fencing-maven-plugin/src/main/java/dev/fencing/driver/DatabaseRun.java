@@ -1,8 +1,13 @@
 package dev.fencing.driver;
 
 import dev.fencing.database.EpochColumns;
+import dev.fencing.database.LiveGuards;
 import dev.fencing.database.LiveSchema;
+import dev.fencing.guard.GuardMode;
+import dev.fencing.guard.ObservedWrites;
+import dev.fencing.report.Counted;
 import dev.fencing.report.Coverage;
+import dev.fencing.report.GuardStatus;
 import dev.fencing.report.Overrides;
 import dev.fencing.report.Report;
 import dev.fencing.rule.CheckResult;
@@ -12,14 +17,35 @@ import dev.fencing.schema.Schema;
 import dev.fencing.table.Declarations;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Checks a live database and returns its report. */
 public final class DatabaseRun {
 
+    /** How many records of one table are shown. */
+    private static final int MAX_RECORDS = 50;
+
     private DatabaseRun() {}
+
+    /**
+     * Connects to a database and checks it. No message contains the password.
+     *
+     * @param drivers the class loader that has the JDBC driver
+     * @throws ConfigurationException if no table is declared, or the database cannot be read
+     */
+    public static Report of(
+            CheckConfig config, ClassLoader drivers, String url, Optional<String> user, Optional<String> password) {
+        try (Connection connection = new JdbcConnector(drivers).connect(url, user, password)) {
+            return of(config, connection);
+        } catch (SQLException refused) {
+            throw new ConfigurationException("The database cannot be read: "
+                    + Secrets.redact(String.valueOf(refused.getMessage()), url, password) + ".");
+        }
+    }
 
     /**
      * Reads and checks the declared tables and the objects that can write them. The database is not changed.
@@ -53,7 +79,41 @@ public final class DatabaseRun {
                 live.unread(),
                 notes,
                 List.of(),
-                new Overrides(config.controls().severities(), Map.of()));
+                new Overrides(config.controls().severities(), Map.of()),
+                status(live.intactGuards()));
         return Report.of(result, live.texts(), coverage);
+    }
+
+    private static GuardStatus status(List<LiveGuards> tables) {
+        List<String> lines = new ArrayList<>();
+        for (LiveGuards each : tables) {
+            String guards = "The guards of " + each.table();
+            if (each.mode() == GuardMode.ENFORCE) {
+                lines.add(guards + " enforce.");
+            } else if (each.records().isEmpty()) {
+                lines.add(guards + " observe. Their records cannot be read.");
+            } else {
+                List<LiveGuards.Writes> records = each.records().get();
+                lines.add(guards + " observe. They "
+                        + (records.isEmpty() ? "have recorded no unfenced write." : "would have refused, latest first:"));
+                records.stream().limit(MAX_RECORDS).map(DatabaseRun::line).forEach(lines::add);
+                if (records.size() > MAX_RECORDS) {
+                    lines.add("  … and " + (records.size() - MAX_RECORDS) + " earlier ones in " + ObservedWrites.TABLE);
+                }
+            }
+        }
+        return new GuardStatus(
+                tables.stream()
+                        .filter(each -> each.mode() == GuardMode.OBSERVE)
+                        .map(each -> each.table().toString())
+                        .toList(),
+                lines);
+    }
+
+    private static String line(LiveGuards.Writes writes) {
+        return "  " + writes.operation() + " by " + writes.user()
+                + writes.client().map(client -> " from " + client).orElse("")
+                + (writes.shared() ? " and by others" : "") + ": " + Counted.of(writes.count(), writes.unit())
+                + ", last at " + writes.last().truncatedTo(ChronoUnit.SECONDS);
     }
 }

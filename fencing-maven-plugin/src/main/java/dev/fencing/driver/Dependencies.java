@@ -2,6 +2,7 @@ package dev.fencing.driver;
 
 import dev.fencing.guard.GuardDialect;
 import dev.fencing.guard.UnguardedDialectException;
+import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -34,6 +35,21 @@ public record Dependencies(List<Library> declared, List<Library> resolved) {
 
     /** A dependency. */
     public record Library(String groupId, String artifactId, boolean testOnly) {}
+
+    /** Identifies libraries by the names that Maven and Gradle give their jars, where no POM describes them. */
+    public static Dependencies ofJars(List<Path> main, List<Path> test) {
+        return new Dependencies(
+                main.stream().map(jar -> library(jar, false)).toList(),
+                test.stream()
+                        .map(jar -> library(jar, true))
+                        .filter(library -> library.artifactId().equals(H2))
+                        .toList());
+    }
+
+    private static Library library(Path jar, boolean testOnly) {
+        String artifactId = String.valueOf(jar.getFileName()).replaceFirst("(?:-\\d.*)?\\.jar$", "");
+        return new Library(artifactId.startsWith("flyway-") ? "org.flywaydb" : "", artifactId, testOnly);
+    }
 
     /**
      * Returns the dialects to generate guards for: those of production, then H2 if it is used beside them.
@@ -72,8 +88,8 @@ public record Dependencies(List<Library> declared, List<Library> resolved) {
         if (databases(all().filter(library -> !library.testOnly())).contains(H2)) {
             return List.of(H2);
         }
-        throw new ConfigurationException("The production database is unknown, because no JDBC driver for it is among"
-                + " the dependencies. Set -Dfencing.dialect to postgresql, mysql, mariadb or h2.");
+        throw new ConfigurationException(frontEnd -> "The production database is unknown, because no JDBC driver for it is "
+                + frontEnd.choose("among the dependencies", "on --class-path") + ". Set " + frontEnd.argument(FrontEnd.Option.DIALECT) + " to postgresql, mysql, mariadb or h2.");
     }
 
     public boolean hasDriver() {

@@ -1,6 +1,7 @@
 package dev.fencing.driver;
 
 import dev.fencing.guard.GuardDialect;
+import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.GuardScript;
 import dev.fencing.guard.GuardedTable;
 import java.nio.file.Path;
@@ -26,6 +27,11 @@ public final class GuardRun {
 
     /** Returns the same, for the database of the JDBC driver if no dialect is configured. */
     public static GuardScript of(CheckConfig config, Dependencies dependencies) {
+        return of(config, dependencies, GuardMode.ENFORCE);
+    }
+
+    /** Returns the same for guards in the given mode. */
+    public static GuardScript of(CheckConfig config, Dependencies dependencies, GuardMode mode) {
         List<String> dialects = dependencies.dialects(config.dialect());
         if (dialects.stream().filter(dialect -> !dialect.equals("h2")).count() > 1) {
             throw new ConfigurationException("There are JDBC drivers for " + String.join(", ", dialects)
@@ -35,7 +41,7 @@ public final class GuardRun {
         if (tables.isEmpty() && !config.allowEmpty()) {
             throw new ConfigurationException(frontEnd -> CheckRun.nothingDeclared(frontEnd) + ".");
         }
-        return GuardDialect.named(dialects.get(0)).scripts(tables);
+        return GuardDialect.named(dialects.get(0)).scripts(tables, mode);
     }
 
     /**

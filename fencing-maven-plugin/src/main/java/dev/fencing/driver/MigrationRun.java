@@ -12,7 +12,9 @@ import dev.fencing.migration.FlywayTarget;
 import dev.fencing.migration.LeaseTable;
 import dev.fencing.migration.LiquibaseTarget;
 import dev.fencing.migration.MigrationTarget;
+import dev.fencing.migration.ModeChoice;
 import dev.fencing.migration.PlainScriptTarget;
+import dev.fencing.report.Printable;
 import dev.fencing.table.TableName;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -25,16 +27,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes the migrations that the declared tables of a build still need. */
 public final class MigrationRun {
-
-    private static final Pattern TABLE_NAME = Pattern.compile("[A-Za-z_]\\w*+(?:\\.[A-Za-z_]\\w*+)?");
 
     /** A module of the build. Its dependencies are resolved only if they are needed. */
     public record BuildModule(CheckConfig config, Supplier<Dependencies> dependencies) {}
@@ -44,9 +44,24 @@ public final class MigrationRun {
      *
      * @param written the new files
      * @param messages what was done
-     * @param steps what the user still has to do
+     * @param steps what the user still has to do in the project
+     * @param deployment how to deploy the migration while the application is running
      */
-    public record Result(List<Path> written, List<String> messages, List<String> steps) {}
+    public record Result(List<Path> written, List<String> messages, List<String> steps, List<String> deployment) {
+
+        /** Passes each line of the outcome to one of two logs. */
+        public void print(Consumer<String> info, Consumer<String> warning) {
+            messages.forEach(message -> info.accept(Printable.clean(message)));
+            if (steps.isEmpty() && deployment.isEmpty()) {
+                info.accept("Nothing remains to be done.");
+                return;
+            }
+            warning.accept("What remains to be done:");
+            Stream.concat(steps.stream(), deployment.stream())
+                    .flatMap(step -> ("- " + Printable.clean(step).replace("\n", "\n    ")).lines())
+                    .forEach(warning);
+        }
+    }
 
     private record Loaded(BuildModule module, MigrationTools tools, List<GuardedTable> declared) {}
 
@@ -54,12 +69,15 @@ public final class MigrationRun {
     private record Candidate(Loaded in, MigrationTarget target, List<GuardedTable> created) {}
 
     private final List<Loaded> modules;
+    private final ModeChoice modes;
     private final Map<Path, String> files = new LinkedHashMap<>();
     private final List<String> messages = new ArrayList<>();
     private final List<String> steps = new ArrayList<>();
+    private final List<String> deployment = new ArrayList<>();
 
-    private MigrationRun(List<Loaded> modules) {
+    private MigrationRun(List<Loaded> modules, ModeChoice modes) {
         this.modules = modules;
+        this.modes = modes;
     }
 
     /**
@@ -69,15 +87,23 @@ public final class MigrationRun {
      * @throws ConfigurationException if no table is declared, the database is unknown, or the location is ambiguous
      */
     public static Result of(List<BuildModule> modules, LocalDateTime now) {
+        return of(modules, ModeChoice.NONE, now);
+    }
+
+    /** The same, with the guards in the chosen mode. */
+    public static Result of(List<BuildModule> modules, ModeChoice modes, LocalDateTime now) {
         MigrationRun run =
-                new MigrationRun(modules.stream().map(MigrationRun::load).toList());
+                new MigrationRun(modules.stream().map(MigrationRun::load).toList(), modes);
         List<Candidate> targets = run.targets();
+        GuardModeOption.requireDeclared(
+                modes, run.modules.stream().flatMap(each -> each.declared().stream()).toList());
         targets.forEach(target -> run.plan(target, targets, now));
         run.files.forEach(MigrationRun::create);
         return new Result(
                 List.copyOf(run.files.keySet()),
                 run.messages,
-                run.steps.stream().distinct().toList());
+                run.steps.stream().distinct().toList(),
+ run.deployment.stream().distinct().toList());
     }
 
     private static Loaded load(BuildModule module) {
@@ -192,7 +218,7 @@ public final class MigrationRun {
                 .dialects(module.config().dialect())
                 .stream()
                 .map(dialect ->
-                        Changes.of(dialect, tables, leaseTable, target.target().histories()))
+                        Changes.of(dialect, tables, modes, leaseTable, target.target().histories()))
                 .toList();
         MigrationTarget.Plan plan = target.target().plan(changes, now);
         plan.files().keySet().forEach(file -> messages.add("Wrote " + shown(target, file)));
@@ -203,12 +229,13 @@ public final class MigrationRun {
                         : "On " + each.dialect() + " it " + String.join("; ", each.summary()) + "."));
         if (changes.stream()
                 .anyMatch(
-                        each -> each.dialect().equals("mysql") && !each.guards().isEmpty())) {
+                        each -> each.dialect().equals("mysql") && !each.guards().sql().isEmpty())) {
             steps.add("With binary logging, MySQL creates triggers only for a user with SUPER, or after"
                     + " SET GLOBAL log_bin_trust_function_creators = 1.");
         }
         files.putAll(plan.files());
         steps.addAll(plan.steps());
+        deployment.addAll(RolloutSteps.after(changes, module.config().frontEnd()));
     }
 
     /** The application that configures the name may be in a module without migrations. */
@@ -221,7 +248,7 @@ public final class MigrationRun {
                 .flatMap(module -> module.tools().leaseTable().stream())
                 .findFirst();
         String name = setting.map(Setting::withDefaults).orElse(LeaseTable.DEFAULT_NAME);
-        if (!TABLE_NAME.matcher(name).matches()) {
+        if (!LeaseTable.isName(name)) {
             throw new ConfigurationException(
                     setting.orElseThrow().origin().file().path()
                             + " sets fencing.runtime.lease-table to '" + Locations.shown(name)

@@ -3,6 +3,7 @@ package dev.fencing.guard;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Generates the guards for one database product, such as PostgreSQL. */
 public sealed interface GuardDialect permits PostgreSqlGuards, MySqlGuards, H2Guards {
@@ -29,7 +30,50 @@ public sealed interface GuardDialect permits PostgreSqlGuards, MySqlGuards, H2Gu
     }
 
     /** Returns the script that installs the guards of these tables, and the script that removes them. */
-    GuardScript scripts(List<GuardedTable> tables);
+    default GuardScript scripts(List<GuardedTable> tables) {
+        return scripts(tables, GuardMode.ENFORCE);
+    }
+
+    /** Returns the same for guards in the given mode. */
+    default GuardScript scripts(List<GuardedTable> tables, GuardMode mode) {
+        LockWait wait = lockWait(tables, true, delimiter());
+        String install = (mode == GuardMode.OBSERVE ? createRecords(tables) : "")
+                + tables.stream().map(table -> install(table, mode.version())).collect(Collectors.joining());
+        // An undo script also runs when a table is gone, so it cannot lock the tables by name.
+        return new GuardScript(
+                GuardScript.header(product()) + asScript(wait.around(install)),
+                "-- Removes the guards.\n" + lockWait(List.of(), true, ";").around(undo(tables)));
+    }
+
+    /** Returns the name of the database product. */
+    String product();
+
+    /** Returns the statements that drop the guards of these tables, each ending with a semicolon. */
+    String undo(List<GuardedTable> tables);
+
+    /**
+     * Returns the statements that bound a script's wait for these tables.
+     *
+     * @param exclusive whether the script drops a trigger or adds a column, and does not only create triggers
+     * @param delimiter what ends a statement at that place in the script
+     */
+    LockWait lockWait(List<GuardedTable> tables, boolean exclusive, String delimiter);
+
+    /** Returns the statements that create {@link ObservedWrites} in a table's schema, unless it exists. */
+    String createRecords(GuardedTable table);
+
+    /** Returns the same for the schemas of several tables. */
+    default String createRecords(List<GuardedTable> tables) {
+        return tables.stream().map(this::createRecords).distinct().collect(Collectors.joining());
+    }
+
+    /**
+     * Returns the statements that put intact guards into another mode without locking the table, or empty if the
+     * triggers have to be replaced for that.
+     */
+    default Optional<String> switchTo(GuardedTable table, GuardMode mode) {
+        return Optional.empty();
+    }
 
     /**
      * Returns the statements that replace a table's guards: they drop any existing guard triggers and create new ones.

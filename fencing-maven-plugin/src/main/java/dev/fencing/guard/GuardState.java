@@ -82,6 +82,17 @@ public final class GuardState {
         return removedTables.stream().anyMatch(table::matches);
     }
 
+    /** Returns the mode of a table's guards, or empty if it has none. One observing trigger is enough to let writes in. */
+    public Optional<GuardMode> mode(TableName table) {
+        List<ScriptedGuard> own = guards.stream()
+                .filter(guard -> guard.exists() && table.matches(guard.table()))
+                .toList();
+        boolean observes = own.stream()
+                .anyMatch(guard ->
+                        functionDefinition(guard).orElse(guard.definition()).contains(ObservedWrites.TABLE));
+        return own.isEmpty() ? Optional.empty() : Optional.of(observes ? GuardMode.OBSERVE : GuardMode.ENFORCE);
+    }
+
     /** Whether this state has all the guards of {@code expected}, each of them enabled and with the same definition. */
     public boolean includes(GuardState expected) {
         return expected.guards.stream()

@@ -7,5 +7,7 @@ public enum GuardVersion {
      * refuse non-job writers, which the current guards accept.
      */
     JOBS_ONLY,
-    CURRENT
+    CURRENT,
+    /** Guards with the current conditions that record a write in {@link ObservedWrites} instead of refusing it. */
+    OBSERVING
 }

@@ -66,6 +66,26 @@ public record GuardedTable(TableName name, String epoch, Optional<String> sequen
         return spelling.schema().or(name::schema);
     }
 
+    /** Returns the same table with the schema and name that its {@code CREATE TABLE} gives it. */
+    public GuardedTable at(Optional<String> schema, Optional<String> table) {
+        return new GuardedTable(
+                name,
+                epoch,
+                sequence,
+                order,
+                new Spelling(schema, table, spelling.epochColumn(), spelling.sequenceColumn()));
+    }
+
+    /**
+     * Returns this table, and the same without its schema. Earlier releases did not know the schema of every entity,
+     * and their guards remain valid.
+     */
+    public List<GuardedTable> variants() {
+        GuardedTable unqualified = new GuardedTable(TableName.of(name.name()), epoch, sequence, order, spelling)
+                .at(Optional.empty(), spelling.table());
+        return unqualified.equals(this) ? List.of(this) : List.of(this, unqualified);
+    }
+
     String exactName() {
         return spelling.table().orElse(name.name());
     }

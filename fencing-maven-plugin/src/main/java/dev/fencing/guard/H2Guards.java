@@ -77,10 +77,24 @@ final class H2Guards implements GuardDialect {
             + " && now.getLong(\"{sequence}\") < old.getLong(\"{sequence}\")";
 
     @Override
-    public GuardScript scripts(List<GuardedTable> tables) {
-        StringBuilder install = new StringBuilder(GuardScript.header("H2"));
-        tables.forEach(table -> install.append(install(table, GuardVersion.CURRENT)));
-        return new GuardScript(install.toString(), TRIGGERS.undo(tables));
+    public String product() {
+        return "H2";
+    }
+
+    @Override
+    public String undo(List<GuardedTable> tables) {
+        return TRIGGERS.undo(tables);
+    }
+
+    /** H2 bounds every wait by itself, to two seconds by default. */
+    @Override
+    public LockWait lockWait(List<GuardedTable> tables, boolean exclusive, String delimiter) {
+        return LockWait.NONE;
+    }
+
+    @Override
+    public String createRecords(GuardedTable table) {
+        return H2Recording.create(TRIGGERS.schema(table) + ObservedWrites.TABLE);
     }
 
     /**
@@ -111,8 +125,11 @@ final class H2Guards implements GuardDialect {
     }
 
     private static String source(GuardedTable table, RowEvent event, GuardVersion version) {
-        String nonJob = version == GuardVersion.CURRENT && table.isFenced() ? nonJobChecks(table, event) : "";
-        return SOURCE.replace("{checks}", (nonJob + jobChecks(table, event)).indent(12))
+        String nonJob = version != GuardVersion.JOBS_ONLY && table.isFenced() ? nonJobChecks(table, event) : "";
+        return (version == GuardVersion.OBSERVING ? H2Recording.SOURCE : SOURCE)
+                .replace("{checks}", (nonJob + jobChecks(table, event)).indent(12))
+                .replace("{operation}", event.name())
+                .replace("{table}", escapeJava(table.name().name()))
                 .replace("{epoch}", escapeJava(table.exactEpoch()))
                 .replace(
                         "{sequence}",

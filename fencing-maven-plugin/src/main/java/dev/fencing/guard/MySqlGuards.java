@@ -2,7 +2,6 @@ package dev.fencing.guard;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Guards for MySQL 8.0 and later, and for MariaDB.
@@ -31,16 +30,32 @@ final class MySqlGuards implements GuardDialect {
     private static final String BODY = """
             BEGIN
                 IF {refused} THEN
-                    SIGNAL SQLSTATE '{state}' SET MESSAGE_TEXT = '{message}';
-                END IF;
+            {action}    END IF;
             END""";
 
     @Override
-    public GuardScript scripts(List<GuardedTable> tables) {
-        String statements = tables.stream()
-                .map(table -> install(table, GuardVersion.CURRENT))
-                .collect(Collectors.joining());
-        return new GuardScript(GuardScript.header("MySQL and MariaDB") + asScript(statements), TRIGGERS.undo(tables));
+    public String product() {
+        return "MySQL and MariaDB";
+    }
+
+    @Override
+    public String undo(List<GuardedTable> tables) {
+        return TRIGGERS.undo(tables);
+    }
+
+    /** A statement cannot be retried here, because stored programs may neither create triggers nor lock tables. */
+    @Override
+    public LockWait lockWait(List<GuardedTable> tables, boolean exclusive, String delimiter) {
+        return new LockWait(
+                "\n-- Error 1205: a long transaction uses a table. Run this again when it has ended.\n"
+                        + "SET @fencing_lock_wait = @@SESSION.lock_wait_timeout" + delimiter + "\n"
+                        + "SET SESSION lock_wait_timeout = " + LockWait.SECONDS + delimiter + "\n",
+                "\nSET SESSION lock_wait_timeout = @fencing_lock_wait" + delimiter + "\n");
+    }
+
+    @Override
+    public String createRecords(GuardedTable table) {
+        return MySqlRecording.create(TRIGGERS.schema(table) + ObservedWrites.TABLE, delimiter());
     }
 
     @Override
@@ -77,9 +92,14 @@ final class MySqlGuards implements GuardDialect {
                         table,
                         event,
                         BODY.replace("{refused}", comparison.refused(event))
-                                .replace("{message}", messageLiteral(new GuardMessage(table).of(event)))
-                                .replace("{state}", SQL_STATE)))
+                                .replace("{action}", action(table, event, version).indent(8))))
                 .toList();
+    }
+
+    private static String action(GuardedTable table, RowEvent event, GuardVersion version) {
+        return version == GuardVersion.OBSERVING
+                ? MySqlRecording.block(literal(table.name().name()), event)
+                : "SIGNAL SQLSTATE '" + SQL_STATE + "' SET MESSAGE_TEXT = '" + literal(new GuardMessage(table).of(event)) + "';";
     }
 
     private static String quoted(String name) {
@@ -87,7 +107,7 @@ final class MySqlGuards implements GuardDialect {
     }
 
     /** Shortens and escapes a message for a string literal. */
-    private static String messageLiteral(String message) {
+    private static String literal(String message) {
         String cut = message.length() > MAX_MESSAGE_LENGTH ? message.substring(0, MAX_MESSAGE_LENGTH) : message;
         return cut.replace("\\", "\\\\").replace("'", "''");
     }

@@ -4,6 +4,7 @@ import dev.fencing.guard.GuardedTable.Order;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Guards for PostgreSQL 13 and later.
@@ -32,7 +33,7 @@ final class PostgreSqlGuards implements GuardDialect {
     private enum Routine {
         REFUSE("", """
                 BEGIN
-                    RAISE EXCEPTION USING ERRCODE = '{state}', MESSAGE = TG_ARGV[0];
+                    {action}
                 END
                 """),
         STORED("_stored", """
@@ -44,7 +45,7 @@ final class PostgreSqlGuards implements GuardDialect {
         UNSTORED("_unstored", """
                 BEGIN
                     IF current_setting('fencing.stored', true) IS DISTINCT FROM 'yes' THEN
-                        RAISE EXCEPTION USING ERRCODE = '{state}', MESSAGE = TG_ARGV[0];
+                        {action}
                     END IF;
                     PERFORM set_config('fencing.stored', 'no', true);
                     RETURN NEW;
@@ -52,36 +53,70 @@ final class PostgreSqlGuards implements GuardDialect {
                 """);
 
         private final String suffix;
-        private final String body;
+        private final String template;
 
-        Routine(String suffix, String body) {
+        Routine(String suffix, String template) {
             this.suffix = suffix;
-            this.body = body.replace("{state}", SQL_STATE);
+            this.template = template;
+        }
+
+        boolean records(GuardVersion version) {
+            return version == GuardVersion.OBSERVING && this != STORED;
+        }
+
+        String body(GuardedTable table, GuardVersion version) {
+            if (!records(version)) {
+                return template.replace(
+                        "{action}", "RAISE EXCEPTION USING ERRCODE = '" + SQL_STATE + "', MESSAGE = TG_ARGV[0];");
+            }
+            String action = PostgreSqlRecording.block(table)
+                    + "IF TG_OP = 'DELETE' THEN\n    RETURN OLD;\nEND IF;\nRETURN NEW;";
+            return template.replace(
+                    "{action}", action.indent(this == REFUSE ? 4 : 8).strip());
         }
     }
 
     private record Trigger(String suffix, String event, String condition, Routine routine, String message) {}
 
     @Override
-    public GuardScript scripts(List<GuardedTable> tables) {
-        StringBuilder install = new StringBuilder(GuardScript.header("PostgreSQL"));
-        StringBuilder undo = new StringBuilder("-- Removes the guards.\n");
+    public String product() {
+        return "PostgreSQL";
+    }
+
+    @Override
+    public LockWait lockWait(List<GuardedTable> tables, boolean exclusive, String delimiter) {
+        return PostgreSqlLocks.on(tables.stream().map(this::tableName).toList(), exclusive);
+    }
+
+    @Override
+    public String createRecords(GuardedTable table) {
+        return "\n" + ObservedWrites.create(inSchema(table, ObservedWrites.TABLE), "TIMESTAMP(3)") + ";\n";
+    }
+
+    /** Both modes have the same triggers, and differ only in the functions. */
+    @Override
+    public Optional<String> switchTo(GuardedTable table, GuardMode mode) {
+        return Optional.of(functions(table, mode.version()));
+    }
+
+    @Override
+    public String undo(List<GuardedTable> tables) {
+        StringBuilder undo = new StringBuilder();
         for (GuardedTable table : tables) {
-            install.append(install(table, GuardVersion.CURRENT));
             undo.append('\n');
             SUFFIXES.forEach(suffix -> undo.append(drop(table, suffix)));
             for (Routine routine : Routine.values()) {
                 undo.append("DROP FUNCTION IF EXISTS " + function(table, routine) + "();\n");
             }
         }
-        return new GuardScript(install.toString(), undo.toString());
+        return undo.toString();
     }
 
     @Override
     public List<GuardTrigger> triggers(GuardedTable table, GuardVersion version) {
         return plan(table, version).stream()
                 .map(each ->
-                        new GuardTrigger(PREFIX + each.suffix(), each.event(), each.condition(), each.routine().body))
+                        new GuardTrigger(PREFIX + each.suffix(), each.event(), each.condition(), each.routine().body(table, version)))
                 .toList();
     }
 
@@ -127,12 +162,7 @@ final class PostgreSqlGuards implements GuardDialect {
     @Override
     public String install(GuardedTable table, GuardVersion version) {
         List<Trigger> triggers = plan(table, version);
-        StringBuilder sql = new StringBuilder();
-        for (Routine routine :
-                triggers.stream().map(Trigger::routine).distinct().toList()) {
-            sql.append("\nCREATE OR REPLACE FUNCTION " + function(table, routine)
-                    + "() RETURNS trigger LANGUAGE plpgsql AS $guard$\n" + routine.body + "$guard$;\n");
-        }
+        StringBuilder sql = new StringBuilder(functions(table, version));
         // Drop the guard triggers of every kind, even those that are not created again: they may remain from a time
         // when the table was declared differently.
         for (String suffix : SUFFIXES) {
@@ -142,6 +172,19 @@ final class PostgreSqlGuards implements GuardDialect {
                     .forEach(each -> sql.append(create(table, each)));
         }
         return sql.toString();
+    }
+
+    private static String functions(GuardedTable table, GuardVersion version) {
+        return plan(table, version).stream()
+                .map(Trigger::routine)
+                .distinct()
+                .map(routine -> "\nCREATE OR REPLACE FUNCTION " + function(table, routine)
+                        + "() RETURNS trigger LANGUAGE plpgsql"
+                        + (routine.records(version)
+                                // Liquibase splits a body with nested blocks unless its quotes have no tag.
+                                ? PostgreSqlRecording.attributes(table) + " AS $$\n" + routine.body(table, version) + "$$;\n"
+                                : " AS $guard$\n" + routine.body(table, version) + "$guard$;\n"))
+                .collect(Collectors.joining());
     }
 
     private static String create(GuardedTable table, Trigger trigger) {

@@ -49,7 +49,7 @@ record RowTriggers(int maxNameLength, UnaryOperator<String> exact, UnaryOperator
     }
 
     String undo(List<GuardedTable> tables) {
-        StringBuilder sql = new StringBuilder("-- Removes the guards.\n\n");
+        StringBuilder sql = new StringBuilder("\n");
         for (GuardedTable table : tables) {
             table.events().forEach(event -> sql.append(drop(table, name(table, event)) + ";\n"));
         }
@@ -64,7 +64,8 @@ record RowTriggers(int maxNameLength, UnaryOperator<String> exact, UnaryOperator
         return "DROP TRIGGER IF EXISTS " + schema(table) + plain.apply(trigger);
     }
 
-    private String schema(GuardedTable table) {
+    /** Returns the table's schema with a dot after it, or nothing. */
+    String schema(GuardedTable table) {
         return table.spelling()
                 .schema()
                 .map(exact)

@@ -1,7 +1,9 @@
 package dev.fencing.maven;
 
+import dev.fencing.driver.GuardModeOption;
 import dev.fencing.driver.GuardRun;
 import dev.fencing.driver.Outputs;
+import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.GuardScript;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -30,9 +32,13 @@ final class GuardsMojo extends AbstractFencingMojo {
     @Parameter(property = "fencing.guardsUndo")
     private @Nullable String guardsUndo;
 
+    /** {@code enforce}, or {@code observe} for guards that refuse nothing and record what they would have refused. */
+    @Parameter(property = "fencing.guardMode")
+    private @Nullable String guardMode;
+
     @Override
     void run() {
-        GuardScript script = GuardRun.of(config(), dependencies());
+        GuardScript script = GuardRun.of(config(), dependencies(), GuardModeOption.mode(guardMode).orElse(GuardMode.ENFORCE));
         Path install = output("fencing.guards", guards, "guards.sql");
         Path undo = Optional.ofNullable(guardsUndo)
                 .map(named -> output("fencing.guardsUndo", named, ""))

@@ -1,5 +1,6 @@
 package dev.fencing.maven;
 
+import dev.fencing.driver.GuardModeOption;
 import dev.fencing.driver.MigrationRun;
 import dev.fencing.driver.MigrationRun.BuildModule;
 import java.time.LocalDateTime;
@@ -9,6 +10,8 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.apache.maven.plugins.annotations.Mojo;
+import org.apache.maven.plugins.annotations.Parameter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the lease table, missing epoch columns and the guards as the next Flyway version or as a Liquibase changelog,
@@ -17,6 +20,17 @@ import org.apache.maven.plugins.annotations.Mojo;
  */
 @Mojo(name = "migration", threadSafe = true, requiresProject = false)
 final class MigrationMojo extends AbstractFencingMojo {
+
+    /**
+     * {@code observe} writes guards that refuse nothing and record what they would have refused. {@code enforce} writes
+     * guards that refuse it. By default, existing guards keep their mode and new ones enforce.
+     */
+    @Parameter(property = "fencing.guardMode")
+    private @Nullable String guardMode;
+
+    /** The tables to which {@code guardMode} applies, separated by commas. By default it applies to all. */
+    @Parameter(property = "fencing.guardTables")
+    private @Nullable String guardTables;
 
     @Override
     void run() {
@@ -39,16 +53,8 @@ final class MigrationMojo extends AbstractFencingMojo {
     }
 
     private void write(List<BuildModule> modules) {
-        MigrationRun.Result result = MigrationRun.of(modules, LocalDateTime.now(ZoneOffset.UTC));
-        result.messages().forEach(getLog()::info);
-        if (result.steps().isEmpty()) {
-            getLog().info("Nothing remains to be done.");
-        } else {
-            getLog().warn("What remains to be done:");
-            result.steps()
-                    .forEach(step ->
-                            ("- " + step.replace("\n", "\n    ")).lines().forEach(getLog()::warn));
-        }
+        MigrationRun.of(modules, GuardModeOption.of(guardMode, guardTables), LocalDateTime.now(ZoneOffset.UTC))
+                .print(getLog()::info, getLog()::warn);
     }
 
     private BlockingQueue<BuildModule> pending() {

@@ -4,8 +4,6 @@ import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.DatabaseRun;
 import dev.fencing.driver.FailOn;
 import dev.fencing.report.Report;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.Optional;
 import javax.inject.Inject;
 import org.apache.maven.plugin.MojoFailureException;
@@ -21,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a live database without writing to it: epoch columns, guards, and the foreign keys, triggers, rules and
- * routines that write fenced tables. Add the JDBC driver to the dependencies of the plugin.
+ * routines that write fenced tables. It shows the mode of each table's guards, and what observing guards have recorded. Add the JDBC driver to the dependencies of the plugin.
  */
 @Mojo(name = "verify-database", threadSafe = true, requiresProject = false)
 @SuppressWarnings("NullAway.Init") // Maven fills the fields before it runs the goal.
@@ -64,14 +62,7 @@ final class VerifyDatabaseMojo extends AbstractFencingMojo {
         Optional<Server> server = Optional.ofNullable(serverId).map(this::server);
         Optional<String> login = Optional.ofNullable(user).or(() -> server.map(Server::getUsername));
         Optional<String> secret = Optional.ofNullable(password).or(() -> server.map(Server::getPassword));
-        Report report;
-        try (Connection connection =
-                new JdbcConnector(VerifyDatabaseMojo.class.getClassLoader()).connect(url, login, secret)) {
-            report = DatabaseRun.of(config(), connection);
-        } catch (SQLException refused) {
-            throw new ConfigurationException("The database cannot be read: "
-                    + Secrets.redact(String.valueOf(refused.getMessage()), url, secret) + ".");
-        }
+        Report report = DatabaseRun.of(config(), VerifyDatabaseMojo.class.getClassLoader(), url, login, secret);
         publish(report, threshold, outputs("database.sarif", "database.html"));
     }
 

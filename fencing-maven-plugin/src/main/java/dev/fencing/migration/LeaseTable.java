@@ -1,5 +1,8 @@
 package dev.fencing.migration;
 
+import java.util.Optional;
+import java.util.regex.Pattern;
+
 /** The table of the runtime's named leases. A test compares it with the DDL in the runtime's jar. */
 public final class LeaseTable {
 
@@ -16,7 +19,63 @@ public final class LeaseTable {
                 worker           VARCHAR(100)
             )""";
 
+    /** MySQL has no {@code IF NOT EXISTS} for an index, and a migration that failed there is run again. */
+    private static final String UNLESS_INDEXED = """
+            SET @fencing_index = IF(EXISTS (SELECT 1 FROM information_schema.statistics
+                    WHERE table_schema = %s AND table_name = '%s' AND index_name = '%s'),
+                'DO 0', '%s');
+            PREPARE fencing_index FROM @fencing_index;
+            EXECUTE fencing_index;
+            DEALLOCATE PREPARE fencing_index""";
+
+    private static final String PART = "(?:[A-Za-z_]\\w*+|\"[\\w -]++\"|`[\\w -]++`)";
+    private static final Pattern NAME = Pattern.compile(PART + "(?:\\." + PART + ")?");
+
     private LeaseTable() {}
+
+    /** Whether a text is a table's name, with an optional schema and optional quotes, and nothing else. */
+    public static boolean isName(String text) {
+        return NAME.matcher(text).matches();
+    }
+
+    /** Returns the name of the index with which the runtime finds the leases that are held, without a schema. */
+    static String indexName(String table) {
+        String name = last(table);
+        return isQuoted(name) ? name.substring(0, name.length() - 1) + "_held" + name.charAt(0) : name + "_held";
+    }
+
+    /** Returns the statements that create that index unless it exists, without the last delimiter. */
+    public static String createIndex(String table, String dialect) {
+        String on = indexName(table) + " ON " + table;
+        String columns = " (status, lease_expires_at)";
+        return switch (dialect) {
+            case "postgresql" -> "CREATE INDEX IF NOT EXISTS " + on + " (lease_expires_at) WHERE status = 'claimed'";
+            case "mariadb", "h2" -> "CREATE INDEX IF NOT EXISTS " + on + columns;
+            case "mysql" ->
+                UNLESS_INDEXED.formatted(
+                        schema(table).map(name -> "'" + unquoted(name) + "'").orElse("DATABASE()"),
+                        unquoted(last(table)),
+                        unquoted(indexName(table)),
+                        "CREATE INDEX " + on + columns);
+            default -> throw new IllegalArgumentException(dialect);
+        };
+    }
+
+    private static Optional<String> schema(String table) {
+        return Optional.of(table.indexOf('.')).filter(dot -> dot > 0).map(dot -> table.substring(0, dot));
+    }
+
+    private static String last(String table) {
+        return table.substring(table.indexOf('.') + 1);
+    }
+
+    private static boolean isQuoted(String name) {
+        return name.startsWith("\"") || name.startsWith("`");
+    }
+
+    static String unquoted(String name) {
+        return isQuoted(name) ? name.substring(1, name.length() - 1) : name;
+    }
 
     /** Returns the statement that creates it, without a delimiter. */
     public static String create(String name, String dialect) {

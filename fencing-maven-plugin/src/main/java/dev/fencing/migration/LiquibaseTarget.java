@@ -155,16 +155,21 @@ public final class LiquibaseTarget implements MigrationTarget {
         for (Changes each : changes) {
             String changeSet =
                     "\n--changeset fencing:" + number + "-%s-" + each.dialect() + " dbms:" + each.dialect() + " %s\n";
+            // The drivers of PostgreSQL and H2 split statements themselves, and know where a body ends.
+            String delimiter = GuardDialect.named(each.dialect()).delimiter();
+            boolean driverSplits = delimiter.equals(";");
             if (!each.tables().isEmpty()) {
-                text.append(changeSet.formatted("tables", "splitStatements:true"))
-                        .append(each.tables().stripLeading());
+                text.append(changeSet.formatted("tables", "splitStatements:" + !driverSplits))
+                        .append(each.tablesAlone().stripLeading());
             }
-            if (!each.guards().isEmpty()) {
-                // The drivers of PostgreSQL and H2 split statements themselves, and know where a body ends.
-                String delimiter = GuardDialect.named(each.dialect()).delimiter();
-                String splitting = delimiter.equals(";") ? "splitStatements:false" : "endDelimiter:" + delimiter;
-                text.append(changeSet.formatted("guards", splitting))
-                        .append(each.guards().stripLeading());
+            if (!each.guards().sql().isEmpty()) {
+                text.append(changeSet.formatted(
+                                "guards", driverSplits ? "splitStatements:false" : "endDelimiter:" + delimiter))
+                        .append(each.guardsAlone().stripLeading());
+            }
+            if (!each.lease().index().isEmpty()) {
+                text.append(changeSet.formatted("index", "splitStatements:" + !driverSplits))
+                        .append(each.indexAlone().stripLeading());
             }
         }
         return text.toString();

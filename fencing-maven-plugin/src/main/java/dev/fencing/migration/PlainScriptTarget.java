@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,23 +54,30 @@ public record PlainScriptTarget(Path path) implements MigrationTarget {
     @Override
     public Plan plan(List<Changes> changes, LocalDateTime now) {
         Map<Path, String> files = new LinkedHashMap<>();
+        List<String> steps = new ArrayList<>();
         for (Changes each : changes) {
-            Path file = path.resolve(each.dialect() + ".sql");
-            if (!contains(file, each.asScript())) {
-                files.put(file, each.asScript());
+            // Each mode has its own script, so that running the other one switches the guards.
+            String stem = each.dialect()
+                    + each.guards().requested().map(mode -> "-" + mode.id()).orElse("");
+            String name = stem + ".sql";
+            // An outdated script may have been applied or be referred to, so its successor gets the next number.
+            for (int i = 2; isOutdated(path.resolve(name), each.asScript()); i++) {
+                name = stem + "-" + i + ".sql";
             }
+            if (!text(path.resolve(name)).equals(each.asScript())) {
+                files.put(path.resolve(name), each.asScript());
+            }
+            steps.add(step(each.dialect(), FOLDER + "/" + name));
         }
-        return new Plan(
-                files, changes.stream().map(each -> step(each.dialect())).toList());
+        return new Plan(files, steps);
     }
 
-    private static String step(String dialect) {
-        String script = FOLDER + "/" + dialect + ".sql";
+    private static String step(String dialect, String script) {
         return dialect.equals("h2")
                 ? "For H2, add classpath:" + script
                         + " to the end of spring.sql.init.data-locations. The guards would refuse seed data that is loaded after it."
                 : "Run " + script
-                        + " with the database's own client, after any seed data. spring.sql.init cannot run it, and must not load data into guarded tables afterwards.";
+                        + " with " + (dialect.equals("postgresql") ? "psql --single-transaction -v ON_ERROR_STOP=1" : "the database's own client") + ", after any seed data. spring.sql.init cannot run it, and must not load data into guarded tables afterwards.";
     }
 
     private static boolean hasSchemaScript(Path resources) {
@@ -83,12 +91,17 @@ public record PlainScriptTarget(Path path) implements MigrationTarget {
         }
     }
 
-    private static boolean contains(Path file, String text) {
+    private static boolean isOutdated(Path file, String script) {
+        String text = text(file);
+        return text.startsWith(HEADER) && !text.equals(script);
+    }
+
+    private static String text(Path file) {
         try {
-            return Files.readString(file).equals(text);
+            return Files.readString(file).replace("\r\n", "\n");
         } catch (IOException e) {
             // The file is missing or unreadable. Creating it then succeeds, or reports the reason.
-            return false;
+            return "";
         }
     }
 }

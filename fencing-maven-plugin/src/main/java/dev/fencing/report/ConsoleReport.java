@@ -67,6 +67,7 @@ public final class ConsoleReport {
                     Level.WARNING, "… and " + (opaque.size() - MAX_LISTED) + " more that could not be read."));
         }
         report.coverage().notes().forEach(note -> messages.add(new Message(Level.WARNING, Printable.clean(note))));
+        report.coverage().guards().lines().forEach(line -> messages.add(new Message(Level.INFO, oneLine(line))));
         report.coverage().overrides().sentences().forEach(sentence -> messages.add(new Message(Level.INFO, sentence)));
         messages.add(new Message(Level.INFO, summary(report)));
         return messages;
@@ -177,6 +178,7 @@ public final class ConsoleReport {
                         : " Could not fully read "
                                 + Counted.of(
                                         unread, coverage.count(Coverage.Kind.DEFINITION) > 0 ? "definition" : "file")
-                                + ".");
+                                + ".")
+                + coverage.guards().summary().map(sentence -> " " + oneLine(sentence)).orElse("");
     }
 }

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * @param opaque database objects that may write and cannot be read, each with the reason
  * @param notes warnings about the configuration
  * @param inputs the status of each file and skipped part
+ * @param guards the state of the guards, as far as it is shown
  */
 public record Coverage(
         List<String> tables,
@@ -25,7 +26,8 @@ public record Coverage(
         List<String> opaque,
         List<String> notes,
         List<Input> inputs,
-        Overrides overrides) {
+        Overrides overrides,
+        GuardStatus guards) {
 
     /** The kinds of input that the summary counts. */
     public enum Kind {
@@ -68,6 +70,19 @@ public record Coverage(
         inputs = List.copyOf(inputs);
     }
 
+    /** Creates a coverage that says nothing about guards. */
+    public Coverage(
+            List<String> tables,
+            Set<String> withoutEpochColumn,
+            Map<Kind, Integer> counts,
+            int unreadable,
+            List<String> opaque,
+            List<String> notes,
+            List<Input> inputs,
+            Overrides overrides) {
+        this(tables, withoutEpochColumn, counts, unreadable, opaque, notes, inputs, overrides, GuardStatus.NONE);
+    }
+
     /** Returns the coverage of a check that read all of its input. */
     public static Coverage of(List<String> tables, Map<Kind, Integer> counts) {
         return new Coverage(tables, Set.of(), counts, 0, List.of(), List.of(), List.of(), Overrides.NONE);
@@ -103,6 +118,10 @@ public record Coverage(
     }
 
     public Coverage withNotes(List<String> replaced) {
-        return new Coverage(tables, withoutEpochColumn, counts, unreadable, opaque, replaced, inputs, overrides);
+        return new Coverage(tables, withoutEpochColumn, counts, unreadable, opaque, replaced, inputs, overrides, guards);
+    }
+
+    public Coverage withGuards(GuardStatus status) {
+        return new Coverage(tables, withoutEpochColumn, counts, unreadable, opaque, notes, inputs, overrides, status);
     }
 }

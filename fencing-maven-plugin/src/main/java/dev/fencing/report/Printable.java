@@ -1,14 +1,14 @@
 package dev.fencing.report;
 
 /** Makes untrusted text safe to print: it cannot move the cursor, colour the terminal or break an encoding. */
-final class Printable {
+public final class Printable {
 
     private static final int WIDTH = 160;
 
     private Printable() {}
 
     /** Replaces control characters and unpaired surrogates, except line ends and tabs. */
-    static String clean(String text) {
+    public static String clean(String text) {
         StringBuilder clean = new StringBuilder(text.length());
         for (int at = 0; at < text.length(); at++) {
             char c = text.charAt(at);

@@ -109,7 +109,7 @@ class FlywayMigrationTest extends MigratedProject {
         resource("db/dev/V900__sample.sql", "SELECT 1;");
 
         assertThat(written(migrate("postgresql"))).containsExactly("db/migration/V5__fencing.sql");
-        assertThat(read("db/migration/V5__fencing.sql")).doesNotContain("fencing_lease");
+        assertThat(read("db/migration/V5__fencing.sql")).doesNotContain("CREATE TABLE").contains("fencing_lease_held");
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.fencing.maven;
+package dev.fencing.driver;
 
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;

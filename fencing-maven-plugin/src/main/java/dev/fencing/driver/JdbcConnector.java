@@ -1,6 +1,5 @@
-package dev.fencing.maven;
+package dev.fencing.driver;
 
-import dev.fencing.driver.ConfigurationException;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.SQLException;
@@ -12,8 +11,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Opens connections with the JDBC drivers among the plugin's dependencies, which {@link java.sql.DriverManager} does
- * not always find in Maven.
+ * Opens connections with the JDBC drivers of a class loader, which {@link java.sql.DriverManager} does not always find.
  */
 final class JdbcConnector {
 
@@ -45,16 +43,15 @@ final class JdbcConnector {
                 }
             }
         } catch (SQLException | RuntimeException refused) {
-            throw new ConfigurationException("Cannot connect to the database at fencing.url: "
+            throw new ConfigurationException(frontEnd -> "Cannot connect to the database at " + frontEnd.name(FrontEnd.Option.URL) + ": "
                     + Secrets.redact(String.valueOf(refused.getMessage()), url, password)
                             .lines()
                             .findFirst()
                             .orElse("") + ".");
         } catch (ServiceConfigurationError broken) {
-            throw new ConfigurationException(
-                    "A JDBC driver among the plugin's dependencies cannot be loaded: " + broken.getMessage() + ".");
+            throw new ConfigurationException(frontEnd -> "A JDBC driver " + frontEnd.choose("among the plugin's dependencies", "on --class-path") + " cannot be loaded: " + broken.getMessage() + ".");
         }
-        throw new ConfigurationException("No JDBC driver accepts fencing.url: add the database's"
-                + " driver to the <dependencies> of fencing-maven-plugin in the project's pom.xml.");
+        throw new ConfigurationException(frontEnd -> "No JDBC driver accepts " + frontEnd.name(FrontEnd.Option.URL) + ": add the database's driver to "
+ + frontEnd.choose("the <dependencies> of fencing-maven-plugin in the project's pom.xml.", "--class-path."));
     }
 }

@@ -1,4 +1,4 @@
-package dev.fencing.maven;
+package dev.fencing.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

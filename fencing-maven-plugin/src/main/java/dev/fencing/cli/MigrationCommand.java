@@ -1,0 +1,64 @@
+package dev.fencing.cli;
+
+import dev.fencing.driver.CheckConfig;
+import dev.fencing.driver.Dependencies;
+import dev.fencing.driver.GuardModeOption;
+import dev.fencing.driver.MigrationRun;
+import dev.fencing.driver.MigrationRun.BuildModule;
+import dev.fencing.migration.ModeChoice;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Writes the next migration, and prints what remains to be done. */
+@Command(name = "migration", description = "Writes the lease table and the guards as the next migration.")
+final class MigrationCommand implements Callable<Integer> {
+
+    @Mixin
+    InputOptions input = new InputOptions();
+
+    @Option(
+            names = "--guard-mode",
+            paramLabel = "MODE",
+            description = "observe or enforce (default: existing guards keep their mode, and new ones enforce).")
+    @Nullable
+    String guardMode;
+
+    @Option(
+            names = "--guard-tables",
+            paramLabel = "LIST",
+            description = "The tables to which --guard-mode applies (default: all).")
+    @Nullable
+    String guardTables;
+
+    @Option(
+            names = "--test-class-path",
+            paramLabel = "PATHS",
+            description = "The jars of the tests. If H2 is among them, it gets a migration too.")
+    String testClassPath = "";
+
+    private final Path folder;
+    private final Terminal terminal;
+
+    MigrationCommand(Path folder, Terminal terminal) {
+        this.folder = folder;
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        ModeChoice modes = GuardModeOption.of(guardMode, guardTables);
+        CheckConfig config = input.withUsualResources(folder).config(folder);
+        Dependencies dependencies = Dependencies.ofJars(
+                input.libraries(folder), InputOptions.entries(folder, "--test-class-path", testClassPath));
+        MigrationRun.of(List.of(new BuildModule(config, () -> dependencies)), modes, LocalDateTime.now(ZoneOffset.UTC))
+                .print(terminal.out()::println, terminal.out()::println);
+        return Main.CLEAN;
+    }
+}

@@ -1,0 +1,119 @@
+package dev.fencing.migration;
+
+import dev.fencing.guard.GuardDialect;
+import dev.fencing.guard.GuardMode;
+import dev.fencing.guard.GuardState;
+import dev.fencing.guard.GuardedTable;
+import dev.fencing.guard.ScriptedGuard;
+import dev.fencing.input.file.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The guards that one database lacks after the existing migrations, or has in the wrong mode, or no longer needs.
+ *
+ * @param sql the statements, each ending with the dialect's delimiter
+ * @param transitions an entry for each declared table, even if its guards stay as they are
+ * @param locked the tables whose triggers are created
+ * @param exclusive whether existing triggers may be dropped
+ * @param requested the mode that the user asked for
+ * @param summary a phrase for each change
+ */
+public record GuardChanges(
+        String sql,
+        List<Transition> transitions,
+        List<GuardedTable> locked,
+        boolean exclusive,
+        Optional<GuardMode> requested,
+        List<String> summary) {
+
+    /** The mode of a table's guards before the new migration, if it has any, and after it. */
+    public record Transition(GuardedTable table, Optional<GuardMode> before, GuardMode after) {
+
+        private String phrase() {
+            if (before.isEmpty() || before.get() == after) {
+                return (after == GuardMode.OBSERVE ? "observes " : "guards ") + table.name();
+            }
+            return (after == GuardMode.OBSERVE ? "STOPS ENFORCING the guards of " : "enforces the guards of ")
+                    + table.name();
+        }
+    }
+
+    static GuardChanges of(String dialect, List<GuardedTable> declared, ModeChoice modes, List<List<Step>> histories) {
+        GuardDialect generator = GuardDialect.named(dialect);
+        List<GuardState> states = histories.stream()
+                .map(history -> GuardState.after(
+                        history.stream().flatMap(step -> step.texts().stream()).toList()))
+                .toList();
+        StringBuilder sql = new StringBuilder();
+        List<Transition> transitions = new ArrayList<>();
+        List<GuardedTable> recording = new ArrayList<>();
+        List<GuardedTable> locked = new ArrayList<>();
+        List<String> summary = new ArrayList<>();
+        for (GuardedTable table : declared) {
+            Optional<GuardMode> before = states.stream()
+                    .flatMap(state -> state.mode(table.name()).stream())
+                    .sorted()
+                    .findFirst();
+            GuardMode mode = modes.of(table.name()).or(() -> before).orElse(GuardMode.ENFORCE);
+            Transition transition = new Transition(table, before, mode);
+            transitions.add(transition);
+            if (table.variants().stream().anyMatch(variant -> has(states, variant, dialect, mode))) {
+                continue;
+            }
+            Optional<String> switched = before.filter(old -> has(states, table, dialect, old))
+                    .flatMap(old -> generator.switchTo(table, mode));
+            sql.append(switched.orElseGet(() -> generator.install(table, mode.version())));
+            if (switched.isEmpty()) {
+                locked.add(table);
+            }
+            if (mode == GuardMode.OBSERVE) {
+                recording.add(table);
+            }
+            summary.add(transition.phrase());
+        }
+        List<ScriptedGuard> obsolete = obsolete(dialect, declared, states);
+        obsolete.stream()
+                .map(ScriptedGuard::table)
+                .distinct()
+                .map(table -> declared.stream().anyMatch(each -> each.name().matches(table))
+                        ? "drops outdated guards of " + table
+                        : "REMOVES the guards of " + table + ", which is no longer declared")
+                .forEach(summary::add);
+        // They are dropped first, because one on a renamed table may have the name of a new guard.
+        String drops = obsolete.stream()
+                .map(guard -> "\n" + guard.drop() + generator.delimiter() + "\n")
+                .distinct()
+                .collect(Collectors.joining());
+        return new GuardChanges(
+                drops + generator.createRecords(recording) + sql,
+                List.copyOf(transitions),
+                List.copyOf(locked),
+                // A plain script has no history, and may run on a database that has guards.
+                histories.isEmpty()
+                        || transitions.stream()
+                                .anyMatch(each -> each.before().isPresent() && locked.contains(each.table())),
+                modes.mode(),
+                List.copyOf(summary));
+    }
+
+    private static boolean has(List<GuardState> states, GuardedTable table, String dialect, GuardMode mode) {
+        GuardState expected = GuardState.generated(table, dialect, mode.version());
+        return states.stream().anyMatch(state -> state.includes(expected));
+    }
+
+    /** Returns the guards that would go on refusing writes although no declaration needs them. */
+    private static List<ScriptedGuard> obsolete(String dialect, List<GuardedTable> declared, List<GuardState> states) {
+        List<ScriptedGuard> needed = declared.stream()
+                .flatMap(table -> GuardState.generated(table, dialect, GuardMode.ENFORCE.version()).guards().stream())
+                .toList();
+        return states.stream()
+                .flatMap(state -> state.guards().stream())
+                .filter(guard -> guard.exists()
+                        && guard.function().isPresent() == dialect.equals("postgresql")
+                        && needed.stream().noneMatch(guard::isSameTrigger))
+                .toList();
+    }
+}

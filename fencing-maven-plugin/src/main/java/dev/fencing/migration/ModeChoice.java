@@ -1,0 +1,29 @@
+package dev.fencing.migration;
+
+import dev.fencing.guard.GuardMode;
+import dev.fencing.table.TableName;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The mode that the user asked for.
+ *
+ * @param tables the tables to which it applies; all if the list is empty
+ */
+public record ModeChoice(Optional<GuardMode> mode, List<TableName> tables) {
+
+    /** Existing guards keep their mode, and new ones enforce. */
+    public static final ModeChoice NONE = new ModeChoice(Optional.empty(), List.of());
+
+    public ModeChoice {
+        tables = List.copyOf(tables);
+    }
+
+    public static ModeChoice all(GuardMode mode) {
+        return new ModeChoice(Optional.of(mode), List.of());
+    }
+
+    Optional<GuardMode> of(TableName table) {
+        return mode.filter(any -> tables.isEmpty() || tables.stream().anyMatch(table::matches));
+    }
+}
