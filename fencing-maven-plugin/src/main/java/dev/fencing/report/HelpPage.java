@@ -35,6 +35,7 @@ public final class HelpPage {
             "limits",
             "maven",
             "operations",
+            "rolling-out",
             "runtime",
             "soundness",
             "spring",
