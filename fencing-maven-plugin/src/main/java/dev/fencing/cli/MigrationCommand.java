@@ -2,10 +2,9 @@ package dev.fencing.cli;
 
 import dev.fencing.driver.CheckConfig;
 import dev.fencing.driver.Dependencies;
-import dev.fencing.driver.GuardModeOption;
+import dev.fencing.driver.MigrationOptions;
 import dev.fencing.driver.MigrationRun;
 import dev.fencing.driver.MigrationRun.BuildModule;
-import dev.fencing.migration.ModeChoice;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -38,6 +37,13 @@ final class MigrationCommand implements Callable<Integer> {
     String guardTables;
 
     @Option(
+            names = "--existing-tables",
+            paramLabel = "LIST",
+            description = "Declared tables that exist although no migration creates them.")
+    @Nullable
+    String existingTables;
+
+    @Option(
             names = "--test-class-path",
             paramLabel = "PATHS",
             description = "The jars of the tests. If H2 is among them, it gets a migration too.")
@@ -53,11 +59,11 @@ final class MigrationCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        ModeChoice modes = GuardModeOption.of(guardMode, guardTables);
+        MigrationRun.Options options = MigrationOptions.of(guardMode, guardTables, existingTables);
         CheckConfig config = input.withUsualResources(folder).config(folder);
         Dependencies dependencies = Dependencies.ofJars(
                 input.libraries(folder), InputOptions.entries(folder, "--test-class-path", testClassPath));
-        MigrationRun.of(List.of(new BuildModule(config, () -> dependencies)), modes, LocalDateTime.now(ZoneOffset.UTC))
+        MigrationRun.of(List.of(new BuildModule(config, () -> dependencies)), options, LocalDateTime.now(ZoneOffset.UTC))
                 .print(terminal.out()::println, terminal.out()::println);
         return Main.CLEAN;
     }

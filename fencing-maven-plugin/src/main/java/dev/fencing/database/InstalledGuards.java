@@ -10,7 +10,6 @@ import dev.fencing.guard.UnguardedDialectException;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -59,10 +58,7 @@ final class InstalledGuards {
         List<GuardTrigger> installed = triggers.get().stream()
                 .filter(trigger -> trigger.name().contains("fencing_guard_"))
                 .toList();
-        Function<GuardVersion, List<String>> from = version -> declared.variants().stream()
-                .map(variant -> differences(installed, guards.triggers(variant, version)))
-                .min(Comparator.comparingInt(List::size))
-                .orElseThrow();
+        Function<GuardVersion, List<String>> from = version -> differences(installed, guards.triggers(declared, version));
         GuardMode mode = installed.stream().anyMatch(trigger -> trigger.body().contains(ObservedWrites.TABLE))
                 ? GuardMode.OBSERVE
                 : GuardMode.ENFORCE;

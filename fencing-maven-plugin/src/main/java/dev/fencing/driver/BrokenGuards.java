@@ -96,16 +96,14 @@ record BrokenGuards(CheckResult result, GuardStatus status) {
             return List.of();
         }
         // The guards name the table as its CREATE TABLE does, with or without a schema.
-        List<GuardedTable> spellings = guards.stream()
-                .flatMap(guard -> table.variants().stream()
-                        .map(each -> each.at(guard.table().schema(), Optional.empty())))
-                .distinct()
-                .toList();
+        List<Optional<String>> schemas =
+                guards.stream().map(guard -> guard.table().schema()).distinct().toList();
         List<GuardState> generated = new ArrayList<>();
-        for (GuardedTable spelt : spellings) {
+        for (Optional<String> schema : schemas) {
             for (String dialect : GuardDialect.IDS) {
+                GuardedTable placed = table.at(schema.map(GuardDialect.named(dialect)::quote), Optional.empty());
                 for (GuardVersion version : GuardVersion.values()) {
-                    generated.add(GuardState.generated(spelt, dialect, version));
+                    generated.add(GuardState.generated(placed, dialect, version));
                 }
             }
         }

@@ -12,6 +12,7 @@ public enum FrontEnd {
         DIALECT("dialect", "--dialect"),
         GUARD_MODE("guardMode", "--guard-mode"),
         GUARD_TABLES("guardTables", "--guard-tables"),
+        EXISTING_TABLES("existingTables", "--existing-tables"),
         URL("url", "--url"),
         ENCODING("encoding", "--encoding"),
         BASELINE("baseline", "--baseline"),

@@ -4,6 +4,9 @@ import dev.fencing.guard.GuardDialect;
 import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.GuardScript;
 import dev.fencing.guard.GuardedTable;
+import dev.fencing.input.Inputs;
+import dev.fencing.input.names.RealNames;
+import dev.fencing.table.Declarations;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -37,7 +40,16 @@ public final class GuardRun {
             throw new ConfigurationException("There are JDBC drivers for " + String.join(", ", dialects)
                     + ". Choose one with -Dfencing.dialect, or run fencing:migration, which serves all.");
         }
-        List<GuardedTable> tables = GuardedTable.of(CheckRun.declarations(config));
+        Inputs inputs = CheckRun.inputs(config);
+        Declarations declarations = CheckRun.declarations(config, inputs);
+        RealTables real = new RealTables(
+                new RealNames(inputs.names(), declarations),
+                dialect -> inputs.histories().stream().allMatch(List::isEmpty)
+                        ? RealTables.scriptsFor(dialect, inputs.scripts())
+                        : inputs.histories());
+        List<GuardedTable> tables = GuardedTable.of(declarations).stream()
+                .map(table -> real.place(table, dialects.get(0), true))
+                .toList();
         if (tables.isEmpty() && !config.allowEmpty()) {
             throw new ConfigurationException(frontEnd -> CheckRun.nothingDeclared(frontEnd) + ".");
         }

@@ -1,20 +1,20 @@
 package dev.fencing.driver;
 
+import dev.fencing.driver.MigrationTargets.Candidate;
+import dev.fencing.driver.MigrationTargets.Loaded;
+import dev.fencing.guard.GuardState;
 import dev.fencing.guard.GuardedTable;
-import dev.fencing.input.Inputs;
-import dev.fencing.input.MigrationTools;
 import dev.fencing.input.config.Setting;
 import dev.fencing.input.file.FileTree;
-import dev.fencing.input.file.ReportPath;
+import dev.fencing.input.file.Step;
+import dev.fencing.input.names.RealNames;
 import dev.fencing.migration.Changes;
-import dev.fencing.migration.CreatedTables;
-import dev.fencing.migration.FlywayTarget;
 import dev.fencing.migration.LeaseTable;
-import dev.fencing.migration.LiquibaseTarget;
 import dev.fencing.migration.MigrationTarget;
 import dev.fencing.migration.ModeChoice;
 import dev.fencing.migration.PlainScriptTarget;
 import dev.fencing.report.Printable;
+import dev.fencing.sql.SqlSource;
 import dev.fencing.table.TableName;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -28,9 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes the migrations that the declared tables of a build still need. */
@@ -63,40 +61,47 @@ public final class MigrationRun {
         }
     }
 
-    private record Loaded(BuildModule module, MigrationTools tools, List<GuardedTable> declared) {}
+    /**
+     * What the user asked for.
+     *
+     * @param existing the declared tables that exist although no migration creates them
+     */
+    public record Options(ModeChoice modes, List<TableName> existing) {
 
-    /** @param created the declared tables that the target's migrations create */
-    private record Candidate(Loaded in, MigrationTarget target, List<GuardedTable> created) {}
+        public static final Options NONE = new Options(ModeChoice.NONE, List.of());
+    }
 
     private final List<Loaded> modules;
-    private final ModeChoice modes;
+    private final Options options;
     private final Map<Path, String> files = new LinkedHashMap<>();
     private final List<String> messages = new ArrayList<>();
     private final List<String> steps = new ArrayList<>();
     private final List<String> deployment = new ArrayList<>();
 
-    private MigrationRun(List<Loaded> modules, ModeChoice modes) {
+    private MigrationRun(List<Loaded> modules, Options options) {
         this.modules = modules;
-        this.modes = modes;
+        this.options = options;
     }
 
     /**
      * Adds a migration wherever the existing ones create a declared table. No file is changed.
      *
      * @param now the time for version numbers that are timestamps
-     * @throws ConfigurationException if no table is declared, the database is unknown, or the location is ambiguous
+     * @throws ConfigurationException if no table is declared, the database is unknown, the location is ambiguous, or
+     *     a declared table is not exactly one of those that the migrations create
      */
     public static Result of(List<BuildModule> modules, LocalDateTime now) {
-        return of(modules, ModeChoice.NONE, now);
+        return of(modules, Options.NONE, now);
     }
 
-    /** The same, with the guards in the chosen mode. */
-    public static Result of(List<BuildModule> modules, ModeChoice modes, LocalDateTime now) {
+    /** The same, with options. */
+    public static Result of(List<BuildModule> modules, Options options, LocalDateTime now) {
         MigrationRun run =
-                new MigrationRun(modules.stream().map(MigrationRun::load).toList(), modes);
-        List<Candidate> targets = run.targets();
-        GuardModeOption.requireDeclared(
-                modes, run.modules.stream().flatMap(each -> each.declared().stream()).toList());
+                new MigrationRun(modules.stream().map(Loaded::of).toList(), options);
+        run.modules.forEach(MigrationRun::requireReadableSettings);
+        List<Candidate> targets = MigrationTargets.in(run.modules);
+        MigrationOptions.requireDeclared(
+                options, run.modules.stream().flatMap(each -> each.declared().stream()).toList());
         targets.forEach(target -> run.plan(target, targets, now));
         run.files.forEach(MigrationRun::create);
         return new Result(
@@ -106,126 +111,46 @@ public final class MigrationRun {
  run.deployment.stream().distinct().toList());
     }
 
-    private static Loaded load(BuildModule module) {
-        Inputs inputs = CheckRun.inputs(module.config());
-        return new Loaded(module, inputs.tools(), GuardedTable.of(CheckRun.declarations(module.config(), inputs)));
-    }
-
-    private List<Candidate> targets() {
-        List<Loaded> declaring =
-                modules.stream().filter(module -> !module.declared().isEmpty()).toList();
-        if (declaring.isEmpty()) {
-            throw new ConfigurationException(frontEnd -> CheckRun.nothingDeclared(frontEnd) + ".");
+    /** Such a file may set the location, the schema or the lease table. */
+    private static void requireReadableSettings(Loaded module) {
+        List<String> unreadable = module.inputs().names().unreadable();
+        if (!unreadable.isEmpty()) {
+            throw new ConfigurationException("The migration depends on the application's configuration, which cannot be"
+                    + " read. Correct " + unreadable.get(0).replaceFirst("\\.$", "") + ". Nothing was written.");
         }
-        List<Candidate> found = declaring.stream()
-                .flatMap(module -> candidates(module, false).stream())
-                .toList();
-        if (found.isEmpty()) {
-            found = declaring.stream()
-                    .filter(module ->
-                            Files.isDirectory(module.module().config().folder().resolve("src")))
-                    .flatMap(module -> candidates(
-                            module, module.module().dependencies().get().usesFlyway())
-                            .stream())
-                    .toList();
-        }
-        if (found.isEmpty()) {
-            found = declaring.stream()
-                    .flatMap(module ->
-                            PlainScriptTarget.find(module.module().config().project())
-                                    .map(target -> new Candidate(module, target, module.declared()))
-                                    .stream())
-                    .toList();
-        }
-        // A module may configure the migrations of another, and then knows more about them.
-        Map<Path, Candidate> byPath = new LinkedHashMap<>();
-        found.forEach(each -> byPath.merge(
-                each.target().path(), each, (one, other) -> one.target().isConfigured() ? one : other));
-        List<Candidate> targets =
-                preferring(List.copyOf(byPath.values()), each -> !each.created().isEmpty());
-        if (targets.isEmpty()) {
-            return List.of(plainScript(declaring));
-        }
-        if (targets.size() > 1 && targets.get(0).created().isEmpty()) {
-            throw new ConfigurationException("No migration creates a declared table, so it is unknown which of "
-                    + targets.stream()
-                            .map(each -> shown(each, each.target().path()))
-                            .collect(Collectors.joining(", "))
-                    + " to extend. Create the table in a migration first, or select one module with -pl.");
-        }
-        return targets;
-    }
-
-    /** A build without any schema gets one script for all its tables, in the last module that declares one. */
-    private Candidate plainScript(List<Loaded> declaring) {
-        Loaded last = declaring.get(declaring.size() - 1);
-        Map<TableName, GuardedTable> byName = new LinkedHashMap<>();
-        declaring.forEach(module -> module.declared().forEach(table -> byName.putIfAbsent(table.name(), table)));
-        List<GuardedTable> tables = List.copyOf(byName.values());
-        messages.add(
-                "No Flyway migration, Liquibase changelog or schema.sql was found, so this is a plain script. If"
-                        + " there are migrations, run the goal at the root of the build, or name their folder with -Dfencing.migrations.");
-        steps.add("Make sure that the declared tables exist, with any epoch column, before the script runs.");
-        return new Candidate(
-                new Loaded(last.module(), last.tools(), tables),
-                PlainScriptTarget.in(
-                        last.module().config().project(), last.module().config().folder()),
-                tables);
-    }
-
-    private static List<Candidate> candidates(Loaded module, boolean usesFlyway) {
-        CheckConfig config = module.module().config();
-        List<TableName> names =
-                module.declared().stream().map(GuardedTable::name).toList();
-        List<Candidate> all = Stream.concat(
-                        FlywayTarget.find(module.tools().flyway(), config.project(), config.root(), names, usesFlyway)
-                                .stream(),
-                        LiquibaseTarget.find(module.tools().changelogs(), config.root()).stream())
-                .map(target -> {
-                    CreatedTables created = CreatedTables.in(target.histories(), names);
-                    return new Candidate(
-                            module,
-                            target,
-                            module.declared().stream()
-                                    .filter(table -> created.has(table.name()))
-                                    .toList());
-                })
-                .toList();
-        return preferring(
-                preferring(all, each -> !each.created().isEmpty()),
-                each -> each.target().isConfigured());
-    }
-
-    private static List<Candidate> preferring(List<Candidate> all, Predicate<Candidate> better) {
-        return all.stream().anyMatch(better) ? all.stream().filter(better).toList() : all;
     }
 
     private void plan(Candidate target, List<Candidate> all, LocalDateTime now) {
         BuildModule module = target.in().module();
+        List<String> dialects = module.dependencies().get().dialects(module.config().dialect());
+        RealTables real = realTables(target, all);
         List<GuardedTable> tables = all.size() == 1 ? target.in().declared() : target.created();
         for (GuardedTable table : target.in().declared()) {
-            if (all.stream().noneMatch(each -> each.created().contains(table))) {
-                steps.add("No migration creates " + table.name() + ". "
-                        + (tables.contains(table)
-                                ? "Make sure that it exists, with any epoch column, before its guards are installed."
-                                : "It is not guarded: create it in a migration, and run this goal again."));
+            if (tables.contains(table) || all.stream().noneMatch(each -> each.created().contains(table))) {
+                requireCreated(table, target, real, dialects, tables.contains(table));
             }
         }
+        if (target.target() instanceof PlainScriptTarget) {
+            messages.add("No Flyway migration or Liquibase changelog was found, so this is a plain script. If there are"
+                    + " migrations, " + module.config().frontEnd().choose(
+                            "run the goal at the root of the build, or name their folder with -Dfencing.migrations.",
+                            "name their folder."));
+        }
         String leaseTable = leaseTable(target, all);
-        List<Changes> changes = module
-                .dependencies()
-                .get()
-                .dialects(module.config().dialect())
-                .stream()
-                .map(dialect ->
-                        Changes.of(dialect, tables, modes, leaseTable, target.target().histories()))
+        List<Changes> changes = dialects.stream()
+                .map(dialect -> Changes.of(
+                        dialect,
+                        tables.stream().map(table -> real.place(table, dialect, target.target() instanceof PlainScriptTarget)).toList(),
+                        options.modes(),
+                        leaseTable,
+                        target.target().histories()))
                 .toList();
         MigrationTarget.Plan plan = target.target().plan(changes, now);
-        plan.files().keySet().forEach(file -> messages.add("Wrote " + shown(target, file)));
+        plan.files().keySet().forEach(file -> messages.add("Wrote " + target.shown(file)));
         changes.forEach(each -> messages.add(
                 each.isEmpty()
                         ? "The migrations for " + each.dialect() + " in "
-                                + shown(target, target.target().path()) + " are up to date."
+                                + target.shown(target.target().path()) + " are up to date."
                         : "On " + each.dialect() + " it " + String.join("; ", each.summary()) + "."));
         if (changes.stream()
                 .anyMatch(
@@ -236,6 +161,49 @@ public final class MigrationRun {
         files.putAll(plan.files());
         steps.addAll(plan.steps());
         deployment.addAll(RolloutSteps.after(changes, module.config().frontEnd()));
+    }
+
+    /** The only plain script of a build serves the tables that the scripts of any module create. */
+    private RealTables realTables(Candidate target, List<Candidate> all) {
+        RealNames names = new RealNames(target.in().inputs().names(), target.in().declarations());
+        if (target.target() instanceof PlainScriptTarget) {
+            List<SqlSource> scripts = (all.size() == 1 ? modules.stream() : Stream.of(target.in()))
+                    .flatMap(module -> module.inputs().scripts().stream())
+                    .toList();
+            return new RealTables(names, dialect -> RealTables.scriptsFor(dialect, scripts));
+        }
+        return new RealTables(names, dialect -> target.target().histories());
+    }
+
+    /**
+     * Refuses a table that the migrations do not create, unless the user has said that it exists. Guards for it would
+     * fail the deployment, or protect another table of its name.
+     */
+    private void requireCreated(
+            GuardedTable table, Candidate target, RealTables real, List<String> dialects, boolean getsGuards) {
+        List<String> problems =
+                dialects.stream().flatMap(dialect -> real.missing(table, dialect).stream()).toList();
+        if (problems.size() < dialects.size()) {
+            return;
+        }
+        List<List<Step>> histories = target.target().histories();
+        boolean isGuardedAlready = histories.stream()
+                .map(history -> GuardState.after(
+                        history.stream().flatMap(step -> step.texts().stream()).toList()))
+                .anyMatch(state -> state.mode(table.name()).isPresent());
+        if (isGuardedAlready) {
+            return;
+        }
+        // Without any migration there is nothing to compare with, and a plain script never runs by itself.
+        if (histories.stream().anyMatch(history -> !history.isEmpty())
+                && options.existing().stream().noneMatch(table.name()::matches)) {
+            throw new ConfigurationException(frontEnd -> problems.get(0) + " If it exists without a migration, add "
+                    + frontEnd.argument(FrontEnd.Option.EXISTING_TABLES) + "=" + table.name() + ". Nothing was written.");
+        }
+        steps.add("No migration creates " + table.name() + ". "
+                + (getsGuards
+                        ? "Make sure that it exists, with any epoch column, before its guards are installed."
+                        : "It is not guarded: create it in a migration, and run this goal again."));
     }
 
     /** The application that configures the name may be in a module without migrations. */
@@ -255,10 +223,6 @@ public final class MigrationRun {
                             + "', which is not a plain table name: write one, or give the variable a default.");
         }
         return name;
-    }
-
-    private static String shown(Candidate target, Path path) {
-        return ReportPath.of(target.in().module().config().root(), path);
     }
 
     private static void create(Path file, String text) {

@@ -14,8 +14,9 @@ import java.util.Optional;
  *
  * @param epoch the column whose value must not decrease
  * @param sequence the column that orders the writes of one claim
+ * @param schemaSql the qualifier that the guards must use, as SQL, if the declaration alone does not tell it
  */
-public record GuardedTable(TableName name, String epoch, Optional<String> sequence, Order order, Spelling spelling) {
+public record GuardedTable(TableName name, String epoch, Optional<String> sequence, Order order, Spelling spelling, Optional<String> schemaSql) {
 
     /** The rule that a table's guards enforce for the epoch column. */
     public enum Order {
@@ -54,11 +55,11 @@ public record GuardedTable(TableName name, String epoch, Optional<String> sequen
                 table.epochColumn(),
                 table.sequenceColumn(),
                 table.hasEpochColumn() ? order : Order.TRANSACTION,
-                spelling);
+                spelling, Optional.empty());
     }
 
     private static GuardedTable of(ClaimTable table, Spelling spelling) {
-        return new GuardedTable(table.name(), table.epochColumn(), Optional.empty(), Order.COUNTER, spelling);
+        return new GuardedTable(table.name(), table.epochColumn(), Optional.empty(), Order.COUNTER, spelling, Optional.empty());
     }
 
     /** Returns the table's schema, if it has one. A name that the user declared in quotes keeps its case. */
@@ -66,24 +67,26 @@ public record GuardedTable(TableName name, String epoch, Optional<String> sequen
         return spelling.schema().or(name::schema);
     }
 
-    /** Returns the same table with the schema and name that its {@code CREATE TABLE} gives it. */
-    public GuardedTable at(Optional<String> schema, Optional<String> table) {
-        return new GuardedTable(
-                name,
-                epoch,
-                sequence,
-                order,
-                new Spelling(schema, table, spelling.epochColumn(), spelling.sequenceColumn()));
+    /**
+     * Returns the same table as its {@code CREATE TABLE} names it.
+     *
+     * @param schema the qualifier as SQL, which may be a placeholder
+     * @param exact the table's name, if its case matters
+     */
+    public GuardedTable at(Optional<String> schema, Optional<String> exact) {
+        Spelling spelt = new Spelling(spelling.schema(), exact, spelling.epochColumn(), spelling.sequenceColumn());
+        return new GuardedTable(name, epoch, sequence, order, spelt, schema);
     }
 
-    /**
-     * Returns this table, and the same without its schema. Earlier releases did not know the schema of every entity,
-     * and their guards remain valid.
-     */
-    public List<GuardedTable> variants() {
-        GuardedTable unqualified = new GuardedTable(TableName.of(name.name()), epoch, sequence, order, spelling)
-                .at(Optional.empty(), spelling.table());
-        return unqualified.equals(this) ? List.of(this) : List.of(this, unqualified);
+    /** Returns the same table under another name, in the same schema. */
+    public GuardedTable named(String table) {
+        return new GuardedTable(new TableName(name.schema(), table), epoch, sequence, order, spelling, schemaSql);
+    }
+
+    /** Whether the guards name a schema that the declaration lacks, other than PostgreSQL's and H2's usual one. */
+    public boolean isRelocated() {
+        return name.schema().isEmpty()
+                && schemaSql.filter(schema -> !schema.matches("(?i)\"?public\"?")).isPresent();
     }
 
     String exactName() {

@@ -181,8 +181,7 @@ final class PostgreSqlGuards implements GuardDialect {
                 .map(routine -> "\nCREATE OR REPLACE FUNCTION " + function(table, routine)
                         + "() RETURNS trigger LANGUAGE plpgsql"
                         + (routine.records(version)
-                                // Liquibase splits a body with nested blocks unless its quotes have no tag.
-                                ? PostgreSqlRecording.attributes(table) + " AS $$\n" + routine.body(table, version) + "$$;\n"
+                                ? PostgreSqlRecording.attributes(table) + " AS " + codeLiteral(routine.body(table, version)) + ";\n"
                                 : " AS $guard$\n" + routine.body(table, version) + "$guard$;\n"))
                 .collect(Collectors.joining());
     }
@@ -208,7 +207,16 @@ final class PostgreSqlGuards implements GuardDialect {
     }
 
     private static String inSchema(GuardedTable table, String name) {
-        return table.exactSchema().map(schema -> quoted(schema) + ".").orElse("") + quoted(name);
+        return schema(table).map(schema -> schema + ".").orElse("") + quoted(name);
+    }
+
+    static Optional<String> schema(GuardedTable table) {
+        return table.schemaSql().or(() -> table.exactSchema().map(PostgreSqlGuards::quoted));
+    }
+
+    /** Quotes PL/pgSQL with nested blocks. Liquibase would split it at a semicolon if it were in dollar quotes. */
+    static String codeLiteral(String code) {
+        return "'\n" + code.replace("'", "''") + "'";
     }
 
     static String quoted(String name) {

@@ -11,15 +11,14 @@ import java.util.List;
  */
 final class PostgreSqlLocks {
 
-    private static final String BEFORE = """
+    private static final String COMMENT =
+            "\n-- Bounds the wait for locks, so that traffic does not queue behind a long transaction.\n";
 
-            -- Waits for the tables in short attempts, so that traffic does not queue behind a long transaction.
-            DO $$
+    private static final String BEFORE = """
             BEGIN
                 PERFORM set_config('fencing.lock_timeout', current_setting('lock_timeout'), false);
             {attempts}    PERFORM set_config('lock_timeout', '{seconds}s', false);
             END
-            $$;
             """;
 
     private static final String ATTEMPTS = """
@@ -39,12 +38,9 @@ final class PostgreSqlLocks {
             """.indent(4);
 
     private static final String AFTER = """
-
-            DO $$
             BEGIN
                 PERFORM set_config('lock_timeout', current_setting('fencing.lock_timeout'), false);
             END
-            $$;
             """;
 
     private PostgreSqlLocks() {}
@@ -53,12 +49,10 @@ final class PostgreSqlLocks {
     static LockWait on(List<String> tables, boolean exclusive) {
         String before = BEFORE.replace("{attempts}", tables.isEmpty() ? "" : ATTEMPTS)
                 .replace("{seconds}", String.valueOf(LockWait.SECONDS))
-                .replace("{mode}", exclusive ? "ACCESS EXCLUSIVE" : "SHARE ROW EXCLUSIVE");
-        String names = String.join(", ", tables);
-        String quote = "$$";
-        for (int i = 0; names.contains(quote); i++) {
-            quote = "$guard" + i + "$";
-        }
-        return new LockWait(before.replace("$$", quote).replace("{tables}", names), AFTER);
+                .replace("{mode}", exclusive ? "ACCESS EXCLUSIVE" : "SHARE ROW EXCLUSIVE")
+                .replace("{tables}", String.join(", ", tables));
+        return new LockWait(
+                COMMENT + "DO " + PostgreSqlGuards.codeLiteral(before) + ";\n",
+                "\nDO " + PostgreSqlGuards.codeLiteral(AFTER) + ";\n");
     }
 }

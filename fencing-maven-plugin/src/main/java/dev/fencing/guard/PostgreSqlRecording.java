@@ -61,8 +61,7 @@ final class PostgreSqlRecording {
     /** Returns the clauses of a function that contains {@link #block}. The timeout covers maintenance of the records. */
     static String attributes(GuardedTable table) {
         return "\n    SECURITY DEFINER SET lock_timeout = '100ms' SET search_path "
-                + table.exactSchema()
-                        .map(schema -> "= " + PostgreSqlGuards.quoted(schema))
+                + PostgreSqlGuards.schema(table).map(schema -> "= " + schema)
                         .orElse("FROM CURRENT");
     }
 }

@@ -66,9 +66,8 @@ record RowTriggers(int maxNameLength, UnaryOperator<String> exact, UnaryOperator
 
     /** Returns the table's schema with a dot after it, or nothing. */
     String schema(GuardedTable table) {
-        return table.spelling()
-                .schema()
-                .map(exact)
+        return table.schemaSql()
+                .or(() -> table.spelling().schema().map(exact))
                 .or(() -> table.name().schema().map(plain))
                 .map(name -> name + ".")
                 .orElse("");

@@ -1,7 +1,7 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.GuardModeOption;
 import dev.fencing.driver.GuardRun;
+import dev.fencing.driver.MigrationOptions;
 import dev.fencing.driver.Outputs;
 import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.GuardScript;
@@ -38,7 +38,7 @@ final class GuardsMojo extends AbstractFencingMojo {
 
     @Override
     void run() {
-        GuardScript script = GuardRun.of(config(), dependencies(), GuardModeOption.mode(guardMode).orElse(GuardMode.ENFORCE));
+        GuardScript script = GuardRun.of(config(), dependencies(), MigrationOptions.mode(guardMode).orElse(GuardMode.ENFORCE));
         Path install = output("fencing.guards", guards, "guards.sql");
         Path undo = Optional.ofNullable(guardsUndo)
                 .map(named -> output("fencing.guardsUndo", named, ""))

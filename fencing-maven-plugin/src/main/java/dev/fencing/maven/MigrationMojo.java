@@ -1,6 +1,6 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.GuardModeOption;
+import dev.fencing.driver.MigrationOptions;
 import dev.fencing.driver.MigrationRun;
 import dev.fencing.driver.MigrationRun.BuildModule;
 import java.time.LocalDateTime;
@@ -32,6 +32,10 @@ final class MigrationMojo extends AbstractFencingMojo {
     @Parameter(property = "fencing.guardTables")
     private @Nullable String guardTables;
 
+    /** Declared tables that exist although no migration creates them, separated by commas. */
+    @Parameter(property = "fencing.existingTables")
+    private @Nullable String existingTables;
+
     @Override
     void run() {
         BuildModule module = new BuildModule(config(), this::dependencies);
@@ -53,7 +57,7 @@ final class MigrationMojo extends AbstractFencingMojo {
     }
 
     private void write(List<BuildModule> modules) {
-        MigrationRun.of(modules, GuardModeOption.of(guardMode, guardTables), LocalDateTime.now(ZoneOffset.UTC))
+        MigrationRun.of(modules, MigrationOptions.of(guardMode, guardTables, existingTables), LocalDateTime.now(ZoneOffset.UTC))
                 .print(getLog()::info, getLog()::warn);
     }
 

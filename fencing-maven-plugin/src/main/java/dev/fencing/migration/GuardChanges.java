@@ -7,6 +7,7 @@ import dev.fencing.guard.GuardedTable;
 import dev.fencing.guard.ScriptedGuard;
 import dev.fencing.input.file.Step;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -53,14 +54,13 @@ public record GuardChanges(
         List<GuardedTable> locked = new ArrayList<>();
         List<String> summary = new ArrayList<>();
         for (GuardedTable table : declared) {
-            Optional<GuardMode> before = states.stream()
-                    .flatMap(state -> state.mode(table.name()).stream())
-                    .sorted()
-                    .findFirst();
+            Optional<GuardMode> before = modeBefore(table, states);
             GuardMode mode = modes.of(table.name()).or(() -> before).orElse(GuardMode.ENFORCE);
             Transition transition = new Transition(table, before, mode);
             transitions.add(transition);
-            if (table.variants().stream().anyMatch(variant -> has(states, variant, dialect, mode))) {
+            // Earlier releases did not qualify a table in the usual schema, and their guards remain valid.
+            GuardedTable asReleased = table.isRelocated() ? table : table.at(Optional.empty(), table.spelling().table());
+            if (has(states, table, dialect, mode) || has(states, asReleased, dialect, mode)) {
                 continue;
             }
             Optional<String> switched = before.filter(old -> has(states, table, dialect, old))
@@ -97,6 +97,16 @@ public record GuardChanges(
                                 .anyMatch(each -> each.before().isPresent() && locked.contains(each.table())),
                 modes.mode(),
                 List.copyOf(summary));
+    }
+
+    /** Guards that name no schema may be on a namesake of a table whose {@code CREATE TABLE} names one. */
+    private static Optional<GuardMode> modeBefore(GuardedTable table, List<GuardState> states) {
+        return states.stream()
+                .filter(state -> !table.isRelocated()
+                        || state.guards().stream()
+                                .anyMatch(guard -> guard.table().schema().isPresent() && table.name().matches(guard.table())))
+                .flatMap(state -> state.mode(table.name()).stream())
+                .min(Comparator.naturalOrder());
     }
 
     private static boolean has(List<GuardState> states, GuardedTable table, String dialect, GuardMode mode) {

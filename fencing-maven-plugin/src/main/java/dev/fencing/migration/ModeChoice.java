@@ -19,10 +19,6 @@ public record ModeChoice(Optional<GuardMode> mode, List<TableName> tables) {
         tables = List.copyOf(tables);
     }
 
-    public static ModeChoice all(GuardMode mode) {
-        return new ModeChoice(Optional.of(mode), List.of());
-    }
-
     Optional<GuardMode> of(TableName table) {
         return mode.filter(any -> tables.isEmpty() || tables.stream().anyMatch(table::matches));
     }

@@ -10,29 +10,24 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the options {@code fencing.guardMode} and {@code fencing.guardTables}. */
-public final class GuardModeOption {
+/** Reads the options of the goal {@code migration}. */
+public final class MigrationOptions {
 
-    private GuardModeOption() {}
+    private MigrationOptions() {}
 
     /**
-     * Returns the mode and the tables to which it applies.
+     * Reads {@code fencing.guardMode}, {@code fencing.guardTables} and {@code fencing.existingTables}.
      *
      * @throws ConfigurationException if a value is invalid, or tables are named without a mode
      */
-    public static ModeChoice of(@Nullable String mode, @Nullable String tables) {
-        if (tables == null) {
-            return new ModeChoice(mode(mode), List.of());
-        }
-        if (mode == null) {
+    public static MigrationRun.Options of(@Nullable String mode, @Nullable String tables, @Nullable String existing) {
+        if (tables != null && mode == null) {
             throw new ConfigurationException(frontEnd -> "The option " + frontEnd.name(Option.GUARD_TABLES)
                     + " needs a mode: add " + frontEnd.argument(Option.GUARD_MODE) + "=observe or enforce.");
         }
-        return new ModeChoice(
-                mode(mode),
-                Stream.of(tables.split(",", -1))
-                        .map(name -> TableName.parse(name).orElseThrow(() -> undeclared(name)))
-                        .toList());
+        return new MigrationRun.Options(
+                new ModeChoice(mode(mode), tables(Option.GUARD_TABLES, tables)),
+                tables(Option.EXISTING_TABLES, existing));
     }
 
     /**
@@ -49,17 +44,29 @@ public final class GuardModeOption {
                                 Option.GUARD_MODE, "is '" + Locations.shown(given) + "': use observe or enforce.")));
     }
 
-    static void requireDeclared(ModeChoice choice, List<GuardedTable> declared) {
-        for (TableName table : choice.tables()) {
+    static void requireDeclared(MigrationRun.Options options, List<GuardedTable> declared) {
+        requireDeclared(Option.GUARD_TABLES, options.modes().tables(), declared);
+        requireDeclared(Option.EXISTING_TABLES, options.existing(), declared);
+    }
+
+    private static void requireDeclared(Option option, List<TableName> named, List<GuardedTable> declared) {
+        for (TableName table : named) {
             if (declared.stream().noneMatch(each -> each.name().matches(table))) {
-                throw undeclared(table.toString());
+                throw undeclared(option, table.toString());
             }
         }
     }
 
-    private static ConfigurationException undeclared(String table) {
+    private static List<TableName> tables(Option option, @Nullable String list) {
+        return Stream.ofNullable(list)
+                .flatMap(names -> Stream.of(names.split(",", -1)))
+                .map(name -> TableName.parse(name).orElseThrow(() -> undeclared(option, name)))
+                .toList();
+    }
+
+    private static ConfigurationException undeclared(Option option, String table) {
         return new ConfigurationException(
-                Option.GUARD_TABLES,
+                option,
                 "names '" + Locations.shown(table) + "', which is not a declared table: correct or remove it.");
     }
 }

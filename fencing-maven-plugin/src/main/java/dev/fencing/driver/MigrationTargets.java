@@ -1,0 +1,150 @@
+package dev.fencing.driver;
+
+import dev.fencing.driver.MigrationRun.BuildModule;
+import dev.fencing.guard.GuardedTable;
+import dev.fencing.input.Inputs;
+import dev.fencing.input.MigrationTools;
+import dev.fencing.input.file.ReportPath;
+import dev.fencing.input.file.Step;
+import dev.fencing.input.names.RealNames;
+import dev.fencing.migration.CreatedTables;
+import dev.fencing.migration.FlywayTarget;
+import dev.fencing.migration.LiquibaseTarget;
+import dev.fencing.migration.MigrationTarget;
+import dev.fencing.migration.PlainScriptTarget;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.TableName;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Chooses where in a build the next migrations go. */
+final class MigrationTargets {
+
+    /** A module with what it contains and declares. */
+    record Loaded(BuildModule module, Inputs inputs, Declarations declarations) {
+
+        static Loaded of(BuildModule module) {
+            Inputs inputs = CheckRun.inputs(module.config());
+            return new Loaded(module, inputs, CheckRun.declarations(module.config(), inputs));
+        }
+
+        List<GuardedTable> declared() {
+            return GuardedTable.of(declarations);
+        }
+
+        MigrationTools tools() {
+            return inputs.tools();
+        }
+    }
+
+    /** @param created the declared tables that the target's migrations or scripts create */
+    record Candidate(Loaded in, MigrationTarget target, List<GuardedTable> created) {
+
+        String shown(Path path) {
+            return ReportPath.of(in.module().config().root(), path);
+        }
+    }
+
+    private MigrationTargets() {}
+
+    /**
+     * Returns the places whose migrations create a declared table, or else the only place that there is.
+     *
+     * @throws ConfigurationException if no table is declared, or the place is ambiguous
+     */
+    static List<Candidate> in(List<Loaded> modules) {
+        List<Loaded> declaring =
+                modules.stream().filter(module -> !module.declared().isEmpty()).toList();
+        if (declaring.isEmpty()) {
+            throw new ConfigurationException(frontEnd -> CheckRun.nothingDeclared(frontEnd) + ".");
+        }
+        List<Candidate> found = declaring.stream()
+                .flatMap(module -> candidates(module, false).stream())
+                .toList();
+        if (found.isEmpty()) {
+            found = declaring.stream()
+                    .filter(module ->
+                            hasSources(module))
+                    .flatMap(module -> candidates(
+                            module, module.module().dependencies().get().usesFlyway())
+                            .stream())
+                    .toList();
+        }
+        if (found.isEmpty()) {
+            found = declaring.stream()
+                    .flatMap(module ->
+                            PlainScriptTarget.find(module.module().config().project())
+                                    .map(target -> candidate(module, target, RealNames.asHistories(module.inputs().scripts())))
+                                    .stream())
+                    .toList();
+        }
+        // A module may configure the migrations of another, and then knows more about them.
+        Map<Path, Candidate> byPath = new LinkedHashMap<>();
+        found.forEach(each -> byPath.merge(
+                each.target().path(), each, (one, other) -> one.target().isConfigured() ? one : other));
+        List<Candidate> targets =
+                preferring(List.copyOf(byPath.values()), each -> !each.created().isEmpty());
+        if (targets.isEmpty()) {
+            return List.of(plainScript(declaring));
+        }
+        if (targets.size() > 1 && targets.get(0).created().isEmpty()) {
+            throw new ConfigurationException("No migration creates a declared table, so it is unknown which of "
+                    + targets.stream()
+                            .map(each -> each.shown(each.target().path()))
+                            .collect(Collectors.joining(", "))
+                    + " to extend. Create the table in a migration first, or select one module with -pl.");
+        }
+        return targets;
+    }
+
+    /** A build without any schema gets one script for all its tables, in the last module with sources. */
+    private static Candidate plainScript(List<Loaded> declaring) {
+        List<Loaded> withSources = declaring.stream().filter(MigrationTargets::hasSources).toList();
+        Loaded last = withSources.isEmpty() ? declaring.get(0) : withSources.get(withSources.size() - 1);
+        Declarations all = declaring.stream().map(Loaded::declarations).reduce(Declarations::and).orElseThrow();
+        CheckConfig config = last.module().config();
+        return new Candidate(
+                new Loaded(last.module(), last.inputs(), all),
+                PlainScriptTarget.in(config.project(), config.folder()),
+                List.of());
+    }
+
+    /** An aggregator has none. */
+    private static boolean hasSources(Loaded module) {
+        CheckConfig config = module.module().config();
+        return Files.isDirectory(config.folder().resolve("src")) || config.frontEnd() == FrontEnd.COMMAND_LINE;
+    }
+
+    private static Candidate candidate(Loaded module, MigrationTarget target, List<List<Step>> histories) {
+        List<GuardedTable> declared = module.declared();
+        CreatedTables created =
+                CreatedTables.in(histories, declared.stream().map(GuardedTable::name).toList());
+        return new Candidate(
+                module, target, declared.stream().filter(table -> created.has(table.name())).toList());
+    }
+
+    private static List<Candidate> candidates(Loaded module, boolean usesFlyway) {
+        CheckConfig config = module.module().config();
+        List<TableName> names =
+                module.declared().stream().map(GuardedTable::name).toList();
+        List<Candidate> all = Stream.concat(
+                        FlywayTarget.find(module.tools().flyway(), config.project(), config.root(), names, usesFlyway)
+                                .stream(),
+                        LiquibaseTarget.find(module.tools().changelogs(), config.root()).stream())
+                .map(target -> candidate(module, target, target.histories()))
+                .toList();
+        return preferring(
+                preferring(all, each -> !each.created().isEmpty()),
+                each -> each.target().isConfigured());
+    }
+
+    private static List<Candidate> preferring(List<Candidate> all, Predicate<Candidate> better) {
+        return all.stream().anyMatch(better) ? all.stream().filter(better).toList() : all;
+    }
+}

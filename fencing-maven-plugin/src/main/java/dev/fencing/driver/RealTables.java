@@ -1,0 +1,95 @@
+package dev.fencing.driver;
+
+import dev.fencing.guard.GuardedTable;
+import dev.fencing.input.file.Step;
+import dev.fencing.input.flyway.FlywayLayout;
+import dev.fencing.input.names.RealName;
+import dev.fencing.input.names.RealNames;
+import dev.fencing.input.names.Resolution;
+import dev.fencing.migration.MigrationTarget;
+import dev.fencing.sql.SqlSource;
+import dev.fencing.table.Identifier;
+import dev.fencing.table.Spelling;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Gives declared tables the schema and the spelling of the statements that create them.
+ *
+ * @param schemas for a dialect, the alternative sequences of migrations or scripts that create the tables
+ */
+record RealTables(RealNames names, Function<String, List<List<Step>>> schemas) {
+
+    /** Returns the scripts that may create tables on a database: all but Fencing's own and those named for another. */
+    static List<List<Step>> scriptsFor(String dialect, List<SqlSource> scripts) {
+        List<SqlSource> own = scripts.stream()
+                .filter(script -> database(script).filter(dialect::equals).isPresent() && !isGenerated(script))
+                .toList();
+        List<SqlSource> others = scripts.stream()
+                .filter(script -> !isGenerated(script))
+                .filter(script -> database(script)
+                        // MySQL and MariaDB often share their scripts.
+                        .map(name -> own.isEmpty() && isMySql(name) && isMySql(dialect))
+                        .orElse(true))
+                .toList();
+        return RealNames.asHistories(Stream.concat(own.stream(), others.stream()).toList());
+    }
+
+    /** Returns a message if no statement creates the table on this database. */
+    Optional<String> missing(GuardedTable table, String dialect) {
+        return find(table, dialect) instanceof Resolution.Missing missing
+                ? Optional.of(missing.message())
+                : Optional.empty();
+    }
+
+    /**
+     * Returns the table as a migration must name it.
+     *
+     * @param standalone whether the SQL runs outside the migration tool, and so without its default schema
+     * @throws ConfigurationException if several tables match
+     */
+    GuardedTable place(GuardedTable table, String dialect, boolean standalone) {
+        Resolution resolution = find(table, dialect);
+        if (resolution instanceof Resolution.Ambiguous ambiguous) {
+            throw new ConfigurationException(ambiguous.message() + " Nothing was written.");
+        }
+        RealName found = resolution instanceof Resolution.Found one
+                ? one.name()
+                : ((Resolution.Missing) resolution).assumed();
+        RealName real = standalone ? found.qualified() : found;
+        Optional<String> exact = real.spelling(table.spelling()).table();
+        boolean isAlias = !real.name().name().equals(table.name().name());
+        GuardedTable named = isAlias ? table.named(real.name().name()) : table;
+        return named.at(real.schema().map(schema -> sql(schema, real)), exact);
+    }
+
+    /** Quotes protect a reserved word. They would change the meaning of a placeholder, and of a name on H2. */
+    private static String sql(Identifier schema, RealName table) {
+        Identifier safe = table.hasPlaceholder() || table.dialect().equals("h2")
+                ? schema
+                : new Identifier(table.spelling(Spelling.UNQUOTED).schema().orElse(schema.lowerCase()), true);
+        return new RealName(table.dialect(), Optional.empty(), safe, Optional.empty()).sql();
+    }
+
+    private Resolution find(GuardedTable table, String dialect) {
+        return names.find(table.name(), dialect, schemas.apply(dialect));
+    }
+
+    private static boolean isGenerated(SqlSource script) {
+        return script.text().chars().indexOf(MigrationTarget.HEADER.strip(), 0) == 0;
+    }
+
+    private static boolean isMySql(String dialect) {
+        return dialect.equals("mysql") || dialect.equals("mariadb");
+    }
+
+    private static Optional<String> database(SqlSource script) {
+        return Stream.of(script.path().toLowerCase(Locale.ROOT).split("[^a-z0-9]+"))
+                .flatMap(word -> FlywayLayout.database(Path.of(word)).stream())
+                .reduce((outer, inner) -> inner);
+    }
+}

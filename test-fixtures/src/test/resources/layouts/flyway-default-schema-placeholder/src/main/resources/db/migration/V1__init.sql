@@ -1,0 +1,1 @@
+CREATE TABLE ${flyway:defaultSchema}.wallet (id BIGINT PRIMARY KEY, balance BIGINT);

@@ -1,0 +1,4 @@
+CREATE TABLE purse (id BIGINT PRIMARY KEY, balance BIGINT);
+CREATE SCHEMA billing;
+ALTER TABLE purse RENAME TO wallet;
+ALTER TABLE wallet SET SCHEMA billing;

@@ -1,0 +1,3 @@
+CREATE SCHEMA billing;
+CREATE TABLE billing.wallet (id BIGINT PRIMARY KEY, balance BIGINT);
+CREATE TABLE wallet (id BIGINT PRIMARY KEY, balance BIGINT);

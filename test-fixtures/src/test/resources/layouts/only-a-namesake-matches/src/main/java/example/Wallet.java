@@ -1,0 +1,13 @@
+package example;
+
+import dev.fencing.annotations.Fence;
+import dev.fencing.annotations.FencedTable;
+import jakarta.persistence.*;
+
+@Entity
+@Table(schema = "billing")
+@FencedTable(fence = Fence.TRANSACTION)
+public class Wallet {
+    @Id long id;
+    long balance;
+}

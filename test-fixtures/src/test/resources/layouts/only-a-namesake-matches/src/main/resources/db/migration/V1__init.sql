@@ -1,0 +1,2 @@
+CREATE SCHEMA archive;
+CREATE TABLE archive.wallet (id BIGINT PRIMARY KEY, balance BIGINT);

@@ -1,0 +1,2 @@
+CREATE SCHEMA "Shop-EU";
+CREATE TABLE "Shop-EU"."Wallet" (id BIGINT PRIMARY KEY, balance BIGINT);

@@ -1,0 +1,2 @@
+CREATE SCHEMA ${app};
+CREATE TABLE ${app}.wallet (id BIGINT PRIMARY KEY, balance BIGINT);
