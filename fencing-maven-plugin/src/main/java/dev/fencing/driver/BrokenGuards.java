@@ -97,11 +97,11 @@ record BrokenGuards(CheckResult result, GuardStatus status) {
         }
         // The guards name the table as its CREATE TABLE does, with or without a schema.
         List<Optional<String>> schemas =
-                guards.stream().map(guard -> guard.table().schema()).distinct().toList();
+                guards.stream().map(ScriptedGuard::qualifier).distinct().toList();
         List<GuardState> generated = new ArrayList<>();
         for (Optional<String> schema : schemas) {
             for (String dialect : GuardDialect.IDS) {
-                GuardedTable placed = table.at(schema.map(GuardDialect.named(dialect)::quote), Optional.empty());
+                GuardedTable placed = table.at(schema, Optional.empty());
                 for (GuardVersion version : GuardVersion.values()) {
                     generated.add(GuardState.generated(placed, dialect, version));
                 }

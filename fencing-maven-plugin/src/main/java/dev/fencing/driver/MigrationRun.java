@@ -78,6 +78,9 @@ public final class MigrationRun {
     private final List<String> steps = new ArrayList<>();
     private final List<String> deployment = new ArrayList<>();
 
+    /** List the existing files that new guards would refuse. They read the new migrations, and so run last. */
+    private final List<Supplier<List<String>>> brokenFiles = new ArrayList<>();
+
     private MigrationRun(List<Loaded> modules, Options options) {
         this.modules = modules;
         this.options = options;
@@ -104,6 +107,7 @@ public final class MigrationRun {
                 options, run.modules.stream().flatMap(each -> each.declared().stream()).toList());
         targets.forEach(target -> run.plan(target, targets, now));
         run.files.forEach(MigrationRun::create);
+        run.brokenFiles.forEach(each -> run.steps.addAll(each.get()));
         return new Result(
                 List.copyOf(run.files.keySet()),
                 run.messages,
@@ -157,6 +161,10 @@ public final class MigrationRun {
                         each -> each.dialect().equals("mysql") && !each.guards().sql().isEmpty())) {
             steps.add("With binary logging, MySQL creates triggers only for a user with SUPER, or after"
                     + " SET GLOBAL log_bin_trust_function_creators = 1.");
+        }
+        if (!plan.files().isEmpty()) {
+            brokenFiles.add(() -> RefusedWrites.byNewGuards(
+                    module.config(), target.in().declarations(), dialects, List.copyOf(plan.files().keySet())));
         }
         files.putAll(plan.files());
         steps.addAll(plan.steps());

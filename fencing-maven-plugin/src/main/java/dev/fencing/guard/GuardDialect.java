@@ -104,11 +104,6 @@ public sealed interface GuardDialect permits PostgreSqlGuards, MySqlGuards, H2Gu
      */
     String columnName(String column, Optional<String> exact);
 
-    /** Returns any name in this dialect's quotes. */
-    default String quote(String name) {
-        return columnName(name, Optional.of(name));
-    }
-
     /**
      * Returns the triggers that {@link #install} creates, so that they can be compared with those in a live database.
      */

@@ -30,6 +30,8 @@ public final class GuardState {
     private static final Pattern TRIGGER_AND_TABLE = Pattern.compile(
             "(?is)TRIGGER\\s++(.{1,600}?)\\s++(?:BEFORE|AFTER)\\s.{0,300}?\\sON\\s++(.{1,600}?)\\s++FOR\\s");
 
+    private static final Pattern QUALIFIED = Pattern.compile("(?s)(.+?)\\.(?:\"[^\"]++\"|`[^`]++`|\\w++)");
+
     /**
      * Matches what is removed before two definitions are compared: whitespace, quotes, semicolons and {@code OR
      * REPLACE}. These differ between releases and migration tools.
@@ -184,6 +186,7 @@ public final class GuardState {
                     guard -> guard.table().matches(table) && guard.name().matches(definition.name()));
             guards.add(new ScriptedGuard(
                     table,
+                    qualifier(written),
                     definition.name(),
                     text,
                     definition.calls(),
@@ -204,6 +207,12 @@ public final class GuardState {
         String table = found ? names.group(2) : trigger.on().orElseThrow().toString();
         return "DROP TRIGGER IF EXISTS " + (found ? names.group(1) : trigger.name())
                 + (trigger.calls().isPresent() ? " ON " + table : "");
+    }
+
+    private static Optional<String> qualifier(String written) {
+        Matcher names = TRIGGER_AND_TABLE.matcher(written);
+        Matcher qualified = QUALIFIED.matcher(names.find() ? names.group(2) : "");
+        return qualified.matches() ? Optional.of(qualified.group(1)) : Optional.empty();
     }
 
     private void rename(SchemaChange.RenameTable rename, Cause cause) {

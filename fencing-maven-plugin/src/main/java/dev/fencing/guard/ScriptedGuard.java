@@ -8,6 +8,7 @@ import java.util.Optional;
  * A guard that a script has created, and what later statements did to it.
  *
  * @param table the table that it is on, after any renaming
+ * @param qualifier the table's schema as its {@code CREATE TRIGGER} wrote it, which may be a placeholder
  * @param name the trigger's name
  * @param definition its {@code CREATE TRIGGER}, in lower case and without whitespace or quotes, for comparison
  * @param function the function that it calls, on PostgreSQL
@@ -18,6 +19,7 @@ import java.util.Optional;
  */
 public record ScriptedGuard(
         TableName table,
+        Optional<String> qualifier,
         TableName name,
         String definition,
         Optional<TableName> function,
@@ -49,11 +51,11 @@ public record ScriptedGuard(
      */
     ScriptedGuard lost(Cause cause) {
         return new ScriptedGuard(
-                table, name, definition, function, drop, replacedBy, lostBy.or(() -> Optional.of(cause)), disabledBy);
+                table, qualifier, name, definition, function, drop, replacedBy, lostBy.or(() -> Optional.of(cause)), disabledBy);
     }
 
     ScriptedGuard disabled(Optional<Cause> cause) {
-        return new ScriptedGuard(table, name, definition, function, drop, replacedBy, lostBy, cause);
+        return new ScriptedGuard(table, qualifier, name, definition, function, drop, replacedBy, lostBy, cause);
     }
 
     ScriptedGuard movedTo(TableName other) {
@@ -64,6 +66,6 @@ public record ScriptedGuard(
                                 .map(schema -> PostgreSqlGuards.quoted(schema) + ".")
                                 .orElse("")
                         + PostgreSqlGuards.quoted(other.name());
-        return new ScriptedGuard(other, name, definition, function, moved, replacedBy, lostBy, disabledBy);
+        return new ScriptedGuard(other, qualifier, name, definition, function, moved, replacedBy, lostBy, disabledBy);
     }
 }

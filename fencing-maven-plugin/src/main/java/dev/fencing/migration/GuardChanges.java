@@ -58,12 +58,13 @@ public record GuardChanges(
             GuardMode mode = modes.of(table.name()).or(() -> before).orElse(GuardMode.ENFORCE);
             Transition transition = new Transition(table, before, mode);
             transitions.add(transition);
+            List<GuardedTable> spellings = spellings(table, states);
             // Earlier releases did not qualify a table in the usual schema, and their guards remain valid.
-            GuardedTable asReleased = table.isRelocated() ? table : table.at(Optional.empty(), table.spelling().table());
-            if (has(states, table, dialect, mode) || has(states, asReleased, dialect, mode)) {
+            List<GuardedTable> released = table.isRelocated() ? List.of() : List.of(table.at(Optional.empty(), table.spelling().table()));
+            if (has(states, spellings, dialect, mode) || has(states, released, dialect, mode)) {
                 continue;
             }
-            Optional<String> switched = before.filter(old -> has(states, table, dialect, old))
+            Optional<String> switched = before.filter(old -> has(states, spellings, dialect, old))
                     .flatMap(old -> generator.switchTo(table, mode));
             sql.append(switched.orElseGet(() -> generator.install(table, mode.version())));
             if (switched.isEmpty()) {
@@ -104,14 +105,28 @@ public record GuardChanges(
         return states.stream()
                 .filter(state -> !table.isRelocated()
                         || state.guards().stream()
-                                .anyMatch(guard -> guard.table().schema().isPresent() && table.name().matches(guard.table())))
+                                .anyMatch(guard -> guard.qualifier().isPresent() && table.name().matches(guard.table())))
                 .flatMap(state -> state.mode(table.name()).stream())
                 .min(Comparator.naturalOrder());
     }
 
-    private static boolean has(List<GuardState> states, GuardedTable table, String dialect, GuardMode mode) {
-        GuardState expected = GuardState.generated(table, dialect, mode.version());
-        return states.stream().anyMatch(state -> state.includes(expected));
+    /** Returns the ways in which existing guards may name the table. A placeholder's value varies with the profile. */
+    private static List<GuardedTable> spellings(GuardedTable table, List<GuardState> states) {
+        if (table.schemaSql().filter(schema -> schema.contains("${")).isEmpty()) {
+            return List.of(table);
+        }
+        return states.stream()
+                .flatMap(state -> state.guards().stream())
+                .filter(guard -> table.name().matches(guard.table()) && guard.qualifier().isPresent())
+                .map(guard -> table.at(guard.qualifier(), table.spelling().table()))
+                .distinct()
+                .toList();
+    }
+
+    private static boolean has(List<GuardState> states, List<GuardedTable> spellings, String dialect, GuardMode mode) {
+        return spellings.stream()
+                .map(table -> GuardState.generated(table, dialect, mode.version()))
+                .anyMatch(expected -> states.stream().anyMatch(state -> state.includes(expected)));
     }
 
     /** Returns the guards that would go on refusing writes although no declaration needs them. */

@@ -12,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -268,6 +270,33 @@ final class MainTest {
                 .isTrue();
         assertThat(TunedJvm.canForward(List.of("-Xmx1g", "-XX:+UseSerialGC"))).isFalse();
         assertThat(TunedJvm.canForward(List.of("-javaagent:agent.jar"))).isFalse();
+    }
+
+    @Test
+    void migrationFollowsTheConfigurationAndTheDriversJars() throws IOException {
+        String resources = "src/main/resources/";
+        write(resources + "application.properties", "spring.flyway.locations=classpath:sql/{vendor}");
+        write(resources + "sql/postgresql/V1__init.sql", "CREATE TABLE account (id INT);");
+        for (String jar : List.of("postgresql-42.7.7.jar", "h2-2.3.232.jar")) {
+            new JarOutputStream(Files.newOutputStream(folder.resolve(jar)), new Manifest()).close();
+        }
+        String migration = "migration --tables account:-:TRANSACTION src/main ";
+
+        run(2, migration);
+        assertThat(errors).contains("Set --dialect");
+        run(2, migration + "--dialect h2 --guard-mode audit");
+        assertThat(errors).contains("--guard-mode is 'audit'");
+
+        assertThat(run(0, migration + "--guard-mode observe --class-path postgresql-42.7.7.jar --test-class-path h2-2.3.232.jar"))
+                .contains("sql/postgresql/V2__fencing.sql", "sql/h2/V2__fencing.sql", "--guard-mode=enforce")
+                .doesNotContain("-Dfencing");
+    }
+
+    @Test
+    void verifyDatabaseNamesTheMissingDriverAndHidesThePassword() {
+        run(2, "verify-database --tables inventory --url jdbc:none:db?password=hunter2");
+
+        assertThat(errors).contains("No JDBC driver accepts --url", "--class-path").doesNotContain("hunter2");
     }
 
     private String run(int expectedExit, String arguments) {

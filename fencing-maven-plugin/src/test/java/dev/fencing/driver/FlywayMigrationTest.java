@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.fencing.driver.Dependencies.Library;
 import dev.fencing.driver.MigrationRun.BuildModule;
 import dev.fencing.input.file.ReportPath;
+import dev.fencing.migration.LeaseTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -110,6 +111,15 @@ class FlywayMigrationTest extends MigratedProject {
 
         assertThat(written(migrate("postgresql"))).containsExactly("db/migration/V5__fencing.sql");
         assertThat(read("db/migration/V5__fencing.sql")).doesNotContain("CREATE TABLE").contains("fencing_lease_held");
+    }
+
+    @Test
+    void anExistingLeaseTableGetsItsIndex() throws IOException {
+        resource("db/migration/V1__init.sql", CREATE + LeaseTable.create("fencing_lease", "postgresql"));
+
+        assertThat(migrate("postgresql").deployment())
+                .anyMatch(step -> step.contains("CREATE INDEX CONCURRENTLY IF NOT EXISTS fencing_lease_held"));
+        assertSettled("postgresql");
     }
 
     @Test

@@ -2,8 +2,11 @@ package dev.fencing.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.PATH;
 
+import dev.fencing.driver.MigrationRun.BuildModule;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The migration goal in an application without Flyway or Liquibase. */
@@ -20,6 +23,20 @@ final class PlainScriptMigrationTest extends MigratedProject {
         assertThat(read("db/fencing/mysql.sql")).contains("fencing_lease", "DELIMITER", "CREATE TRIGGER");
         assertThat(result.steps()).anyMatch(step -> step.contains("classpath:db/fencing/h2.sql"));
         assertSettled("postgresql", "mysql-connector-j", "h2");
+    }
+
+    @Test
+    void oneScriptServesTheTablesOfAllModules() throws IOException {
+        write("bank/" + RESOURCES + "tables.sql", "CREATE TABLE billing.account (id INT);");
+        write("shop/" + RESOURCES + "tables.sql", "CREATE TABLE \"Stock\" (sku INT);");
+        List<BuildModule> modules = List.of(
+                new BuildModule(module("bank"), () -> drivers("postgresql")),
+                new BuildModule(module("shop").withTables("stock:-:TRANSACTION", ""), () -> drivers("postgresql")));
+
+        assertThat(MigrationRun.of(modules, NOW).written())
+                .singleElement(PATH)
+                .content()
+                .contains("fencing_lease (", "ON \"billing\".\"account\" FOR", "ON \"Stock\" FOR");
     }
 
     @Test

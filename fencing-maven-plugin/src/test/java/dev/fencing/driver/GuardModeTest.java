@@ -1,0 +1,116 @@
+package dev.fencing.driver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.fencing.driver.MigrationRun.BuildModule;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The migration goal with {@code fencing.guardMode}. */
+final class GuardModeTest extends MigratedProject {
+
+    @ParameterizedTest
+    @ValueSource(strings = {"postgresql", "mysql-connector-j", "h2"})
+    void guardsKeepTheirModeUntilTheOptionChangesIt(String driver) throws IOException {
+        resource("db/migration/V1__init.sql", "CREATE TABLE billing.account (id INT); CREATE TABLE stock (sku INT);");
+
+        assertThat(printed(run(driver, "observe", null))).contains("observes account", "-Dfencing.guardMode=enforce");
+        assertThat(read("db/migration/V2__fencing.sql")).containsPattern("billing.?\\..?account");
+        assertSettled(driver);
+        assertThat(observed()).containsExactly("account");
+
+        assertThat(printed(run(driver, "enforce", null))).contains("enforces the guards of account", "only when");
+        assertSettled(driver);
+        assertThat(observed()).isEmpty();
+
+        tables += ",stock:-:TRANSACTION";
+        run(driver, "observe", "stock");
+        assertThat(read("db/migration/V4__fencing.sql")).doesNotContain("account");
+        assertThat(observed()).containsExactly("stock");
+
+        assertThat(printed(run(driver, "observe", null))).contains("STOPS ENFORCING the guards of account");
+        assertSettled(driver);
+        assertThat(observed()).containsExactly("account", "stock");
+    }
+
+    @Test
+    void withoutTheOptionTheGoalWarnsAboutRunningInstances() throws IOException {
+        resource("db/migration/V1__init.sql", CREATE);
+
+        assertThat(printed(migrate("postgresql")))
+                .contains("running instances without Fencing fail to write account", "-Dfencing.guardMode=observe")
+                .doesNotContain("Nothing remains");
+        assertThat(printed(migrate("postgresql"))).contains("Nothing remains");
+    }
+
+    @Test
+    void postgreSqlSwitchesWithoutLockingTheTable() throws IOException {
+        resource("db/migration/V1__init.sql", CREATE);
+        run("postgresql", "observe", null);
+
+        run("postgresql", "enforce", null);
+
+        assertThat(read("db/migration/V3__fencing.sql")).contains("45FEN").doesNotContain("TRIGGER", "LOCK TABLE");
+    }
+
+    @Test
+    void aDroppedObservingGuardIsBrokenAndRestoredInItsMode() throws IOException {
+        resource("db/migration/V1__init.sql", CREATE);
+        run("postgresql", "observe", null);
+        resource("db/migration/V3__drop.sql", "DROP TRIGGER zz_fencing_guard_delete ON account;");
+        assertThat(findings(project())).singleElement().asString().contains("BrokenGuard");
+
+        migrate("postgresql");
+
+        assertSettled("postgresql");
+        assertThat(observed()).containsExactly("account");
+    }
+
+    @Test
+    void eachModeHasItsOwnPlainScript() throws IOException {
+        resource("schema.sql", CREATE);
+
+        assertThat(written(run("postgresql", "observe", null))).containsExactly("db/fencing/postgresql-observe.sql");
+        assertThat(observed()).containsExactly("account");
+        assertThat(written(run("postgresql", "enforce", null))).containsExactly("db/fencing/postgresql-enforce.sql");
+        assertThat(observed()).isEmpty();
+
+        MigrationRun.Result back = run("postgresql", "observe", null);
+        assertThat(back.written()).isEmpty();
+        assertThat(back.steps()).anyMatch(step -> step.startsWith("Run db/fencing/postgresql-observe.sql"));
+
+        tables += ",stock:-:TRANSACTION";
+        assertThat(written(run("postgresql", "observe", null))).containsExactly("db/fencing/postgresql-observe-2.sql");
+    }
+
+    @Test
+    void invalidOptionsNameTheRemedy() throws IOException {
+        resource("db/migration/V1__init.sql", CREATE);
+
+        assertThatThrownBy(() -> run("h2", "audit", null))
+                .hasMessage("The option fencing.guardMode is 'audit': use observe or enforce.");
+        assertThatThrownBy(() -> run("h2", null, "account")).hasMessageContaining("needs a mode");
+        assertThatThrownBy(() -> run("h2", "observe", "acount")).hasMessageContaining("'acount', which is not a declared");
+    }
+
+    private MigrationRun.Result run(String driver, @Nullable String mode, @Nullable String only) {
+        return MigrationRun.of(
+                List.of(new BuildModule(project(), () -> drivers(driver))), MigrationOptions.of(mode, only, null), NOW);
+    }
+
+    private List<String> observed() {
+        return CheckRun.of(project()).coverage().guards().observed();
+    }
+
+    private static String printed(MigrationRun.Result result) {
+        List<String> lines = new ArrayList<>();
+        result.print(lines::add, lines::add);
+        return String.join("\n", lines);
+    }
+}
