@@ -70,7 +70,8 @@ public final class Main implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        throw new ConfigurationException("No command was given: use check, baseline, migration, verify-database, explain or --help.");
+        throw new ConfigurationException(
+                "No command was given: use check, baseline, migration, verify-database, explain or --help.");
     }
 
     static String version() {
@@ -82,7 +83,8 @@ public final class Main implements Callable<Integer> {
                 && !unknown.getUnmatched().isEmpty()) {
             String argument = "'" + unknown.getUnmatched().get(0) + "'";
             if (wrong.getCommandLine().getParent() == null) {
-                return "Unknown command " + argument + ": start with check, baseline, migration, verify-database, explain or --help.";
+                return "Unknown command " + argument
+                        + ": start with check, baseline, migration, verify-database, explain or --help.";
             }
             return (unknown.isUnknownOption() ? "Unknown option " : "Unexpected argument ")
                     + argument

@@ -63,7 +63,10 @@ final class MigrationCommand implements Callable<Integer> {
         CheckConfig config = input.withUsualResources(folder).config(folder);
         Dependencies dependencies = Dependencies.ofJars(
                 input.libraries(folder), InputOptions.entries(folder, "--test-class-path", testClassPath));
-        MigrationRun.of(List.of(new BuildModule(config, () -> dependencies)), options, LocalDateTime.now(ZoneOffset.UTC))
+        MigrationRun.of(
+                        List.of(new BuildModule(config, () -> dependencies)),
+                        options,
+                        LocalDateTime.now(ZoneOffset.UTC))
                 .print(terminal.out()::println, terminal.out()::println);
         return Main.CLEAN;
     }

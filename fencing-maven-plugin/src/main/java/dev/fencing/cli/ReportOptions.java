@@ -55,7 +55,8 @@ final class ReportOptions {
             terminal.out().println((needsLevel ? "warning: " : "") + message.text());
         }
         sarif.ifPresent(file -> write(folder, terminal, file, SarifReport.of(report, Main.version())));
-        html.ifPresent(file -> write(folder, terminal, file, HtmlReport.of(report, Objects.toString(folder.getFileName(), "/"))));
+        html.ifPresent(file ->
+                write(folder, terminal, file, HtmlReport.of(report, Objects.toString(folder.getFileName(), "/"))));
         junit.ifPresent(file -> write(folder, terminal, file, JUnitReport.of(report)));
     }
 

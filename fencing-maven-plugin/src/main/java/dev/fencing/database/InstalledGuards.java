@@ -43,7 +43,8 @@ final class InstalledGuards {
      * @param triggers the table's triggers, or an empty {@code Optional} if the user may not read them
      * @return the mode of the guards, if they are intact
      */
-    Optional<GuardMode> compare(GuardedTable declared, LiveTable table, String dialect, Optional<List<GuardTrigger>> triggers) {
+    Optional<GuardMode> compare(
+            GuardedTable declared, LiveTable table, String dialect, Optional<List<GuardTrigger>> triggers) {
         if (triggers.isEmpty()) {
             note(table, "may or may not be guarded: this user cannot read its triggers");
             return Optional.empty();
@@ -58,7 +59,8 @@ final class InstalledGuards {
         List<GuardTrigger> installed = triggers.get().stream()
                 .filter(trigger -> trigger.name().contains("fencing_guard_"))
                 .toList();
-        Function<GuardVersion, List<String>> from = version -> differences(installed, guards.triggers(declared, version));
+        Function<GuardVersion, List<String>> from =
+                version -> differences(installed, guards.triggers(declared, version));
         GuardMode mode = installed.stream().anyMatch(trigger -> trigger.body().contains(ObservedWrites.TABLE))
                 ? GuardMode.OBSERVE
                 : GuardMode.ENFORCE;

@@ -72,10 +72,11 @@ public final class LiveSchema {
             for (LiveTable table : found) {
                 definitions.add(table.definition());
                 schemas.add(table.schema());
-                Optional<GuardMode> mode =
-                        guards.compare(declared, table, catalogue.dialect().id(), catalogue.triggers(connection, table));
+                Optional<GuardMode> mode = guards.compare(
+                        declared, table, catalogue.dialect().id(), catalogue.triggers(connection, table));
                 if (mode.isPresent()) {
-                    modes.add(LiveGuards.read(connection, catalogue, table, mode.get(), note -> guards.note(table, note)));
+                    modes.add(LiveGuards.read(
+                            connection, catalogue, table, mode.get(), note -> guards.note(table, note)));
                 }
                 catalogue
                         .nonTransactionalEngine(connection, table)

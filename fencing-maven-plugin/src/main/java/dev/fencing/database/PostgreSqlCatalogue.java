@@ -72,8 +72,8 @@ final class PostgreSqlCatalogue implements Catalogue {
 
     /**
      * Lists the triggers of one table. A trigger fires in ordinary sessions only if {@code tgenabled} is {@code O}
-     * (origin) or {@code A} (always). A function's settings count as part of its body, except the two that
-     * observing guards have.
+     * (origin) or {@code A} (always). A function's settings count as part of its body, except the two that observing
+     * guards have.
      */
     private static final String TABLE_TRIGGERS = """
             SELECT t.tgname, pg_get_triggerdef(t.oid, true),

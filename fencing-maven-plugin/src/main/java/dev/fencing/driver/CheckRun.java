@@ -128,12 +128,13 @@ public final class CheckRun {
                 .and(foreign)
                 .and(guards.result());
         Coverage coverage = account.coverage(
-                result,
-                names(declarations),
-                MissingEpochColumns.in(result, declarations, schema, found.scripts()),
-                sources.unreadable(),
-                notes,
-                overrides).withGuards(guards.status());
+                        result,
+                        names(declarations),
+                        MissingEpochColumns.in(result, declarations, schema, found.scripts()),
+                        sources.unreadable(),
+                        notes,
+                        overrides)
+                .withGuards(guards.status());
         if (!config.allowEmpty()) {
             requireSomething(declarations, coverage, foreign);
         }

@@ -95,7 +95,9 @@ public final class DatabaseRun {
             } else {
                 List<LiveGuards.Writes> records = each.records().get();
                 lines.add(guards + " observe. They "
-                        + (records.isEmpty() ? "have recorded no unfenced write." : "would have refused, latest first:"));
+                        + (records.isEmpty()
+                                ? "have recorded no unfenced write."
+                                : "would have refused, latest first:"));
                 records.stream().limit(MAX_RECORDS).map(DatabaseRun::line).forEach(lines::add);
                 if (records.size() > MAX_RECORDS) {
                     lines.add("  … and " + (records.size() - MAX_RECORDS) + " earlier ones in " + ObservedWrites.TABLE);

@@ -88,8 +88,10 @@ public record Dependencies(List<Library> declared, List<Library> resolved) {
         if (databases(all().filter(library -> !library.testOnly())).contains(H2)) {
             return List.of(H2);
         }
-        throw new ConfigurationException(frontEnd -> "The production database is unknown, because no JDBC driver for it is "
-                + frontEnd.choose("among the dependencies", "on --class-path") + ". Set " + frontEnd.argument(FrontEnd.Option.DIALECT) + " to postgresql, mysql, mariadb or h2.");
+        throw new ConfigurationException(
+                frontEnd -> "The production database is unknown, because no JDBC driver for it is "
+                        + frontEnd.choose("among the dependencies", "on --class-path") + ". Set "
+                        + frontEnd.argument(FrontEnd.Option.DIALECT) + " to postgresql, mysql, mariadb or h2.");
     }
 
     public boolean hasDriver() {

@@ -43,15 +43,20 @@ final class JdbcConnector {
                 }
             }
         } catch (SQLException | RuntimeException refused) {
-            throw new ConfigurationException(frontEnd -> "Cannot connect to the database at " + frontEnd.name(FrontEnd.Option.URL) + ": "
+            throw new ConfigurationException(frontEnd -> "Cannot connect to the database at "
+                    + frontEnd.name(FrontEnd.Option.URL) + ": "
                     + Secrets.redact(String.valueOf(refused.getMessage()), url, password)
                             .lines()
                             .findFirst()
                             .orElse("") + ".");
         } catch (ServiceConfigurationError broken) {
-            throw new ConfigurationException(frontEnd -> "A JDBC driver " + frontEnd.choose("among the plugin's dependencies", "on --class-path") + " cannot be loaded: " + broken.getMessage() + ".");
+            throw new ConfigurationException(
+                    frontEnd -> "A JDBC driver " + frontEnd.choose("among the plugin's dependencies", "on --class-path")
+                            + " cannot be loaded: " + broken.getMessage() + ".");
         }
-        throw new ConfigurationException(frontEnd -> "No JDBC driver accepts " + frontEnd.name(FrontEnd.Option.URL) + ": add the database's driver to "
- + frontEnd.choose("the <dependencies> of fencing-maven-plugin in the project's pom.xml.", "--class-path."));
+        throw new ConfigurationException(frontEnd -> "No JDBC driver accepts " + frontEnd.name(FrontEnd.Option.URL)
+                + ": add the database's driver to "
+                + frontEnd.choose(
+                        "the <dependencies> of fencing-maven-plugin in the project's pom.xml.", "--class-path."));
     }
 }

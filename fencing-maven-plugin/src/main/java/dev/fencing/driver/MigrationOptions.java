@@ -66,7 +66,6 @@ public final class MigrationOptions {
 
     private static ConfigurationException undeclared(Option option, String table) {
         return new ConfigurationException(
-                option,
-                "names '" + Locations.shown(table) + "', which is not a declared table: correct or remove it.");
+                option, "names '" + Locations.shown(table) + "', which is not a declared table: correct or remove it.");
     }
 }

@@ -90,8 +90,8 @@ public final class MigrationRun {
      * Adds a migration wherever the existing ones create a declared table. No file is changed.
      *
      * @param now the time for version numbers that are timestamps
-     * @throws ConfigurationException if no table is declared, the database is unknown, the location is ambiguous, or
-     *     a declared table is not exactly one of those that the migrations create
+     * @throws ConfigurationException if no table is declared, the database is unknown, the location is ambiguous, or a
+     *     declared table is not exactly one of those that the migrations create
      */
     public static Result of(List<BuildModule> modules, LocalDateTime now) {
         return of(modules, Options.NONE, now);
@@ -99,20 +99,21 @@ public final class MigrationRun {
 
     /** The same, with options. */
     public static Result of(List<BuildModule> modules, Options options, LocalDateTime now) {
-        MigrationRun run =
-                new MigrationRun(modules.stream().map(Loaded::of).toList(), options);
+        MigrationRun run = new MigrationRun(modules.stream().map(Loaded::of).toList(), options);
         run.modules.forEach(MigrationRun::requireReadableSettings);
         List<Candidate> targets = MigrationTargets.in(run.modules);
         MigrationOptions.requireDeclared(
-                options, run.modules.stream().flatMap(each -> each.declared().stream()).toList());
+                options,
+                run.modules.stream().flatMap(each -> each.declared().stream()).toList());
         targets.forEach(target -> run.plan(target, targets, now));
+        run.modules.forEach(run::noteUnreadDeclarations);
         run.files.forEach(MigrationRun::create);
         run.brokenFiles.forEach(each -> run.steps.addAll(each.get()));
         return new Result(
                 List.copyOf(run.files.keySet()),
                 run.messages,
                 run.steps.stream().distinct().toList(),
- run.deployment.stream().distinct().toList());
+                run.deployment.stream().distinct().toList());
     }
 
     /** Such a file may set the location, the schema or the lease table. */
@@ -124,27 +125,42 @@ public final class MigrationRun {
         }
     }
 
+    /** A table that is declared in Kotlin, for example, gets no guards. */
+    private void noteUnreadDeclarations(Loaded module) {
+        ForeignDeclarations.in(module.inputs(), module.declarations())
+                .findings()
+                .forEach(finding -> steps.add(finding.path() + ": " + finding.message()
+                        + finding.remedy().map(remedy -> " " + remedy).orElse("")));
+    }
+
     private void plan(Candidate target, List<Candidate> all, LocalDateTime now) {
         BuildModule module = target.in().module();
-        List<String> dialects = module.dependencies().get().dialects(module.config().dialect());
+        List<String> dialects =
+                module.dependencies().get().dialects(module.config().dialect());
         RealTables real = realTables(target, all);
         List<GuardedTable> tables = all.size() == 1 ? target.in().declared() : target.created();
         for (GuardedTable table : target.in().declared()) {
-            if (tables.contains(table) || all.stream().noneMatch(each -> each.created().contains(table))) {
+            if (tables.contains(table)
+                    || all.stream().noneMatch(each -> each.created().contains(table))) {
                 requireCreated(table, target, real, dialects, tables.contains(table));
             }
         }
         if (target.target() instanceof PlainScriptTarget) {
             messages.add("No Flyway migration or Liquibase changelog was found, so this is a plain script. If there are"
-                    + " migrations, " + module.config().frontEnd().choose(
-                            "run the goal at the root of the build, or name their folder with -Dfencing.migrations.",
-                            "name their folder."));
+                    + " migrations, "
+                    + module.config()
+                            .frontEnd()
+                            .choose(
+                                    "run the goal at the root of the build, or name their folder with -Dfencing.migrations.",
+                                    "name their folder."));
         }
         String leaseTable = leaseTable(target, all);
         List<Changes> changes = dialects.stream()
                 .map(dialect -> Changes.of(
                         dialect,
-                        tables.stream().map(table -> real.place(table, dialect, target.target() instanceof PlainScriptTarget)).toList(),
+                        tables.stream()
+                                .map(table -> real.place(table, dialect, target.target() instanceof PlainScriptTarget))
+                                .toList(),
                         options.modes(),
                         leaseTable,
                         target.target().histories()))
@@ -157,14 +173,17 @@ public final class MigrationRun {
                                 + target.shown(target.target().path()) + " are up to date."
                         : "On " + each.dialect() + " it " + String.join("; ", each.summary()) + "."));
         if (changes.stream()
-                .anyMatch(
-                        each -> each.dialect().equals("mysql") && !each.guards().sql().isEmpty())) {
+                .anyMatch(each ->
+                        each.dialect().equals("mysql") && !each.guards().sql().isEmpty())) {
             steps.add("With binary logging, MySQL creates triggers only for a user with SUPER, or after"
                     + " SET GLOBAL log_bin_trust_function_creators = 1.");
         }
         if (!plan.files().isEmpty()) {
             brokenFiles.add(() -> RefusedWrites.byNewGuards(
-                    module.config(), target.in().declarations(), dialects, List.copyOf(plan.files().keySet())));
+                    module.config(),
+                    target.in().declarations(),
+                    dialects,
+                    List.copyOf(plan.files().keySet())));
         }
         files.putAll(plan.files());
         steps.addAll(plan.steps());
@@ -173,7 +192,8 @@ public final class MigrationRun {
 
     /** The only plain script of a build serves the tables that the scripts of any module create. */
     private RealTables realTables(Candidate target, List<Candidate> all) {
-        RealNames names = new RealNames(target.in().inputs().names(), target.in().declarations());
+        RealNames names =
+                new RealNames(target.in().inputs().names(), target.in().declarations());
         if (target.target() instanceof PlainScriptTarget) {
             List<SqlSource> scripts = (all.size() == 1 ? modules.stream() : Stream.of(target.in()))
                     .flatMap(module -> module.inputs().scripts().stream())
@@ -189,8 +209,9 @@ public final class MigrationRun {
      */
     private void requireCreated(
             GuardedTable table, Candidate target, RealTables real, List<String> dialects, boolean getsGuards) {
-        List<String> problems =
-                dialects.stream().flatMap(dialect -> real.missing(table, dialect).stream()).toList();
+        List<String> problems = dialects.stream()
+                .flatMap(dialect -> real.missing(table, dialect).stream())
+                .toList();
         if (problems.size() < dialects.size()) {
             return;
         }
@@ -206,7 +227,8 @@ public final class MigrationRun {
         if (histories.stream().anyMatch(history -> !history.isEmpty())
                 && options.existing().stream().noneMatch(table.name()::matches)) {
             throw new ConfigurationException(frontEnd -> problems.get(0) + " If it exists without a migration, add "
-                    + frontEnd.argument(FrontEnd.Option.EXISTING_TABLES) + "=" + table.name() + ". Nothing was written.");
+                    + frontEnd.argument(FrontEnd.Option.EXISTING_TABLES) + "=" + table.name()
+                    + ". Nothing was written.");
         }
         steps.add("No migration creates " + table.name() + ". "
                 + (getsGuards

@@ -69,8 +69,7 @@ final class MigrationTargets {
                 .toList();
         if (found.isEmpty()) {
             found = declaring.stream()
-                    .filter(module ->
-                            hasSources(module))
+                    .filter(module -> hasSources(module))
                     .flatMap(module -> candidates(
                             module, module.module().dependencies().get().usesFlyway())
                             .stream())
@@ -78,10 +77,13 @@ final class MigrationTargets {
         }
         if (found.isEmpty()) {
             found = declaring.stream()
-                    .flatMap(module ->
-                            PlainScriptTarget.find(module.module().config().project())
-                                    .map(target -> candidate(module, target, RealNames.asHistories(module.inputs().scripts())))
-                                    .stream())
+                    .flatMap(module -> PlainScriptTarget.find(
+                            module.module().config().project())
+                            .map(target -> candidate(
+                                    module,
+                                    target,
+                                    RealNames.asHistories(module.inputs().scripts())))
+                            .stream())
                     .toList();
         }
         // A module may configure the migrations of another, and then knows more about them.
@@ -105,9 +107,13 @@ final class MigrationTargets {
 
     /** A build without any schema gets one script for all its tables, in the last module with sources. */
     private static Candidate plainScript(List<Loaded> declaring) {
-        List<Loaded> withSources = declaring.stream().filter(MigrationTargets::hasSources).toList();
+        List<Loaded> withSources =
+                declaring.stream().filter(MigrationTargets::hasSources).toList();
         Loaded last = withSources.isEmpty() ? declaring.get(0) : withSources.get(withSources.size() - 1);
-        Declarations all = declaring.stream().map(Loaded::declarations).reduce(Declarations::and).orElseThrow();
+        Declarations all = declaring.stream()
+                .map(Loaded::declarations)
+                .reduce(Declarations::and)
+                .orElseThrow();
         CheckConfig config = last.module().config();
         return new Candidate(
                 new Loaded(last.module(), last.inputs(), all),
@@ -123,10 +129,12 @@ final class MigrationTargets {
 
     private static Candidate candidate(Loaded module, MigrationTarget target, List<List<Step>> histories) {
         List<GuardedTable> declared = module.declared();
-        CreatedTables created =
-                CreatedTables.in(histories, declared.stream().map(GuardedTable::name).toList());
+        CreatedTables created = CreatedTables.in(
+                histories, declared.stream().map(GuardedTable::name).toList());
         return new Candidate(
-                module, target, declared.stream().filter(table -> created.has(table.name())).toList());
+                module,
+                target,
+                declared.stream().filter(table -> created.has(table.name())).toList());
     }
 
     private static List<Candidate> candidates(Loaded module, boolean usesFlyway) {

@@ -36,7 +36,8 @@ record RealTables(RealNames names, Function<String, List<List<Step>>> schemas) {
                         .map(name -> own.isEmpty() && isMySql(name) && isMySql(dialect))
                         .orElse(true))
                 .toList();
-        return RealNames.asHistories(Stream.concat(own.stream(), others.stream()).toList());
+        return RealNames.asHistories(
+                Stream.concat(own.stream(), others.stream()).toList());
     }
 
     /** Returns a message if no statement creates the table on this database. */
@@ -57,9 +58,8 @@ record RealTables(RealNames names, Function<String, List<List<Step>>> schemas) {
         if (resolution instanceof Resolution.Ambiguous ambiguous) {
             throw new ConfigurationException(ambiguous.message() + " Nothing was written.");
         }
-        RealName found = resolution instanceof Resolution.Found one
-                ? one.name()
-                : ((Resolution.Missing) resolution).assumed();
+        RealName found =
+                resolution instanceof Resolution.Found one ? one.name() : ((Resolution.Missing) resolution).assumed();
         RealName real = standalone ? found.qualified() : found;
         Optional<String> exact = real.spelling(table.spelling()).table();
         boolean isAlias = !real.name().name().equals(table.name().name());

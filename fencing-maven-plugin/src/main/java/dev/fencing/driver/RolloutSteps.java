@@ -23,28 +23,38 @@ final class RolloutSteps {
         boolean askedToEnforce =
                 changes.stream().anyMatch(each -> each.guards().requested().equals(Optional.of(GuardMode.ENFORCE)));
         List<String> steps = new ArrayList<>();
-        tables(changes, each -> each.after() == GuardMode.ENFORCE && each.before().isEmpty())
-                .ifPresent(tables -> steps.add("As soon as this is applied, running instances without Fencing fail to write "
-                        + tables + ". "
-                        + (askedToEnforce
-                                ? "Apply it only when none is left, and " + verify + " shows no recent unfenced write."
-                                        + " Guards record such writes after a run with "
-                                : "Stop them first. For a rolling deployment, delete the new files instead, and run"
-                                        + " this again with ")
-                        + mode + "=observe." + page));
-        tables(changes, each -> each.after() == GuardMode.ENFORCE && each.before().equals(Optional.of(GuardMode.OBSERVE)))
+        tables(
+                        changes,
+                        each -> each.after() == GuardMode.ENFORCE
+                                && each.before().isEmpty())
+                .ifPresent(tables ->
+                        steps.add("As soon as this is applied, running instances without Fencing fail to write "
+                                + tables + ". "
+                                + (askedToEnforce
+                                        ? "Apply it only when none is left, and " + verify
+                                                + " shows no recent unfenced write."
+                                                + " Guards record such writes after a run with "
+                                        : "Stop them first. For a rolling deployment, delete the new files instead, and run"
+                                                + " this again with ")
+                                + mode + "=observe." + page));
+        tables(
+                        changes,
+                        each -> each.after() == GuardMode.ENFORCE
+                                && each.before().equals(Optional.of(GuardMode.OBSERVE)))
                 .ifPresent(tables -> steps.add("Deploy this only when every instance runs with Fencing, and " + verify
                         + " shows no recent unfenced write to " + tables + ". To go back, run this again with " + mode
                         + "=observe."));
         tables(changes, each -> each.after() == GuardMode.OBSERVE)
-                .ifPresent(tables -> steps.add("The guards of " + tables + " refuse nothing yet. Deploy them. When every"
+                .ifPresent(tables -> steps.add("The guards of " + tables
+                        + " refuse nothing yet. Deploy them. When every"
                         + " instance runs with Fencing and " + verify + " shows no recent unfenced write, run this"
                         + " again with " + mode + "=enforce." + page));
         changes.stream()
                 .filter(each -> each.dialect().equals("postgresql"))
                 .flatMap(each -> each.lease().indexAhead().stream())
-                .forEach(statement -> steps.add("Claims and renewals wait while the lease table's index is built. If the"
-                        + " table has many rows, build it before you deploy:\n" + statement + ";"));
+                .forEach(
+                        statement -> steps.add("Claims and renewals wait while the lease table's index is built. If the"
+                                + " table has many rows, build it before you deploy:\n" + statement + ";"));
         return steps;
     }
 

@@ -84,7 +84,9 @@ public final class GuardState {
         return removedTables.stream().anyMatch(table::matches);
     }
 
-    /** Returns the mode of a table's guards, or empty if it has none. One observing trigger is enough to let writes in. */
+    /**
+     * Returns the mode of a table's guards, or empty if it has none. One observing trigger is enough to let writes in.
+     */
     public Optional<GuardMode> mode(TableName table) {
         List<ScriptedGuard> own = guards.stream()
                 .filter(guard -> guard.exists() && table.matches(guard.table()))

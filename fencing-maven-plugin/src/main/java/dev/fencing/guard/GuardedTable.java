@@ -16,7 +16,13 @@ import java.util.Optional;
  * @param sequence the column that orders the writes of one claim
  * @param schemaSql the qualifier that the guards must use, as SQL, if the declaration alone does not tell it
  */
-public record GuardedTable(TableName name, String epoch, Optional<String> sequence, Order order, Spelling spelling, Optional<String> schemaSql) {
+public record GuardedTable(
+        TableName name,
+        String epoch,
+        Optional<String> sequence,
+        Order order,
+        Spelling spelling,
+        Optional<String> schemaSql) {
 
     /** The rule that a table's guards enforce for the epoch column. */
     public enum Order {
@@ -55,11 +61,13 @@ public record GuardedTable(TableName name, String epoch, Optional<String> sequen
                 table.epochColumn(),
                 table.sequenceColumn(),
                 table.hasEpochColumn() ? order : Order.TRANSACTION,
-                spelling, Optional.empty());
+                spelling,
+                Optional.empty());
     }
 
     private static GuardedTable of(ClaimTable table, Spelling spelling) {
-        return new GuardedTable(table.name(), table.epochColumn(), Optional.empty(), Order.COUNTER, spelling, Optional.empty());
+        return new GuardedTable(
+                table.name(), table.epochColumn(), Optional.empty(), Order.COUNTER, spelling, Optional.empty());
     }
 
     /** Returns the table's schema, if it has one. A name that the user declared in quotes keeps its case. */
@@ -86,7 +94,9 @@ public record GuardedTable(TableName name, String epoch, Optional<String> sequen
     /** Whether the guards name a schema that the declaration lacks, other than PostgreSQL's and H2's usual one. */
     public boolean isRelocated() {
         return name.schema().isEmpty()
-                && schemaSql.filter(schema -> !schema.matches("(?i)\"?public\"?")).isPresent();
+                && schemaSql
+                        .filter(schema -> !schema.matches("(?i)\"?public\"?"))
+                        .isPresent();
     }
 
     String exactName() {

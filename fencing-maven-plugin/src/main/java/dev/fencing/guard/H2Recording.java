@@ -8,7 +8,8 @@ package dev.fencing.guard;
  */
 final class H2Recording {
 
-    static final String SOURCE = """
+    static final String SOURCE =
+            """
             import java.sql.*;
             @CODE
             org.h2.api.Trigger create() {
@@ -65,8 +66,7 @@ final class H2Recording {
                     }
                 };
             }
-            """.replace("{records}", ObservedWrites.TABLE)
-            .replace("{writers}", String.valueOf(ObservedWrites.WRITERS));
+            """.replace("{records}", ObservedWrites.TABLE).replace("{writers}", String.valueOf(ObservedWrites.WRITERS));
 
     private H2Recording() {}
 

@@ -92,14 +92,17 @@ final class MySqlGuards implements GuardDialect {
                         table,
                         event,
                         BODY.replace("{refused}", comparison.refused(event))
-                                .replace("{action}", action(table, event, version).indent(8))))
+                                .replace(
+                                        "{action}",
+                                        action(table, event, version).indent(8))))
                 .toList();
     }
 
     private static String action(GuardedTable table, RowEvent event, GuardVersion version) {
         return version == GuardVersion.OBSERVING
                 ? MySqlRecording.block(literal(table.name().name()), event)
-                : "SIGNAL SQLSTATE '" + SQL_STATE + "' SET MESSAGE_TEXT = '" + literal(new GuardMessage(table).of(event)) + "';";
+                : "SIGNAL SQLSTATE '" + SQL_STATE + "' SET MESSAGE_TEXT = '"
+                        + literal(new GuardMessage(table).of(event)) + "';";
     }
 
     private static String quoted(String name) {

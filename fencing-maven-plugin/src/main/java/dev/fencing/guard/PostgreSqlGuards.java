@@ -115,8 +115,11 @@ final class PostgreSqlGuards implements GuardDialect {
     @Override
     public List<GuardTrigger> triggers(GuardedTable table, GuardVersion version) {
         return plan(table, version).stream()
-                .map(each ->
-                        new GuardTrigger(PREFIX + each.suffix(), each.event(), each.condition(), each.routine().body(table, version)))
+                .map(each -> new GuardTrigger(
+                        PREFIX + each.suffix(),
+                        each.event(),
+                        each.condition(),
+                        each.routine().body(table, version)))
                 .toList();
     }
 
@@ -181,7 +184,8 @@ final class PostgreSqlGuards implements GuardDialect {
                 .map(routine -> "\nCREATE OR REPLACE FUNCTION " + function(table, routine)
                         + "() RETURNS trigger LANGUAGE plpgsql"
                         + (routine.records(version)
-                                ? PostgreSqlRecording.attributes(table) + " AS " + codeLiteral(routine.body(table, version)) + ";\n"
+                                ? PostgreSqlRecording.attributes(table) + " AS "
+                                        + codeLiteral(routine.body(table, version)) + ";\n"
                                 : " AS $guard$\n" + routine.body(table, version) + "$guard$;\n"))
                 .collect(Collectors.joining());
     }

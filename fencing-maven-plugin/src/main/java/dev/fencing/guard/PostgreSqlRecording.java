@@ -58,10 +58,11 @@ final class PostgreSqlRecording {
                 .replace("{table}", table.name().name().replace("'", "''"));
     }
 
-    /** Returns the clauses of a function that contains {@link #block}. The timeout covers maintenance of the records. */
+    /**
+     * Returns the clauses of a function that contains {@link #block}. The timeout covers maintenance of the records.
+     */
     static String attributes(GuardedTable table) {
         return "\n    SECURITY DEFINER SET lock_timeout = '100ms' SET search_path "
-                + PostgreSqlGuards.schema(table).map(schema -> "= " + schema)
-                        .orElse("FROM CURRENT");
+                + PostgreSqlGuards.schema(table).map(schema -> "= " + schema).orElse("FROM CURRENT");
     }
 }

@@ -51,7 +51,15 @@ public record ScriptedGuard(
      */
     ScriptedGuard lost(Cause cause) {
         return new ScriptedGuard(
-                table, qualifier, name, definition, function, drop, replacedBy, lostBy.or(() -> Optional.of(cause)), disabledBy);
+                table,
+                qualifier,
+                name,
+                definition,
+                function,
+                drop,
+                replacedBy,
+                lostBy.or(() -> Optional.of(cause)),
+                disabledBy);
     }
 
     ScriptedGuard disabled(Optional<Cause> cause) {

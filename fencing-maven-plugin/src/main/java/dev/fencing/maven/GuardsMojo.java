@@ -38,7 +38,8 @@ final class GuardsMojo extends AbstractFencingMojo {
 
     @Override
     void run() {
-        GuardScript script = GuardRun.of(config(), dependencies(), MigrationOptions.mode(guardMode).orElse(GuardMode.ENFORCE));
+        GuardScript script = GuardRun.of(
+                config(), dependencies(), MigrationOptions.mode(guardMode).orElse(GuardMode.ENFORCE));
         Path install = output("fencing.guards", guards, "guards.sql");
         Path undo = Optional.ofNullable(guardsUndo)
                 .map(named -> output("fencing.guardsUndo", named, ""))

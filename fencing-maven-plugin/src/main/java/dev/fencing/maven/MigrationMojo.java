@@ -57,7 +57,10 @@ final class MigrationMojo extends AbstractFencingMojo {
     }
 
     private void write(List<BuildModule> modules) {
-        MigrationRun.of(modules, MigrationOptions.of(guardMode, guardTables, existingTables), LocalDateTime.now(ZoneOffset.UTC))
+        MigrationRun.of(
+                        modules,
+                        MigrationOptions.of(guardMode, guardTables, existingTables),
+                        LocalDateTime.now(ZoneOffset.UTC))
                 .print(getLog()::info, getLog()::warn);
     }
 

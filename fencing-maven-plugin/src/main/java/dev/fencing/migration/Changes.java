@@ -19,7 +19,13 @@ import java.util.stream.Stream;
  * @param altered the tables that get a column
  * @param summary a phrase for each change
  */
-public record Changes(String dialect, LeaseChanges lease, String tables, List<GuardedTable> altered, GuardChanges guards, List<String> summary) {
+public record Changes(
+        String dialect,
+        LeaseChanges lease,
+        String tables,
+        List<GuardedTable> altered,
+        GuardChanges guards,
+        List<String> summary) {
 
     /**
      * Compares the declarations with the result of the migrations.
@@ -28,7 +34,11 @@ public record Changes(String dialect, LeaseChanges lease, String tables, List<Gu
      * @param histories the alternative sequences of migrations; what one of them does counts as done
      */
     public static Changes of(
-            String dialect, List<GuardedTable> declared, ModeChoice modes, String leaseTable, List<List<Step>> histories) {
+            String dialect,
+            List<GuardedTable> declared,
+            ModeChoice modes,
+            String leaseTable,
+            List<List<Step>> histories) {
         GuardDialect generator = GuardDialect.named(dialect);
         List<List<Step>> own =
                 histories.stream().map(history -> Step.on(dialect, history)).toList();
@@ -59,8 +69,9 @@ public record Changes(String dialect, LeaseChanges lease, String tables, List<Gu
         List<GuardedTable> locked = Stream.concat(altered.stream(), guards.locked().stream())
                 .distinct()
                 .toList();
-        String guardScript =
-                guards.sql().isEmpty() ? "" : "\n" + generator().asScript(guards.sql()).stripLeading();
+        String guardScript = guards.sql().isEmpty()
+                ? ""
+                : "\n" + generator().asScript(guards.sql()).stripLeading();
         // The index comes last, because its lock stops renewals until the commit.
         return MigrationTarget.HEADER
                 + generator()

@@ -60,7 +60,9 @@ public record GuardChanges(
             transitions.add(transition);
             List<GuardedTable> spellings = spellings(table, states);
             // Earlier releases did not qualify a table in the usual schema, and their guards remain valid.
-            List<GuardedTable> released = table.isRelocated() ? List.of() : List.of(table.at(Optional.empty(), table.spelling().table()));
+            List<GuardedTable> released = table.isRelocated()
+                    ? List.of()
+                    : List.of(table.at(Optional.empty(), table.spelling().table()));
             if (has(states, spellings, dialect, mode) || has(states, released, dialect, mode)) {
                 continue;
             }
@@ -105,7 +107,8 @@ public record GuardChanges(
         return states.stream()
                 .filter(state -> !table.isRelocated()
                         || state.guards().stream()
-                                .anyMatch(guard -> guard.qualifier().isPresent() && table.name().matches(guard.table())))
+                                .anyMatch(guard -> guard.qualifier().isPresent()
+                                        && table.name().matches(guard.table())))
                 .flatMap(state -> state.mode(table.name()).stream())
                 .min(Comparator.naturalOrder());
     }
@@ -117,7 +120,8 @@ public record GuardChanges(
         }
         return states.stream()
                 .flatMap(state -> state.guards().stream())
-                .filter(guard -> table.name().matches(guard.table()) && guard.qualifier().isPresent())
+                .filter(guard ->
+                        table.name().matches(guard.table()) && guard.qualifier().isPresent())
                 .map(guard -> table.at(guard.qualifier(), table.spelling().table()))
                 .distinct()
                 .toList();

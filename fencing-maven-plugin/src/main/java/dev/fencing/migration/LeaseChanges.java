@@ -24,8 +24,8 @@ public record LeaseChanges(String table, String index, List<String> summary) {
                     index,
                     List.of("creates " + name));
         }
-        Pattern indexName =
-                Pattern.compile(LeaseTable.unquoted(LeaseTable.indexName(name)), Pattern.LITERAL | Pattern.CASE_INSENSITIVE);
+        Pattern indexName = Pattern.compile(
+                LeaseTable.unquoted(LeaseTable.indexName(name)), Pattern.LITERAL | Pattern.CASE_INSENSITIVE);
         boolean isIndexed = histories.stream()
                 .flatMap(List::stream)
                 .flatMap(step -> step.texts().stream())

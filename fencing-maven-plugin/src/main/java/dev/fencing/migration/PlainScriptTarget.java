@@ -76,8 +76,11 @@ public record PlainScriptTarget(Path path) implements MigrationTarget {
         return dialect.equals("h2")
                 ? "For H2, add classpath:" + script
                         + " to the end of spring.sql.init.data-locations. The guards would refuse seed data that is loaded after it."
-                : "Run " + script
-                        + " with " + (dialect.equals("postgresql") ? "psql --single-transaction -v ON_ERROR_STOP=1" : "the database's own client") + ", after any seed data. spring.sql.init cannot run it, and must not load data into guarded tables afterwards.";
+                : "Run " + script + " with "
+                        + (dialect.equals("postgresql")
+                                ? "psql --single-transaction -v ON_ERROR_STOP=1"
+                                : "the database's own client")
+                        + ", after any seed data. spring.sql.init cannot run it, and must not load data into guarded tables afterwards.";
     }
 
     private static boolean hasSchemaScript(Path resources) {

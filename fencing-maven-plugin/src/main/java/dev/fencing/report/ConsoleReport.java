@@ -179,6 +179,9 @@ public final class ConsoleReport {
                                 + Counted.of(
                                         unread, coverage.count(Coverage.Kind.DEFINITION) > 0 ? "definition" : "file")
                                 + ".")
-                + coverage.guards().summary().map(sentence -> " " + oneLine(sentence)).orElse("");
+                + coverage.guards()
+                        .summary()
+                        .map(sentence -> " " + oneLine(sentence))
+                        .orElse("");
     }
 }

@@ -118,7 +118,8 @@ public record Coverage(
     }
 
     public Coverage withNotes(List<String> replaced) {
-        return new Coverage(tables, withoutEpochColumn, counts, unreadable, opaque, replaced, inputs, overrides, guards);
+        return new Coverage(
+                tables, withoutEpochColumn, counts, unreadable, opaque, replaced, inputs, overrides, guards);
     }
 
     public Coverage withGuards(GuardStatus status) {

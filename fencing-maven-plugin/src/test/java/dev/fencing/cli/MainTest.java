@@ -287,7 +287,11 @@ final class MainTest {
         run(2, migration + "--dialect h2 --guard-mode audit");
         assertThat(errors).contains("--guard-mode is 'audit'");
 
-        assertThat(run(0, migration + "--guard-mode observe --class-path postgresql-42.7.7.jar --test-class-path h2-2.3.232.jar"))
+        assertThat(
+                        run(
+                                0,
+                                migration
+                                        + "--guard-mode observe --class-path postgresql-42.7.7.jar --test-class-path h2-2.3.232.jar"))
                 .contains("sql/postgresql/V2__fencing.sql", "sql/h2/V2__fencing.sql", "--guard-mode=enforce")
                 .doesNotContain("-Dfencing");
     }
@@ -296,7 +300,9 @@ final class MainTest {
     void verifyDatabaseNamesTheMissingDriverAndHidesThePassword() {
         run(2, "verify-database --tables inventory --url jdbc:none:db?password=hunter2");
 
-        assertThat(errors).contains("No JDBC driver accepts --url", "--class-path").doesNotContain("hunter2");
+        assertThat(errors)
+                .contains("No JDBC driver accepts --url", "--class-path")
+                .doesNotContain("hunter2");
     }
 
     private String run(int expectedExit, String arguments) {

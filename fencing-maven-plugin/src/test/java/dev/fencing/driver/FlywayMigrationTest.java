@@ -110,7 +110,9 @@ class FlywayMigrationTest extends MigratedProject {
         resource("db/dev/V900__sample.sql", "SELECT 1;");
 
         assertThat(written(migrate("postgresql"))).containsExactly("db/migration/V5__fencing.sql");
-        assertThat(read("db/migration/V5__fencing.sql")).doesNotContain("CREATE TABLE").contains("fencing_lease_held");
+        assertThat(read("db/migration/V5__fencing.sql"))
+                .doesNotContain("CREATE TABLE")
+                .contains("fencing_lease_held");
     }
 
     @Test
@@ -120,6 +122,14 @@ class FlywayMigrationTest extends MigratedProject {
         assertThat(migrate("postgresql").deployment())
                 .anyMatch(step -> step.contains("CREATE INDEX CONCURRENTLY IF NOT EXISTS fencing_lease_held"));
         assertSettled("postgresql");
+    }
+
+    @Test
+    void aTableThatIsDeclaredInKotlinIsNamedAsUnguarded() throws IOException {
+        resource("db/migration/V1__init.sql", CREATE);
+        write("src/main/java/Coupon.kt", "@FencedTable(\"coupon\") class Coupon");
+
+        assertThat(migrate("postgresql").steps()).anyMatch(step -> step.startsWith("src/main/java/Coupon.kt: "));
     }
 
     @Test

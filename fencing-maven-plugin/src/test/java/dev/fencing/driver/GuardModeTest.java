@@ -96,7 +96,8 @@ final class GuardModeTest extends MigratedProject {
         assertThatThrownBy(() -> run("h2", "audit", null))
                 .hasMessage("The option fencing.guardMode is 'audit': use observe or enforce.");
         assertThatThrownBy(() -> run("h2", null, "account")).hasMessageContaining("needs a mode");
-        assertThatThrownBy(() -> run("h2", "observe", "acount")).hasMessageContaining("'acount', which is not a declared");
+        assertThatThrownBy(() -> run("h2", "observe", "acount"))
+                .hasMessageContaining("'acount', which is not a declared");
     }
 
     private MigrationRun.Result run(String driver, @Nullable String mode, @Nullable String only) {
