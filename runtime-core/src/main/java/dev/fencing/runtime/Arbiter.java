@@ -1,10 +1,26 @@
 package dev.fencing.runtime;
 
+import dev.fencing.runtime.internal.claim.Acknowledger;
+import dev.fencing.runtime.internal.claim.ClaimState;
+import dev.fencing.runtime.internal.claim.Claimer;
+import dev.fencing.runtime.internal.events.Listeners;
+import dev.fencing.runtime.internal.fence.Fences;
+import dev.fencing.runtime.internal.jdbc.Deadline;
+import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.JobSchema;
+import dev.fencing.runtime.internal.jdbc.NetworkTimeout;
+import dev.fencing.runtime.internal.jdbc.OwnWork;
+import dev.fencing.runtime.internal.jdbc.RetryableFailure;
+import dev.fencing.runtime.internal.renewal.RenewalConnections;
+import dev.fencing.runtime.internal.store.ClaimRequest;
+import dev.fencing.runtime.internal.store.Epochs;
+import dev.fencing.runtime.internal.store.JobFilter;
+import dev.fencing.runtime.internal.store.JobStatements;
+import dev.fencing.runtime.internal.takeover.Takeover;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import javax.sql.DataSource;
@@ -38,33 +54,26 @@ public final class Arbiter {
 
     private final DataSource dataSource;
     private final JobTable jobs;
-    private final Epochs epochs;
     private final Dialect dialect;
+    private final Epochs epochs;
     private final JobStatements statements;
     private final FencingListener listener;
-    private final Acknowledger acknowledger;
-    private final JobFilter filter;
-    private final ClaimScanCursor cursor;
     private final Takeover takeover;
+    private final Acknowledger acknowledger;
+    private final Claimer claimer;
+    private final Fences fences;
 
-    private Arbiter(
-            DataSource dataSource,
-            Epochs epochs,
-            Dialect dialect,
-            FencingListener listener,
-            JobFilter filter,
-            ClaimScanCursor cursor,
-            Takeover takeover) {
+    private Arbiter(DataSource dataSource, JobTable jobs, Dialect dialect, Epochs epochs, FencingListener listener, Takeover takeover, JobFilter filter) {
         this.dataSource = dataSource;
-        this.jobs = epochs.jobs();
-        this.epochs = epochs;
+        this.jobs = jobs;
         this.dialect = dialect;
+        this.epochs = epochs;
         this.statements = new JobStatements(dialect, epochs);
         this.listener = listener;
-        this.acknowledger = new Acknowledger(dataSource, dialect, statements, listener);
-        this.filter = filter;
-        this.cursor = cursor;
         this.takeover = takeover;
+        this.acknowledger = new Acknowledger(dataSource, dialect, epochs.jobs(), statements, listener);
+        this.claimer = new Claimer(dataSource, dialect, epochs, takeover, acknowledger, listener, Claimer.Queue.of(filter));
+        this.fences = new Fences(dialect, epochs, acknowledger, takeover);
     }
 
     /**
@@ -74,19 +83,12 @@ public final class Arbiter {
      * @throws UnsupportedDatabaseException if the database is not supported
      */
     public static Arbiter of(DataSource dataSource, JobTable jobs) throws SQLException {
-        Objects.requireNonNull(jobs);
-        return Jdbc.inOwnStatement(dataSource, connection -> {
-            Dialect dialect = Dialect.of(connection).forTable(connection, jobs);
+        JobSchema schema = jobs.schema();
+        return OwnWork.inOwnStatement(dataSource, connection -> {
+            Dialect dialect = Dialect.of(connection).forTable(connection, schema);
             FencingListener listener = Listeners.flightRecorder();
-            Takeover takeover = new Takeover(dataSource, jobs, dialect, listener, true);
-            return new Arbiter(
-                    dataSource,
-                    Epochs.in(connection, jobs),
-                    dialect,
-                    listener,
-                    JobFilter.NONE,
-                    new ClaimScanCursor(),
-                    takeover);
+            Takeover takeover = new Takeover(dataSource, schema, dialect, listener, true);
+            return new Arbiter(dataSource, jobs, dialect, Epochs.in(connection, schema), listener, takeover, JobFilter.NONE);
         });
     }
 
@@ -105,8 +107,8 @@ public final class Arbiter {
     }
 
     private Arbiter with(FencingListener newListener, boolean endsSessions) {
-        Takeover newTakeover = new Takeover(dataSource, jobs, dialect, newListener, endsSessions);
-        return new Arbiter(dataSource, epochs, dialect, newListener, filter, new ClaimScanCursor(), newTakeover);
+        Takeover newTakeover = new Takeover(dataSource, schema(), dialect, newListener, endsSessions);
+        return new Arbiter(dataSource, jobs, dialect, epochs, newListener, newTakeover, claimer.queue().filter());
     }
 
     /**
@@ -118,21 +120,8 @@ public final class Arbiter {
      * @throws IllegalArgumentException if the column is not a plain identifier, or no value is given
      */
     public Arbiter withFilter(String column, Object... values) {
-        return new Arbiter(
-                dataSource,
-                epochs,
-                dialect,
-                listener,
-                filter.and(column, List.of(values)),
-                new ClaimScanCursor(),
-                takeover);
-    }
-
-    Arbiter withFilterOf(Claim claim) {
-        Arbiter source = claim.source().orElse(this);
-        return source.filter.equals(filter)
-                ? this
-                : new Arbiter(dataSource, epochs, dialect, listener, source.filter, source.cursor, takeover);
+        JobFilter filter = claimer.queue().filter().and(column, List.of(values));
+        return new Arbiter(dataSource, jobs, dialect, epochs, listener, takeover, filter);
     }
 
     /** Returns the job table. */
@@ -149,7 +138,7 @@ public final class Arbiter {
      * @return the claim, or empty if the job is held, locked, finished, not yet due or missing
      */
     public Optional<Claim> claim(JobId job, String worker, Duration lease) throws SQLException {
-        return claimer().claimOne(ClaimRequest.ofJob(job, worker, micros(lease), Optional.empty()), lease);
+        return claimer.claimOne(ClaimRequest.ofJob(job, worker, ClaimRequest.micros(lease), Optional.empty()), lease).map(Claim::new);
     }
 
     /**
@@ -166,7 +155,7 @@ public final class Arbiter {
         if (limit < 1) {
             throw new IllegalArgumentException("The claim limit must be at least 1, not " + limit + ".");
         }
-        return claimer().claimDue(limit, worker, lease);
+        return claimer.claimDue(limit, worker, lease).stream().map(Claim::new).toList();
     }
 
     /**
@@ -180,8 +169,7 @@ public final class Arbiter {
      * @throws FencedOutException if the claim was lost; no job is claimed in that case
      */
     public Optional<Claim> completeAndClaimNext(FencingToken done, String worker, Duration lease) throws SQLException {
-        epochs.requireOwn(done);
-        return claimer().completeAndClaimNext(done, worker, lease);
+        return claimer.completeAndClaimNext(done, worker, lease).map(Claim::new);
     }
 
     /**
@@ -191,17 +179,17 @@ public final class Arbiter {
      * @throws IllegalStateException during a fenced transaction above READ COMMITTED that a renewal would fail
      */
     public Acknowledgement renew(FencingToken token, Duration lease) throws SQLException {
-        if (token.state().snapshotTransactions().get() > 0) {
+        if (ClaimState.of(token).snapshotTransactions().get() > 0) {
             throw new IllegalStateException("A renewal would fail the open fenced transaction, which runs above READ"
                     + " COMMITTED. Renew before the transaction, or run the job with a LeaseKeeper.");
         }
-        long micros = micros(lease);
+        long micros = ClaimRequest.micros(lease);
         int seconds = NetworkTimeout.seconds(lease);
         Deadline expiry = Deadline.after(lease);
         Acknowledgement answer = new RenewalConnections.Dedicated(dataSource)
                 .use(lease, seconds, connection -> statements.renew(connection, token, micros, seconds));
         if (answer.isAccepted()) {
-            token.state().leased(lease, expiry);
+            ClaimState.of(token).leased(lease, expiry);
             listener.renewed(token);
         } else {
             listener.refused(answer);
@@ -279,14 +267,7 @@ public final class Arbiter {
      * @throws IllegalStateException if the connection is in auto-commit mode
      */
     public Acknowledgement confirm(Connection connection, FencingToken token) throws SQLException {
-        Jdbc.requireTransaction(connection);
-        try {
-            Acknowledgement answer = statements.confirm(connection, token);
-            renewIfBlocked(connection, token);
-            return acknowledger.report(answer);
-        } catch (SQLException e) {
-            throw RetryableFailure.of(e);
-        }
+        return acknowledger.confirm(connection, token);
     }
 
     /**
@@ -298,19 +279,7 @@ public final class Arbiter {
     @CanIgnoreReturnValue
     public <T extends @Nullable Object, X extends Exception> T inTransaction(
             DataSource pool, FencingToken token, FencedTransaction.Work<T, X> work) throws SQLException, X {
-        return FencedTransaction.run(
-                new TransactionFence(this, token, Optional.empty()), pool, OptionalInt.empty(), work);
-    }
-
-    /**
-     * Renews the lease in the caller's transaction if the last background renewal found the job's row locked, as it is
-     * by this transaction. Otherwise the lease could already have expired when the commit frees the row.
-     */
-    void renewIfBlocked(Connection connection, FencingToken token) throws SQLException {
-        Optional<Duration> lease = token.state().blockedRenewal();
-        if (lease.isPresent()) {
-            statements.renewUnlessLocked(connection, token, micros(lease.get()), 0);
-        }
+        return Fences.<T, X>run(fences.newFence(token, Optional.empty()), pool, OptionalInt.empty(), FencedTransaction.asBody(work));
     }
 
     /**
@@ -329,7 +298,7 @@ public final class Arbiter {
 
     /** Creates the job's row if necessary, and claims the job if it is free. */
     Optional<Claim> claimOrCreate(JobId job, String worker, Duration lease) throws SQLException {
-        Jdbc.inOwnStatement(dataSource, connection -> {
+        OwnWork.inOwnStatement(dataSource, connection -> {
             // Read first: inserting an existing job would wait for a paused worker that has locked its row.
             if (statements.status(connection, job).isEmpty()) {
                 statements.enqueueIfAbsent(connection, job);
@@ -341,15 +310,29 @@ public final class Arbiter {
 
     /** Returns a job's status, or empty if it has no row. */
     Optional<String> status(JobId job) throws SQLException {
-        return Jdbc.inOwnStatement(dataSource, connection -> statements.status(connection, job));
+        return OwnWork.inOwnStatement(dataSource, connection -> statements.status(connection, job));
     }
+
+    // The other public classes get their internal parts from the following methods. Internal classes never see an arbiter.
 
     Claimer claimer() {
-        return new Claimer(this, epochs, acknowledger, filter, cursor);
+        return claimer;
     }
 
-    void requireOwn(FencingToken token) {
-        epochs.requireOwn(token);
+    Acknowledger acknowledger() {
+        return acknowledger;
+    }
+
+    Fences fences() {
+        return fences;
+    }
+
+    Epochs epochs() {
+        return epochs;
+    }
+
+    JobSchema schema() {
+        return epochs.jobs();
     }
 
     DataSource dataSource() {
@@ -370,13 +353,6 @@ public final class Arbiter {
 
     JobStatements statements() {
         return statements;
-    }
-
-    static long micros(Duration lease) {
-        if (lease.compareTo(Duration.ofMillis(1)) < 0) {
-            throw new IllegalArgumentException("The lease must be at least 1 ms, not " + lease + ".");
-        }
-        return lease.toNanos() / 1000;
     }
 
     private static long delayMicros(Duration delay) {

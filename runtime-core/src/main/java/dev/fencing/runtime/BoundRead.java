@@ -1,5 +1,13 @@
 package dev.fencing.runtime;
 
+import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.jdbc.OwnWork;
+import dev.fencing.runtime.internal.jdbc.RetryableFailure;
+import dev.fencing.runtime.internal.rows.Bindings;
+import dev.fencing.runtime.internal.rows.NamedSql;
+import dev.fencing.runtime.internal.rows.TargetRows;
+import dev.fencing.runtime.internal.rows.WriteHooks;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -15,13 +23,13 @@ import org.jspecify.annotations.Nullable;
 @CheckReturnValue
 public final class BoundRead {
 
-    private final FencedRows rows;
+    private final TargetRows rows;
     private final NamedSql query;
     private final Optional<NamedSql> stamp;
     private final Bindings bindings;
     private final WriteHooks hooks;
 
-    BoundRead(FencedRows rows, NamedSql query, Optional<NamedSql> stamp, Bindings bindings, WriteHooks hooks) {
+    BoundRead(TargetRows rows, NamedSql query, Optional<NamedSql> stamp, Bindings bindings, WriteHooks hooks) {
         this.rows = rows;
         this.query = query;
         this.stamp = stamp;
@@ -83,7 +91,7 @@ public final class BoundRead {
             throw new IllegalStateException(
                     "The lock would end before the write. Pass the Connection of the writing transaction, or use FencedRead.stamping.");
         }
-        return Jdbc.inOwnTransaction(dataSource, work);
+        return OwnWork.inOwnTransaction(dataSource, work);
     }
 
     private <T> List<T> read(Connection connection, Dialect dialect, RowMapper<T> mapper) throws SQLException {

@@ -1,5 +1,13 @@
 package dev.fencing.runtime;
 
+import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.jdbc.OwnWork;
+import dev.fencing.runtime.internal.jdbc.RetryableFailure;
+import dev.fencing.runtime.internal.rows.Bindings;
+import dev.fencing.runtime.internal.rows.UpdateCountInterpreter;
+import dev.fencing.runtime.internal.rows.Write;
+import dev.fencing.runtime.internal.rows.WriteHooks;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
@@ -12,15 +20,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BoundStatement {
 
-    private final FencedStatement statement;
+    private final Write statement;
     private final Bindings bindings;
     private final WriteHooks hooks;
     private long expected = 1;
     private boolean isExpectationSet;
 
-    BoundStatement(FencedStatement statement, FencingToken token, WriteHooks hooks) {
+    BoundStatement(Write statement, FencingToken token, WriteHooks hooks) {
         this.statement = statement;
-        this.bindings = new Bindings(statement, token);
+        this.bindings = new Bindings(statement.sql(), statement.parameters(), token);
         this.hooks = hooks;
     }
 
@@ -45,7 +53,7 @@ public final class BoundStatement {
      */
     @CheckReturnValue
     public BoundStatement expect(long rows) {
-        if (rows < 1 || statement.kind() != FencedStatement.Kind.BULK) {
+        if (rows < 1 || statement.kind() != Write.Kind.BULK) {
             throw new IllegalArgumentException("expect(n) requires a bulk statement and n of at least 1.");
         }
         expected = rows;
@@ -83,19 +91,19 @@ public final class BoundStatement {
     /** As {@link #execute(Connection)}, in a transaction of its own, rolled back unless the write was applied. */
     @CheckReturnValue
     public WriteOutcome execute(DataSource dataSource) throws SQLException {
-        return Jdbc.inOwnTransaction(dataSource, this::execute, WriteOutcome::isApplied);
+        return OwnWork.inOwnTransaction(dataSource, this::execute, WriteOutcome::isApplied);
     }
 
     private WriteOutcome run(Connection connection) throws SQLException {
         Dialect dialect = Dialect.of(connection);
         UpdateCountInterpreter interpreter =
                 new UpdateCountInterpreter(connection, dialect, statement, bindings, expected);
-        return statement.kind() == FencedStatement.Kind.ASSERTION ? interpreter.checkAssertion() : interpreter.run();
+        return statement.kind() == Write.Kind.ASSERTION ? interpreter.checkAssertion() : interpreter.run();
     }
 
     private void requireComplete() {
         bindings.requireAll();
-        if (statement.kind() == FencedStatement.Kind.BULK && !isExpectationSet) {
+        if (statement.kind() == Write.Kind.BULK && !isExpectationSet) {
             throw new IllegalStateException("A bulk write needs an expected row count. Call expect(n).");
         }
     }

@@ -1,7 +1,8 @@
 package dev.fencing.runtime;
 
+import dev.fencing.runtime.internal.claim.ClaimState;
+import dev.fencing.runtime.internal.claim.Lease;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -13,51 +14,35 @@ import java.util.concurrent.atomic.AtomicBoolean;
 @CheckReturnValue
 public final class Claim {
 
-    private final FencingToken token;
-    private final Duration lease;
-    private final Deadline deadline;
-    private final Optional<Arbiter> source;
+    private final Lease lease;
     private final AtomicBoolean begun = new AtomicBoolean();
 
-    Claim(FencingToken token, Duration lease, Deadline deadline) {
-        this(token, lease, deadline, Optional.empty());
-    }
-
-    Claim(FencingToken token, Duration lease, Deadline deadline, Optional<Arbiter> source) {
-        this.source = source;
-        this.token = token;
+    Claim(Lease lease) {
         this.lease = lease;
-        this.deadline = deadline;
-        token.state().leased(lease, deadline);
     }
 
     /** Returns the token for writes under this claim. */
     public FencingToken token() {
-        return token;
+        return lease.token();
     }
 
     /** Returns the id of the claimed job. */
     public JobId jobId() {
-        return token.jobId();
+        return token().jobId();
     }
 
     /** Returns the duration of the lease. */
     public Duration lease() {
-        return lease;
+        return lease.length();
     }
 
     /** Returns the time left on the original lease, ignoring renewals. Negative after it expires. */
     public Duration remaining() {
-        return deadline.remaining();
+        return lease.deadline().remaining();
     }
 
-    Deadline deadline() {
-        return deadline;
-    }
-
-    /** The arbiter that issued this claim. {@link Execution#completeAndClaimNext} uses its job filter. */
-    Optional<Arbiter> source() {
-        return source;
+    Lease issued() {
+        return lease;
     }
 
     /**
@@ -66,15 +51,15 @@ public final class Claim {
      */
     void begin() {
         if (!begun.compareAndSet(false, true)) {
-            throw new IllegalStateException(token + " has already been executed. A retry needs a new claim.");
+            throw new IllegalStateException(token() + " has already been executed. A retry needs a new claim.");
         }
-        token.state().set(ClaimState.Step.RUNNING);
+        ClaimState.of(token()).set(ClaimState.Step.RUNNING);
     }
 
     @Override
     public String toString() {
         long left = remaining().toMillis();
-        return token + ", its lease of " + lease.toMillis() + " ms "
+        return token() + ", its lease of " + lease().toMillis() + " ms "
                 + (left < 0 ? "ran out " + -left + " ms ago" : "has " + left + " ms left");
     }
 }

@@ -1,5 +1,7 @@
 package dev.fencing.runtime;
 
+import dev.fencing.runtime.internal.fence.RunningJob;
+import dev.fencing.runtime.internal.fence.ThreadScope;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -14,7 +16,7 @@ public final class CurrentJob {
 
     /** Returns the execution whose claim fences this thread's commits, or empty if there is none. */
     public static Optional<Execution> execution() {
-        return WriteScope.currentJob().map(RunningJob::execution);
+        return ThreadScope.currentJob().map(job -> (Execution) job.execution());
     }
 
     /**
@@ -29,12 +31,12 @@ public final class CurrentJob {
     @CheckReturnValue
     public static Runnable carry(Runnable task) {
         Objects.requireNonNull(task);
-        Optional<RunningJob> job = WriteScope.currentJob();
+        Optional<RunningJob> job = ThreadScope.currentJob();
         if (job.isEmpty()) {
             return task;
         }
         return () -> {
-            WriteScope scope = WriteScope.inJob(job.get());
+            ThreadScope scope = ThreadScope.inJob(job.get());
             try (scope) {
                 task.run();
             }
@@ -45,12 +47,12 @@ public final class CurrentJob {
     @CheckReturnValue
     public static <T extends @Nullable Object> Callable<T> carry(Callable<T> task) {
         Objects.requireNonNull(task);
-        Optional<RunningJob> job = WriteScope.currentJob();
+        Optional<RunningJob> job = ThreadScope.currentJob();
         if (job.isEmpty()) {
             return task;
         }
         return () -> {
-            WriteScope scope = WriteScope.inJob(job.get());
+            ThreadScope scope = ThreadScope.inJob(job.get());
             try (scope) {
                 return task.call();
             }
@@ -65,7 +67,7 @@ public final class CurrentJob {
     public static void runUnfenced(Runnable task) {
         // A lost lease interrupts the thread, and pools lend no connection to an interrupted thread.
         boolean wasInterrupted = Thread.interrupted();
-        WriteScope scope = WriteScope.unfenced();
+        ThreadScope scope = ThreadScope.unfenced();
         try (scope) {
             task.run();
         } finally {

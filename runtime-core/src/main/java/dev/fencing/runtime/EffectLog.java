@@ -1,5 +1,8 @@
 package dev.fencing.runtime;
 
+import dev.fencing.runtime.internal.jdbc.Identifier;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.jdbc.RetryableFailure;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -64,7 +67,7 @@ public final class EffectLog {
     private boolean insert(Connection connection, FencingToken token, String step) throws SQLException {
         Object job = arbiter.dialect().bindable(token.jobId().value());
         try {
-            boolean isNew = Jdbc.insertIfAbsent(connection, arbiter.dialect(), insert, job, step, token.epoch());
+            boolean isNew = arbiter.dialect().insertIfAbsent(connection, insert, job, step, token.epoch());
             if (!isNew) {
                 requireSame(connection, job, step);
             }
@@ -110,7 +113,7 @@ public final class EffectLog {
     public void once(Connection connection, FencingToken token, String step, Effect effect) throws SQLException {
         if (record(connection, token, step)) {
             effect.run();
-            arbiter.renewIfBlocked(connection, token);
+            arbiter.acknowledger().renewIfBlocked(connection, token);
         }
     }
 
@@ -118,7 +121,7 @@ public final class EffectLog {
     public void once(Connection connection, Execution execution, String step, Effect effect) throws SQLException {
         if (record(connection, execution, step)) {
             effect.run();
-            arbiter.renewIfBlocked(connection, execution.token());
+            arbiter.acknowledger().renewIfBlocked(connection, execution.token());
         }
     }
 

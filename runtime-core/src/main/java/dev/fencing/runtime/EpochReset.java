@@ -1,5 +1,10 @@
 package dev.fencing.runtime;
 
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.jdbc.JobSchema;
+import dev.fencing.runtime.internal.jdbc.OwnWork;
+import dev.fencing.runtime.internal.rows.NamedSql;
+import dev.fencing.runtime.internal.store.Claims;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -73,8 +78,8 @@ public final class EpochReset {
      * @throws IllegalArgumentException if the condition has a parameter other than {@code :job}
      */
     public EpochReset rows(FencedRows added) {
-        for (String name : added.lockingRead().names()) {
-            if (!name.equals(FencedStatement.JOB)) {
+        for (String name : added.target().lockingRead().names()) {
+            if (!name.equals(NamedSql.JOB)) {
                 throw new IllegalArgumentException("The only parameter allowed in a reset is :job: " + added);
             }
         }
@@ -91,12 +96,12 @@ public final class EpochReset {
      * @throws IllegalStateException if a stored epoch is too large to add the gap
      */
     public long run(JobId job) throws SQLException {
-        JobTable jobs = arbiter.jobs();
+        JobSchema jobs = arbiter.schema();
         if (jobs.sharedCounter().isPresent()) {
             throw new IllegalArgumentException("The jobs in " + jobs + " share a counter. Use runShared().");
         }
         Object id = arbiter.dialect().bindable(job.value());
-        return Jdbc.inOwnTransaction(arbiter.dataSource(), connection -> {
+        return OwnWork.inOwnTransaction(arbiter.dataSource(), connection -> {
             long counter = newest(connection, NamedSql.parse(jobs.sql(LOCK_JOB).replace("?", ":job")), Optional.of(id))
                     .orElseThrow(() -> new IllegalArgumentException("There is no job " + job + " in " + jobs + "."));
             long target = addGap(Math.max(counter, newestStored(connection, Optional.of(id))));
@@ -114,17 +119,17 @@ public final class EpochReset {
      * @throws IllegalStateException if a stored epoch is too large to add the gap
      */
     public long runShared() throws SQLException {
-        JobTable jobs = arbiter.jobs();
+        JobSchema jobs = arbiter.schema();
         if (jobs.sharedCounter().isEmpty()) {
             throw new IllegalArgumentException("The jobs in " + jobs + " have per-job counters. Use run(job).");
         }
-        return Jdbc.inOwnTransaction(arbiter.dataSource(), connection -> {
-            long counter = arbiter.dialect().moveSharedCounter(connection, jobs, 1);
+        return OwnWork.inOwnTransaction(arbiter.dataSource(), connection -> {
+            long counter = Claims.of(arbiter.dialect()).moveSharedCounter(connection, jobs, 1);
             long claimed = newest(connection, NamedSql.parse(jobs.sql(NEWEST_JOB)), Optional.empty())
                     .orElse(0L);
             long stored = newestStored(connection, Optional.empty());
             long target = addGap(Math.max(counter, Math.max(claimed, stored)));
-            arbiter.dialect().moveSharedCounter(connection, jobs, target);
+            Claims.of(arbiter.dialect()).moveSharedCounter(connection, jobs, target);
             Jdbc.update(connection, jobs.sql(MOVE_HELD_JOBS), target);
             moveRows(connection, Optional.empty(), target);
             return target;
@@ -139,26 +144,17 @@ public final class EpochReset {
      * @return the new epoch; the next claim of any existing job gets a greater one
      */
     public long runAll() throws SQLException {
-        JobTable jobs = arbiter.jobs();
+        JobSchema jobs = arbiter.schema();
         if (jobs.sharedCounter().isPresent()) {
             return runShared();
         }
-        return Jdbc.inOwnTransaction(arbiter.dataSource(), connection -> {
+        return OwnWork.inOwnTransaction(arbiter.dataSource(), connection -> {
             long claimed = newest(connection, NamedSql.parse(jobs.sql(NEWEST_JOB)), Optional.empty())
                     .orElse(0L);
             long target = addGap(Math.max(claimed, newestStored(connection, Optional.empty())));
             Jdbc.update(connection, jobs.sql(MOVE_JOBS + " WHERE {epoch} < ?"), target, target);
             return target;
         });
-    }
-
-    /** Returns the error for a shared counter that has issued an epoch no greater than the job's previous one. */
-    static SQLException counterIsBehind(JobTable jobs, SQLException cause) {
-        String counter = jobs.sharedCounter().orElse("of " + jobs);
-        return new SQLException(
-                "The shared counter " + counter + " has fallen behind the epochs of " + jobs
-                        + ". Reset it with EpochReset. A sequence must have CACHE 1.",
-                cause);
     }
 
     private long addGap(long epoch) {
@@ -173,7 +169,7 @@ public final class EpochReset {
         long newest = 0;
         for (FencedRows moved : rows) {
             newest = Math.max(
-                    newest, newest(connection, moved.lockingRead(), job).orElse(0L));
+                    newest, newest(connection, moved.target().lockingRead(), job).orElse(0L));
         }
         return newest;
     }
@@ -196,7 +192,7 @@ public final class EpochReset {
 
     private void moveRows(Connection connection, Optional<Object> job, long target) throws SQLException {
         for (FencedRows moved : rows) {
-            NamedSql update = moved.moveForward();
+            NamedSql update = moved.target().moveForward();
             try (PreparedStatement statement = connection.prepareStatement(update.text())) {
                 bind(statement, update, job, Optional.of(target));
                 statement.executeUpdate();
@@ -208,7 +204,7 @@ public final class EpochReset {
             throws SQLException {
         int index = 1;
         for (String name : sql.names()) {
-            Optional<?> value = name.equals(FencedStatement.EPOCH) ? epoch : job;
+            Optional<?> value = name.equals(NamedSql.EPOCH) ? epoch : job;
             statement.setObject(
                     index++,
                     value.orElseThrow(() ->

@@ -1,5 +1,12 @@
 package dev.fencing.runtime;
 
+import dev.fencing.runtime.internal.claim.Cancellation;
+import dev.fencing.runtime.internal.claim.ClaimState;
+import dev.fencing.runtime.internal.fence.Fences;
+import dev.fencing.runtime.internal.fence.RunningJob;
+import dev.fencing.runtime.internal.jdbc.OwnWork;
+import dev.fencing.runtime.internal.renewal.KeptClaim;
+import dev.fencing.runtime.internal.rows.WriteHooks;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -29,14 +36,14 @@ public final class Execution {
 
     private final Arbiter arbiter;
     private final Claim claim;
-    private final Renewal renewal;
+    private final KeptClaim kept;
     private final Cancellation cancellation;
 
-    Execution(Arbiter arbiter, Claim claim, Renewal renewal, Cancellation cancellation) {
+    Execution(Arbiter arbiter, Claim claim, KeptClaim kept) {
         this.arbiter = arbiter;
         this.claim = claim;
-        this.renewal = renewal;
-        this.cancellation = cancellation;
+        this.kept = kept;
+        this.cancellation = kept.cancellation();
     }
 
     /** Returns the token for this execution's writes. */
@@ -46,7 +53,7 @@ public final class Execution {
 
     /** Returns the time left on the lease, including renewals, by the local monotonic clock. */
     public Duration remaining() {
-        return renewal.deadline().remaining();
+        return kept.renewal().deadline().remaining();
     }
 
     /**
@@ -54,7 +61,7 @@ public final class Execution {
      * after a process pause, this first attempts a renewal.
      */
     public boolean isCancelled() {
-        renewal.verifyIfLapsed();
+        kept.renewal().verifyIfLapsed();
         return cancellation.reason().isPresent();
     }
 
@@ -73,8 +80,7 @@ public final class Execution {
      * @throws ExecutionCancelledException if {@link #isCancelled()}
      */
     public void throwIfCancelled() {
-        renewal.verifyIfLapsed();
-        cancellation.throwIfCancelled();
+        kept.throwIfCancelled();
     }
 
     /**
@@ -98,7 +104,7 @@ public final class Execution {
      */
     public <T extends @Nullable Object, X extends Exception> T inTransaction(
             DataSource dataSource, FencedTransaction.Work<T, X> work) throws SQLException, X {
-        return FencedTransaction.run(newFence(), dataSource, OptionalInt.empty(), work);
+        return Fences.<T, X>run(newRunningJob().newFence(), dataSource, OptionalInt.empty(), FencedTransaction.asBody(work));
     }
 
     /**
@@ -113,7 +119,7 @@ public final class Execution {
             throw new IllegalArgumentException(
                     isolation + " is not an isolation level. Pass one such as Connection.TRANSACTION_SERIALIZABLE.");
         }
-        return FencedTransaction.run(newFence(), dataSource, OptionalInt.of(isolation), work);
+        return Fences.<T, X>run(newRunningJob().newFence(), dataSource, OptionalInt.of(isolation), FencedTransaction.asBody(work));
     }
 
     /**
@@ -123,8 +129,7 @@ public final class Execution {
      */
     @CheckReturnValue
     public TransactionFence newFence() {
-        throwIfCancelled();
-        return new TransactionFence(arbiter, token(), Optional.of(this));
+        return new TransactionFence(newRunningJob().newFence());
     }
 
     /**
@@ -140,27 +145,14 @@ public final class Execution {
             Connection connection, FencedTransaction.Work<T, X> work) throws SQLException, X {
         throwIfCancelled();
         try {
-            return FencedTransaction.join(arbiter, connection, token(), unlessCancelled(work));
+            return arbiter.fences().<T, X>join(connection, token(), body -> {
+                T result = FencedTransaction.asBody(work).run(body);
+                cancellation.throwIfCancelled();
+                return result;
+            });
         } catch (FencedOutException refused) {
-            throw cancelIfOwn(refused);
+            throw kept.cancelIfOwn(refused);
         }
-    }
-
-    <T extends @Nullable Object, X extends Exception> FencedTransaction.Work<T, X> unlessCancelled(
-            FencedTransaction.Work<T, X> work) {
-        return transaction -> {
-            T result = work.run(transaction);
-            cancellation.throwIfCancelled();
-            return result;
-        };
-    }
-
-    FencedOutException cancelIfOwn(FencedOutException refused) {
-        if (token().equals(refused.token())) {
-            cancellation.cancel(refused);
-            cancellation.throwIfCancelled();
-        }
-        return refused;
     }
 
     /** As {@link #inTransaction}, for work without a result. */
@@ -225,7 +217,7 @@ public final class Execution {
         throwIfCancelled();
         Optional<Claim> next = Optional.empty();
         try {
-            next = arbiter.withFilterOf(claim).completeAndClaimNext(token(), worker, lease);
+            next = arbiter.claimer().after(claim.issued()).completeAndClaimNext(token(), worker, lease).map(Claim::new);
         } catch (FencedOutException refused) {
             cancellation.cancel(refused);
         }
@@ -295,8 +287,8 @@ public final class Execution {
         cancelUnlessAccepted(arbiter.release(token()));
     }
 
-    Arbiter arbiter() {
-        return arbiter;
+    RunningJob newRunningJob() {
+        return new RunningJob(arbiter.fences(), kept, this);
     }
 
     /**
@@ -304,15 +296,15 @@ public final class Execution {
      * lock or a unique key before its claim check, and must not retry because of that.
      */
     void cancelIfSuperseded(Exception failure) {
-        if (cancellation.reason().isPresent() || token().state().phase() != ClaimState.Step.RUNNING) {
+        if (cancellation.reason().isPresent() || ClaimState.of(token()).phase() != ClaimState.Step.RUNNING) {
             return;
         }
         try {
-            Acknowledgement state = Jdbc.inOwnStatement(
+            Acknowledgement state = OwnWork.inOwnStatement(
                     arbiter.dataSource(), connection -> arbiter.statements().read(connection, token()));
             if (!state.isAccepted()) {
                 arbiter.listener().refused(state);
-                cancellation.cancel(FencedOutException.by(state));
+                cancellation.cancel(InternalAccess.fencedOut(state));
             }
         } catch (SQLException | RuntimeException e) {
             failure.addSuppressed(e);
@@ -337,7 +329,7 @@ public final class Execution {
 
     private void cancelUnlessAccepted(Acknowledgement answer) {
         if (!answer.isAccepted()) {
-            cancellation.cancel(FencedOutException.by(answer));
+            cancellation.cancel(InternalAccess.fencedOut(answer));
         }
         cancellation.throwIfCancelled();
     }

@@ -1,5 +1,14 @@
 package dev.fencing.runtime;
 
+import dev.fencing.runtime.internal.jdbc.BatchCounts;
+import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.jdbc.OwnWork;
+import dev.fencing.runtime.internal.jdbc.RetryableFailure;
+import dev.fencing.runtime.internal.rows.Bindings;
+import dev.fencing.runtime.internal.rows.UpdateCountInterpreter;
+import dev.fencing.runtime.internal.rows.Write;
+import dev.fencing.runtime.internal.rows.WriteHooks;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -12,13 +21,13 @@ import org.jspecify.annotations.Nullable;
 /** A JDBC batch of one fenced statement, with an outcome for each entry. Not thread-safe. */
 public final class FencedBatch {
 
-    private final FencedStatement statement;
+    private final Write statement;
     private final FencingToken token;
     private final WriteHooks hooks;
     private final List<Bindings> entries = new ArrayList<>();
 
-    FencedBatch(FencedStatement statement, FencingToken token, WriteHooks hooks) {
-        if (statement.kind() == FencedStatement.Kind.BULK || statement.kind() == FencedStatement.Kind.ASSERTION) {
+    FencedBatch(Write statement, FencingToken token, WriteHooks hooks) {
+        if (statement.kind() == Write.Kind.BULK || statement.kind() == Write.Kind.ASSERTION) {
             throw new IllegalArgumentException("Only single-row writes can be batched: " + statement);
         }
         this.statement = statement;
@@ -34,7 +43,7 @@ public final class FencedBatch {
      * @throws IllegalStateException if a parameter is missing
      */
     public FencedBatch add(Map<String, ? extends @Nullable Object> parameters) {
-        Bindings run = new Bindings(statement, token);
+        Bindings run = new Bindings(statement.sql(), statement.parameters(), token);
         parameters.forEach(run::set);
         run.requireAll();
         entries.add(run);
@@ -70,7 +79,7 @@ public final class FencedBatch {
     /** As {@link #execute(Connection)}, in its own transaction, which commits only if every entry is applied. */
     @CheckReturnValue
     public List<WriteOutcome> execute(DataSource dataSource) throws SQLException {
-        return Jdbc.inOwnTransaction(
+        return OwnWork.inOwnTransaction(
                 dataSource, this::execute, outcomes -> outcomes.stream().allMatch(WriteOutcome::isApplied));
     }
 

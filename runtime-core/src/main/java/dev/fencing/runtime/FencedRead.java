@@ -1,5 +1,9 @@
 package dev.fencing.runtime;
 
+import dev.fencing.runtime.internal.rows.Bindings;
+import dev.fencing.runtime.internal.rows.NamedSql;
+import dev.fencing.runtime.internal.rows.TargetRows;
+import dev.fencing.runtime.internal.rows.WriteHooks;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -20,12 +24,12 @@ import java.util.stream.Collectors;
 @CheckReturnValue
 public final class FencedRead {
 
-    private final FencedRows rows;
+    private final TargetRows rows;
     private final NamedSql query;
     private final Optional<NamedSql> stamp;
     private final Set<String> parameters;
 
-    private FencedRead(String columns, FencedRows rows, Optional<NamedSql> stamp) {
+    private FencedRead(String columns, TargetRows rows, Optional<NamedSql> stamp) {
         rows.requireCondition();
         if (columns.isBlank()) {
             throw new IllegalArgumentException("Name the columns to read from " + rows.table() + ".");
@@ -34,7 +38,7 @@ public final class FencedRead {
         this.query = rows.lockingRead(columns);
         this.stamp = stamp;
         this.parameters = query.names().stream()
-                .filter(name -> !name.equals(FencedStatement.EPOCH) && !name.equals(FencedStatement.JOB))
+                .filter(name -> !name.equals(NamedSql.EPOCH) && !name.equals(NamedSql.JOB))
                 .collect(Collectors.toUnmodifiableSet());
     }
 
@@ -44,7 +48,7 @@ public final class FencedRead {
      * @param columns an SQL select list, such as {@code "quantity, reserved"}; never user input
      */
     public static FencedRead locking(String columns, FencedRows rows) {
-        return new FencedRead(columns, rows, Optional.empty());
+        return new FencedRead(columns, rows.target(), Optional.empty());
     }
 
     /**
@@ -57,12 +61,12 @@ public final class FencedRead {
      *     sequence column
      */
     public static FencedRead stamping(String columns, FencedRows rows) {
-        if (!rows.isReentrant() && rows.sequenceColumn().isEmpty()) {
+        if (!rows.target().isReentrant() && rows.target().sequenceColumn().isEmpty()) {
             throw new IllegalArgumentException(
                     "A stamp would use up the one write that " + rows.table()
                             + " allows per claim. Make the rows reentrant, give them a sequence column, or use FencedRead.locking.");
         }
-        return new FencedRead(columns, rows, Optional.of(rows.stamp()));
+        return new FencedRead(columns, rows.target(), Optional.of(rows.target().stamp()));
     }
 
     /** Binds the read to a claim. */

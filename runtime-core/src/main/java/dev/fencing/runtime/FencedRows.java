@@ -1,6 +1,9 @@
 package dev.fencing.runtime;
 
-import java.util.Optional;
+import dev.fencing.runtime.internal.jdbc.Identifier;
+import dev.fencing.runtime.internal.rows.NamedSql;
+import dev.fencing.runtime.internal.rows.TargetRows;
+import dev.fencing.runtime.internal.rows.Writers;
 
 /**
  * Describes the rows that a statement writes: the table, its epoch column, the comparison and a condition. The runtime
@@ -52,7 +55,7 @@ public final class FencedRows {
      * inserts has none to compare yet.
      */
     static FencedRows ofArbiter(JobTable jobs) {
-        return of(jobs.name()).epochColumn(jobs.epochColumn()).reentrant().where(jobs.idColumn() + " = :job");
+        return of(jobs.name()).epochColumn(jobs.schema().epochColumn()).reentrant().where(jobs.schema().idColumn() + " = :job");
     }
 
     /** Returns a copy with this epoch column. */
@@ -98,11 +101,11 @@ public final class FencedRows {
     /** Returns a copy with this SQL condition, which may use the statement's parameters except {@code :epoch}. */
     public FencedRows where(String sqlCondition) {
         NamedSql parsed = NamedSql.parse(sqlCondition);
-        if (sqlCondition.isBlank() || parsed.uses(FencedStatement.EPOCH)) {
+        if (sqlCondition.isBlank() || parsed.uses(NamedSql.EPOCH)) {
             throw new IllegalArgumentException(
                     "The condition must select the rows without using :epoch: " + sqlCondition);
         }
-        boolean showsOneJob = writers instanceof Writers.Undeclared && parsed.uses(FencedStatement.JOB);
+        boolean showsOneJob = writers instanceof Writers.Undeclared && parsed.uses(NamedSql.JOB);
         Writers jobs = showsOneJob ? new Writers.OneJob() : writers;
         return new FencedRows(table, epochColumn, sequenceColumn, reentrant, sqlCondition, jobs);
     }
@@ -117,100 +120,13 @@ public final class FencedRows {
         return epochColumn;
     }
 
-    Optional<String> sequenceColumn() {
-        return sequenceColumn.isEmpty() ? Optional.empty() : Optional.of(sequenceColumn);
-    }
-
-    boolean isReentrant() {
-        return reentrant;
-    }
-
-    /** Rejects a token whose epoch may not be comparable with the epochs in these rows. */
-    void requireOrderOf(FencingToken token) {
-        if (writers.areOrderedBy(token.counter())) {
-            return;
-        }
-        if (writers instanceof Writers.Sharing sharing) {
-            throw new IllegalArgumentException(
-                    "The rows of " + table + " use shared counter " + sharing.counterName() + ", but " + token
-                            + " does not. Build the JobTable of its job or named lease with .sharedCounter(\""
-                            + sharing.counterName() + "\").");
-        }
-        throw new IllegalArgumentException("Cannot bind " + token + ": several jobs may write " + this
-                + ". Declare their counter with .sharedCounter(…), or call .ofOneJob() if only one job"
-                + " writes each row.");
-    }
-
-    void requireCondition() {
-        if (condition.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "No rows of " + table + " are selected. Add a condition such as .where(\"id = :id\").");
-        }
-    }
-
-    /**
-     * Returns the query that locks the rows and reads their epochs. Without the lock, InnoDB would return the
-     * transaction's snapshot, which may lack a newer epoch.
-     */
-    NamedSql lockingRead() {
-        return NamedSql.parse(read() + " FOR UPDATE");
-    }
-
-    /**
-     * Returns the query that locks the rows and reads these columns, followed by the epoch. The line break ends any
-     * {@code --} comment in the caller's columns.
-     */
-    NamedSql lockingRead(String columns) {
-        return NamedSql.parse("SELECT " + columns + "\n, " + epochColumn + " FROM " + table + " WHERE "
-                + enclosedCondition() + " FOR UPDATE");
-    }
-
-    /** Returns the UPDATE that stores the token's epoch in rows with an older one, and sets their sequence to 0. */
-    NamedSql stamp() {
-        return advance(sequenceColumn.isEmpty() ? "" : ", " + sequenceColumn + " = 0");
-    }
-
-    /** Returns the query that reads the epochs of the rows without locking them. */
-    NamedSql plainRead() {
-        return NamedSql.parse(read());
-    }
-
-    private String read() {
-        String columns = sequenceColumn.isEmpty() ? epochColumn : epochColumn + ", " + sequenceColumn;
-        String where = condition.isEmpty() ? "" : " WHERE " + enclosedCondition();
-        return "SELECT " + columns + " FROM " + table + where;
-    }
-
-    /**
-     * Returns an UPDATE that matches the rows with the token's epoch and changes nothing. Its update count is 0 if the
-     * driver counts only changed rows.
-     */
-    NamedSql rewriteOwnEpoch() {
-        return NamedSql.parse("UPDATE " + table + " SET " + epochColumn + " = :epoch WHERE " + enclosedCondition()
-                + " AND " + epochColumn + " = :epoch");
-    }
-
-    /** Returns the UPDATE with which {@link EpochReset} raises the rows to a new epoch. */
-    NamedSql moveForward() {
-        return advance("");
-    }
-
-    private NamedSql advance(String otherAssignments) {
-        String isOlder = "(" + epochColumn + " < :epoch OR " + epochColumn + " IS NULL)";
-        return NamedSql.parse("UPDATE " + table + " SET " + epochColumn + " = :epoch" + otherAssignments + " WHERE "
-                + isOlder + (condition.isEmpty() ? "" : " AND " + enclosedCondition()));
-    }
-
-    /**
-     * The line break ends any {@code --} comment in the condition, which would hide what follows, such as FOR UPDATE.
-     */
-    private String enclosedCondition() {
-        return "(" + condition + "\n)";
+    TargetRows target() {
+        return new TargetRows(table, epochColumn, sequenceColumn, reentrant, condition, writers);
     }
 
     /** Describes the table and condition, for messages. */
     @Override
     public String toString() {
-        return condition.isEmpty() ? table : table + " where " + condition;
+        return target().toString();
     }
 }

@@ -1,12 +1,8 @@
 package dev.fencing.runtime;
 
+import dev.fencing.runtime.internal.fence.TransactionBody;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.OptionalInt;
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,15 +28,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FencedTransaction {
 
-    private final FencingToken token;
-    private final RestrictedConnection connection;
-    private boolean completesJob;
-    private final ClaimState.Phase before;
+    private final TransactionBody body;
 
-    FencedTransaction(FencingToken token, Connection connection) {
-        this.token = token;
-        this.before = token.state().phase();
-        this.connection = new RestrictedConnection(connection);
+    private FencedTransaction(TransactionBody body) {
+        this.body = body;
     }
 
     /**
@@ -49,13 +40,12 @@ public final class FencedTransaction {
      * transaction. Savepoints work. Closing it has no effect. To roll back, throw an exception.
      */
     public Connection connection() {
-        connection.requireOpen();
-        return connection.view();
+        return body.connection();
     }
 
     /** Returns the token of the claim that is checked before the commit. */
     public FencingToken token() {
-        return token;
+        return body.token();
     }
 
     /**
@@ -63,106 +53,11 @@ public final class FencedTransaction {
      * completion also serves as the claim check, which saves a statement.
      */
     public void completeOnCommit() {
-        connection.requireOpen();
-        completesJob = true;
+        body.completeOnCommit();
     }
 
-    static <T extends @Nullable Object, X extends Exception> T run(
-            TransactionFence fence, DataSource dataSource, OptionalInt isolation, Work<T, X> work)
-            throws SQLException, X {
-        try {
-            return commit(fence, dataSource, isolation, work);
-        } catch (SQLException e) {
-            throw RetryableFailure.of(e);
-        } catch (RuntimeException e) {
-            RetryableFailure.throwIfCauseOf(e);
-            throw e;
-        }
-    }
-
-    private static <T extends @Nullable Object, X extends Exception> T commit(
-            TransactionFence fence, DataSource dataSource, OptionalInt isolation, Work<T, X> work)
-            throws SQLException, X {
-        List<T> result = new ArrayList<>(1);
-        try (OwnConnection own = OwnConnection.forTransaction(dataSource)) {
-            Jdbc.Cleanup restore = isolation.isPresent()
-                    ? Dialect.of(own.connection()).isolate(own.connection(), isolation.getAsInt())
-                    : () -> {};
-            own.afterTransaction(() -> {
-                fence.release();
-                restore.close();
-            });
-            result.add(fence.<T, X>run(own.connection(), work, false));
-            fence.beforeCommit();
-            own.commit();
-            fence.afterCommit();
-        } catch (Exception failure) {
-            if (fence.restart()) {
-                return commit(fence, dataSource, isolation, work);
-            }
-            if (!fence.resolve(failure)) {
-                throw failure;
-            }
-        }
-        return result.get(0);
-    }
-
-    static <T extends @Nullable Object, X extends Exception> T join(
-            Arbiter arbiter, Connection connection, FencingToken token, Work<T, X> work) throws SQLException, X {
-        Jdbc.requireTransaction(connection);
-        FencedTransaction transaction = new FencedTransaction(token, connection);
-        Runnable close = transaction.open();
-        try {
-            T result = transaction.runBody(work);
-            transaction.check(arbiter, connection);
-            return result;
-        } catch (SQLException e) {
-            throw RetryableFailure.of(e);
-        } finally {
-            close.run();
-        }
-    }
-
-    /**
-     * Registers the transaction in the {@link ClaimState}, so that ending the job on another connection throws. Returns
-     * the step that removes it.
-     */
-    Runnable open() {
-        token.state().opened(connection);
-        return () -> token.state().closed(connection);
-    }
-
-    /**
-     * Checks the claim and locks the job's row. Returns the completion, failure, retry or release that commits with
-     * this transaction, if any.
-     */
-    @CanIgnoreReturnValue
-    Optional<ClaimState.Uncommitted> check(Arbiter arbiter, Connection own) throws SQLException {
-        return checkClaim(arbiter, own) && token.state().phase() instanceof ClaimState.Uncommitted ended
-                ? Optional.of(ended)
-                : Optional.empty();
-    }
-
-    <T extends @Nullable Object, X extends Exception> T runBody(Work<T, X> work) throws SQLException, X {
-        try {
-            return work.run(this);
-        } finally {
-            connection.end();
-        }
-    }
-
-    /** Locks the job's row and throws unless the claim is current. Returns whether the job has ended. */
-    private boolean checkClaim(Arbiter arbiter, Connection own) throws SQLException {
-        // The work may have ended the job itself, as by execution.complete(tx.connection()). The row is still checked,
-        // since a rollback to a savepoint undoes that update and releases its lock.
-        if (token.state().phase() instanceof ClaimState.Uncommitted ended
-                && !ended.equals(before)
-                && arbiter.statements().confirm(own, token) instanceof Acknowledgement.NotHeld) {
-            return true;
-        }
-        Acknowledgement answer = completesJob ? arbiter.complete(own, token) : arbiter.confirm(own, token);
-        answer.orThrow();
-        return completesJob;
+    static <T extends @Nullable Object, X extends Exception> TransactionBody.Work<T, X> asBody(Work<T, X> work) {
+        return body -> work.run(new FencedTransaction(body));
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.fencing.runtime;
 
+import dev.fencing.runtime.internal.fence.ConnectionFence;
+import dev.fencing.runtime.internal.fence.JdbcProxy;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -8,14 +8,13 @@ import java.util.Objects;
  * <p>Only a claim creates a token, and renewals do not change it. Tokens order claims: having one does not prove that
  * its claim is still current.
  *
- * <p>Its job, epoch and counter never change. Thread-safe.
+ * <p>Immutable.
  */
 public final class FencingToken {
 
     private final EpochCounter counter;
     private final JobId jobId;
     private final long epoch;
-    private final ClaimState state = new ClaimState();
 
     FencingToken(EpochCounter counter, JobId jobId, long epoch) {
         if (epoch < 1) {
@@ -53,10 +52,6 @@ public final class FencingToken {
                     + other + ". Use a shared counter for rows that several jobs write.");
         }
         return epoch > other.epoch;
-    }
-
-    ClaimState state() {
-        return state;
     }
 
     @Override

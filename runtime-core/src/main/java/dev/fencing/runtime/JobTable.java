@@ -1,8 +1,8 @@
 package dev.fencing.runtime;
 
+import dev.fencing.runtime.internal.jdbc.Identifier;
+import dev.fencing.runtime.internal.jdbc.JobSchema;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -47,72 +47,9 @@ public final class JobTable {
         return names.sharedCounter.isEmpty() ? Optional.empty() : Optional.of(names.sharedCounter);
     }
 
-    String epochColumn() {
-        return names.epoch;
-    }
-
-    String statusColumn() {
-        return names.status;
-    }
-
-    String claimedStatus() {
-        return names.claimed;
-    }
-
-    boolean isDone(String status) {
-        return status.equals(names.done);
-    }
-
-    boolean isEnded(String status) {
-        return isDone(status) || status.equals(names.failed);
-    }
-
-    Set<String> columns() {
-        return Set.of(names.id, names.status, names.epoch, names.lease, names.runAt, names.worker);
-    }
-
-    String leaseColumn() {
-        return names.lease;
-    }
-
-    String runAtColumn() {
-        return names.runAt;
-    }
-
-    String idColumn() {
-        return names.id;
-    }
-
-    /**
-     * Replaces placeholders such as {@code {jobs}}, {@code {id}} and {@code {claimed}} with this table's names. They
-     * let each statement be written as readable SQL in one piece.
-     */
-    String sql(String statement) {
-        return fill(statement, OptionalInt.empty());
-    }
-
-    /**
-     * As {@link #sql(String)}, and replaces {@code {limit}} with a literal, so that the planner knows the row count.
-     */
-    String sql(String statement, int limit) {
-        return fill(statement, OptionalInt.of(limit));
-    }
-
-    private String fill(String statement, OptionalInt limit) {
-        String sql = statement
-                .replace("{jobs}", names.table)
-                .replace("{id}", names.id)
-                .replace("{status}", names.status)
-                .replace("{epoch}", names.epoch)
-                .replace("{lease}", names.lease)
-                .replace("{run_at}", names.runAt)
-                .replace("{worker}", names.worker)
-                .replace("{pending}", "'" + names.pending + "'")
-                .replace("{claimed}", "'" + names.claimed + "'")
-                .replace("{done}", "'" + names.done + "'")
-                .replace("{failed}", "'" + names.failed + "'")
-                .replace("{counter}", names.sharedCounter);
-        return limit.isPresent() ? sql.replace("{limit}", Integer.toString(limit.getAsInt())) : sql;
+    JobSchema schema() {
+        return new JobSchema(name(), names.id, names.status, names.epoch, names.lease, names.runAt, names.worker,
+                new JobSchema.Statuses(names.pending, names.claimed, names.done, names.failed), sharedCounter());
     }
 
     @Override

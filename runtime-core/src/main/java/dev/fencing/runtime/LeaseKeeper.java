@@ -1,5 +1,17 @@
 package dev.fencing.runtime;
 
+import dev.fencing.runtime.internal.claim.Cancellation;
+import dev.fencing.runtime.internal.claim.ClaimState;
+import dev.fencing.runtime.internal.jdbc.Failures;
+import dev.fencing.runtime.internal.renewal.CommitCheck;
+import dev.fencing.runtime.internal.renewal.KeptClaim;
+import dev.fencing.runtime.internal.renewal.LeaseWatch;
+import dev.fencing.runtime.internal.renewal.Renewal;
+import dev.fencing.runtime.internal.renewal.RenewalConnections;
+import dev.fencing.runtime.internal.renewal.ReservedConnection;
+import dev.fencing.runtime.internal.renewal.Routes;
+import dev.fencing.runtime.internal.store.ClaimMark;
+import dev.fencing.runtime.internal.takeover.Sessions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -116,7 +128,7 @@ public final class LeaseKeeper implements AutoCloseable {
     }
 
     <R> R runWithin(Claim claim, Optional<Duration> maxRunTime, ExecutionHandler<R> handler) throws Exception {
-        arbiter.requireOwn(claim.token());
+        arbiter.epochs().requireOwn(claim.token());
         running.incrementAndGet();
         try {
             if (isClosed) {
@@ -142,11 +154,11 @@ public final class LeaseKeeper implements AutoCloseable {
     }
 
     private <R> R execute(Claim claim, Optional<Duration> maxRunTime, ExecutionHandler<R> handler) throws Exception {
-        ClaimState state = claim.token().state();
+        ClaimState state = ClaimState.of(claim.token());
         Cancellation cancellation = new Cancellation(arbiter.listener(), Thread.currentThread());
-        RenewalConnections connections = routes.of(claim);
-        Renewal renewal = new Renewal(arbiter, claim, cancellation, connections, workers);
-        Execution execution = new Execution(arbiter, claim, renewal, cancellation);
+        RenewalConnections connections = routes.of(claim.issued());
+        Renewal renewal = new Renewal(arbiter.schema(), arbiter.statements(), Sessions.of(arbiter.dialect()), arbiter.takeover(), arbiter.listener(), claim.issued(), cancellation, connections, workers);
+        Execution execution = new Execution(arbiter, claim, new KeptClaim(claim.token(), renewal, cancellation));
         LeaseWatch watch = new LeaseWatch(renewal, arbiter.listener(), timer, workers, () -> isClosed);
         watch.begin();
         watches.add(watch);
@@ -160,7 +172,7 @@ public final class LeaseKeeper implements AutoCloseable {
                 cancellation.throwIfCancelled();
             }
             if (state.phase() instanceof ClaimState.Uncommitted acknowledgement) {
-                new CommitCheck(arbiter, claim, renewal, connections).verify(acknowledgement);
+                new CommitCheck(arbiter.dataSource(), arbiter.schema(), arbiter.statements(), claim.issued(), connections).verify(acknowledgement);
             } else if (!state.isAcknowledged()) {
                 execution.complete();
             }

@@ -47,7 +47,7 @@ public final class MessageClaims {
             return new MessageClaim.Claimed(claim.get());
         }
         return arbiter.status(job)
-                .filter(arbiter.jobs()::isEnded)
+                .filter(arbiter.schema()::isEnded)
                 .<MessageClaim>map(MessageClaim.Ended::new)
                 .orElseGet(MessageClaim.Held::new);
     }

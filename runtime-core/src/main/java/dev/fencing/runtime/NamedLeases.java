@@ -1,5 +1,8 @@
 package dev.fencing.runtime;
 
+import dev.fencing.runtime.internal.jdbc.OwnWork;
+import dev.fencing.runtime.internal.store.ClaimRequest;
+import dev.fencing.runtime.internal.store.JobStatements;
 import java.sql.Connection;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
@@ -116,19 +119,19 @@ public final class NamedLeases {
      */
     @CheckReturnValue
     public boolean isDone(String name) throws SQLException {
-        return arbiter.status(JobId.of(name)).filter(arbiter.jobs()::isDone).isPresent();
+        return arbiter.status(JobId.of(name)).filter(arbiter.schema()::isDone).isPresent();
     }
 
     /** A name that is free takes one statement. Otherwise its row may be missing, locked, or due for a takeover. */
     private Optional<Claim> acquire(String name, String worker, Duration lease, Duration interval) throws SQLException {
         JobId id = JobId.of(name);
-        ClaimRequest request = ClaimRequest.ofJob(id, worker, Arbiter.micros(lease), Optional.of(interval));
-        Optional<Claim> claim = arbiter.claimer().claimAtOnce(request, lease);
+        ClaimRequest request = ClaimRequest.ofJob(id, worker, ClaimRequest.micros(lease), Optional.of(interval));
+        Optional<Claim> claim = arbiter.claimer().claimAtOnce(request, lease).map(Claim::new);
         if (claim.isPresent()) {
             return claim;
         }
-        Jdbc.inOwnStatement(arbiter.dataSource(), connection -> prepare(connection, id));
-        return arbiter.claimer().claimOne(request, lease);
+        OwnWork.inOwnStatement(arbiter.dataSource(), connection -> prepare(connection, id));
+        return arbiter.claimer().claimOne(request, lease).map(Claim::new);
     }
 
     /** Creates the name's row if it is missing, or makes it pending again if its last run has ended and it is due. */
@@ -137,7 +140,7 @@ public final class NamedLeases {
         Optional<String> status = statements.status(connection, id);
         if (status.isEmpty()) {
             create(connection, id);
-        } else if (arbiter.jobs().isEnded(status.get())) {
+        } else if (arbiter.schema().isEnded(status.get())) {
             statements.reopen(connection, id);
         }
         return id;
@@ -158,7 +161,7 @@ public final class NamedLeases {
     private SQLException tooLong(JobId id, @Nullable SQLException cause) {
         return new SQLDataException(
                 "The name " + id.printable() + " has " + id.toString().length() + " characters and does not fit into "
-                        + arbiter.jobs() + "." + arbiter.jobs().idColumn() + ". Shorten the name, or widen the column.",
+                        + arbiter.schema() + "." + arbiter.schema().idColumn() + ". Shorten the name, or widen the column.",
                 VALUE_TOO_LONG,
                 cause);
     }

@@ -1,9 +1,9 @@
 package dev.fencing.runtime;
 
+import dev.fencing.runtime.internal.fence.NonJobFlag;
+import dev.fencing.runtime.internal.jdbc.OwnConnection;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -23,24 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NonJobWrite implements AutoCloseable {
 
-    /** The statements that read, set and clear the flag by which guards recognise a non-job write. */
-    private record Flag(String read, String set, String clear) {}
+    private final NonJobFlag flag;
 
-    private static final Flag TRANSACTION_SETTING = new Flag(
-            "SELECT current_setting('fencing.non_job', true) = 'on'",
-            "SELECT set_config('fencing.non_job', 'on', true)",
-            "SELECT set_config('fencing.non_job', '', true)");
-    private static final Flag SESSION_VARIABLE =
-            new Flag("SELECT @fencing_non_job = 1", "SET @fencing_non_job = 1", "SET @fencing_non_job = NULL");
-
-    private final Connection connection;
-    private final Flag flag;
-    private boolean ownsFlag;
-
-    private NonJobWrite(Connection connection, Flag flag, boolean ownsFlag) {
-        this.connection = connection;
+    private NonJobWrite(NonJobFlag flag) {
         this.flag = flag;
-        this.ownsFlag = ownsFlag;
     }
 
     /**
@@ -52,21 +38,7 @@ public final class NonJobWrite implements AutoCloseable {
      */
     @CheckReturnValue
     public static NonJobWrite inTransaction(Connection connection) throws SQLException {
-        if (RestrictedConnection.isView(connection)) {
-            throw new IllegalStateException(
-                    "This connection belongs to a job's fenced transaction. Write with its token instead of NonJobWrite.");
-        }
-        Jdbc.requireTransaction(connection);
-        Flag flag = Dialect.of(connection).presentEpochLocally().isPresent() ? TRANSACTION_SETTING : SESSION_VARIABLE;
-        boolean nested;
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(flag.read())) {
-            nested = row.next() && row.getBoolean(1);
-        }
-        if (!nested) {
-            Jdbc.execute(connection, flag.set());
-        }
-        return new NonJobWrite(connection, flag, !nested);
+        return new NonJobWrite(NonJobFlag.set(connection));
     }
 
     /** Runs the work as a non-job write in a transaction of its own, which commits unless the work throws. */
@@ -79,7 +51,7 @@ public final class NonJobWrite implements AutoCloseable {
                 result = work.run(own.connection());
                 // This statement throws on PostgreSQL if the work has caught and ignored an SQL error. The commit would
                 // otherwise roll back silently.
-                write.clear();
+                write.flag.clear();
             }
             own.commit();
             return result;
@@ -92,32 +64,7 @@ public final class NonJobWrite implements AutoCloseable {
      */
     @Override
     public void close() throws SQLException {
-        try {
-            clear();
-        } catch (SQLException e) {
-            // If the transaction has already failed, its rollback undoes the setting.
-            if (!Failures.isAbortedTransaction(e)) {
-                throw e;
-            }
-        }
-    }
-
-    /** As {@link #close}, after the commit or rollback. PostgreSQL's setting has ended with the transaction. */
-    void afterTransaction() throws SQLException {
-        if (flag.equals(SESSION_VARIABLE)) {
-            clear();
-        }
-    }
-
-    private void clear() throws SQLException {
-        if (ownsFlag) {
-            if (flag.equals(SESSION_VARIABLE)) {
-                Discard.ifResetFails(connection, () -> Jdbc.execute(connection, flag.clear()));
-            } else {
-                Jdbc.execute(connection, flag.clear());
-            }
-            ownsFlag = false;
-        }
+        flag.close();
     }
 
     /**

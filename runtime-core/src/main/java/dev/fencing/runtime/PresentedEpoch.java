@@ -1,5 +1,10 @@
 package dev.fencing.runtime;
 
+import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.Failures;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.jdbc.Resets;
+import dev.fencing.runtime.internal.jdbc.RestrictedConnection;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
@@ -60,7 +65,7 @@ public final class PresentedEpoch implements AutoCloseable {
         }
         Jdbc.execute(connection, dialect.presentEpoch(), token.epoch());
         return new PresentedEpoch(
-                () -> Discard.ifResetFails(connection, () -> withdrawFromSession(connection, dialect)));
+                () -> Resets.orDiscard(connection, () -> withdrawFromSession(connection, dialect)));
     }
 
     /**

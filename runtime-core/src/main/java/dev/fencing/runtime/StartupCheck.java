@@ -1,5 +1,11 @@
 package dev.fencing.runtime;
 
+import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.jdbc.JobSchema;
+import dev.fencing.runtime.internal.jdbc.OwnWork;
+import dev.fencing.runtime.internal.startup.ServerCheck;
+import dev.fencing.runtime.internal.startup.StorageEngines;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
@@ -39,22 +45,22 @@ public final class StartupCheck {
     public static List<StartupFinding> run(DataSource writes, JobTable jobs, List<FencedRows> fenced)
             throws SQLException {
         List<StartupFinding> findings = new ArrayList<>(
-                Jdbc.inOwnStatement(writes, connection -> ServerCheck.run(connection, Dialect.of(connection))));
+                OwnWork.inOwnStatement(writes, connection -> ServerCheck.run(connection, Dialect.of(connection))));
         // Another engine may fail on the queries of the other checks, and that error would hide this finding.
         if (findings.stream().anyMatch(StartupFinding.UntestedEngine.class::isInstance)) {
             return List.copyOf(findings);
         }
-        findings.addAll(Jdbc.inOwnStatement(writes, connection -> checkTables(connection, jobs, fenced)));
+        findings.addAll(OwnWork.inOwnStatement(writes, connection -> checkTables(connection, jobs.schema(), fenced)));
         // The test of update counts creates and uses a temporary table. It needs a single transaction, because
         // PgBouncer may run a second transaction in another session.
-        findings.addAll(Jdbc.inOwnTransaction(
+        findings.addAll(OwnWork.inOwnTransaction(
                 writes, connection -> checkUpdateCounts(connection, Dialect.of(connection), !fenced.isEmpty())));
         findings.addAll(
-                Jdbc.inOwnStatement(writes, connection -> forgetfulCommits(connection, Dialect.of(connection))));
+                OwnWork.inOwnStatement(writes, connection -> forgetfulCommits(connection, Dialect.of(connection))));
         return List.copyOf(findings);
     }
 
-    private static List<StartupFinding> checkTables(Connection connection, JobTable jobs, List<FencedRows> fenced)
+    private static List<StartupFinding> checkTables(Connection connection, JobSchema jobs, List<FencedRows> fenced)
             throws SQLException {
         Dialect dialect = Dialect.of(connection);
         List<StartupFinding> findings = new ArrayList<>(jobs(connection, dialect, jobs));
@@ -75,7 +81,7 @@ public final class StartupCheck {
         return findings;
     }
 
-    private static List<StartupFinding> jobs(Connection connection, Dialect dialect, JobTable jobs)
+    private static List<StartupFinding> jobs(Connection connection, Dialect dialect, JobSchema jobs)
             throws SQLException {
         Optional<StartupFinding> missing = checkTable(connection, jobs.name());
         if (missing.isPresent()) {
@@ -137,7 +143,7 @@ public final class StartupCheck {
                 row -> new StartupFinding.SwallowingTrigger(table, row.getString(1)));
     }
 
-    private static List<StartupFinding> checkKeys(Connection connection, Dialect dialect, JobTable jobs)
+    private static List<StartupFinding> checkKeys(Connection connection, Dialect dialect, JobSchema jobs)
             throws SQLException {
         return findingsOf(
                 connection,

@@ -1,7 +1,6 @@
 package dev.fencing.runtime;
 
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import dev.fencing.runtime.internal.fence.ThreadScope;
 
 /**
  * For framework integrations: tells every {@link FencingDataSource} on whose behalf this thread writes, until the scope
@@ -9,89 +8,34 @@ import org.jspecify.annotations.Nullable;
  */
 @CheckReturnValue
 public final class WriteScope implements AutoCloseable {
-    private static final ThreadLocal<@Nullable State> STATE = new ThreadLocal<>();
+    private final ThreadScope scope;
 
-    /**
-     * The open scopes of a thread. Non-job scopes are counted, because one that lasts until the end of a transaction
-     * need not be nested within the others.
-     *
-     * @param isInJob whether job code is running; its commits are fenced only if {@code job} is set
-     */
-    private record State(boolean isInJob, @Nullable RunningJob job, int nonJobScopes) {
-        static final State NONE = new State(false, null, 0);
-    }
-
-    private final Runnable end;
-    private boolean isClosed;
-
-    private WriteScope(Runnable end) {
-        this.end = end;
+    private WriteScope(ThreadScope scope) {
+        this.scope = scope;
     }
 
     /** Fences this thread's commits with the execution's claim. Tasks that are carried from it must end first. */
     public static WriteScope job(Execution execution) {
-        RunningJob job = new RunningJob(execution);
-        WriteScope scope = inJob(job);
-        return new WriteScope(() -> {
-            job.end();
-            scope.close();
-        });
+        return new WriteScope(ThreadScope.job(execution.newRunningJob()));
     }
 
     /** Marks job code whose commits are not fenced. Guards refuse its writes, even those of a non-job writer. */
     public static WriteScope unfenced() {
-        return inJob(null);
+        return new WriteScope(ThreadScope.unfenced());
     }
 
     /** Declares this thread's writes as {@linkplain NonJobWrite non-job writes}. It has no effect on job code. */
     public static WriteScope nonJob() {
-        countNonJobScopes(1);
-        return new WriteScope(() -> countNonJobScopes(-1));
+        return new WriteScope(ThreadScope.nonJob());
     }
 
     /** Returns whether this thread is running job code, fenced or not. */
     public static boolean isInJob() {
-        return state().isInJob();
+        return ThreadScope.isInJob();
     }
 
     @Override
     public void close() {
-        if (!isClosed) {
-            isClosed = true;
-            end.run();
-        }
-    }
-
-    static WriteScope inJob(@Nullable RunningJob job) {
-        State outer = state();
-        set(new State(true, job, outer.nonJobScopes()));
-        return new WriteScope(() -> set(new State(outer.isInJob(), outer.job(), state().nonJobScopes())));
-    }
-
-    static boolean isOpen() {
-        return STATE.get() != null;
-    }
-
-    static Optional<RunningJob> currentJob() {
-        return Optional.ofNullable(state().job());
-    }
-
-    static boolean isNonJobWriter() {
-        State state = state();
-        return !state.isInJob() && state.nonJobScopes() > 0;
-    }
-
-    private static void countNonJobScopes(int change) {
-        State state = state();
-        set(new State(state.isInJob(), state.job(), state.nonJobScopes() + change));
-    }
-
-    private static State state() {
-        State state = STATE.get();
-        return state == null ? State.NONE : state;
-    }
-
-    private static void set(State state) {
-        STATE.set(state.equals(State.NONE) ? null : state);
+        scope.close();
     }
 }

@@ -3,6 +3,8 @@ package dev.fencing.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.store.ClaimScanCursor;
 import java.sql.Connection;
 import java.sql.SQLTransactionRollbackException;
 import java.time.Duration;

@@ -3,6 +3,10 @@ package dev.fencing.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.jdbc.OwnWork;
+import dev.fencing.runtime.internal.store.ClaimMark;
+import dev.fencing.runtime.internal.store.ExpiredClaims;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Timestamp;
@@ -65,7 +69,7 @@ class ClockChangeTest {
         service.execute("ALTER TABLE jobs MODIFY run_at DATETIME(6), MODIFY lease_expires_at DATETIME(6)");
         try (HikariDataSource session = service.pool(1)) {
             session.setConnectionInitSql("SET time_zone = '+05:00'");
-            Jdbc.inOwnStatement(
+            OwnWork.inOwnStatement(
                     session,
                     connection -> Jdbc.update(
                             connection, "INSERT INTO jobs (id, status, run_at) VALUES (7, 'pending', NOW())"));
@@ -80,7 +84,7 @@ class ClockChangeTest {
     void aTakeoverIsRecordedEvenIfItsTimeDoesNotExistInTheSessionsZone(TestDatabase database) throws Exception {
         JobService service = JobService.withShippedTables(database);
         JobTable table = JobTable.of("fencing_lease");
-        ClaimMark first = new ClaimMark(table, JobId.of("report"), 1);
+        ClaimMark first = new ClaimMark(table.schema(), JobId.of("report"), 1);
         // The driver sends the time as the JVM's local time. Let the session's clocks skip the hour around it.
         long skipped = Timestamp.from(ExpiredClaims.recordedTime(first))
                 .toLocalDateTime()
@@ -98,7 +102,7 @@ class ClockChangeTest {
                 service.execute("UPDATE fencing_lease SET lease_expires_at = '2001-01-01 00:00:00'");
 
                 assertThat(leases.tryAcquire("report", "b", LEASE)).isPresent();
-                boolean isRecorded = Jdbc.inOwnStatement(
+                boolean isRecorded = OwnWork.inOwnStatement(
                         sessions, connection -> arbiter.takeover().expired().isTakeoverRecorded(connection, first));
                 assertThat(isRecorded).isTrue();
             }
@@ -110,7 +114,7 @@ class ClockChangeTest {
     }
 
     private static void setClock(DataSource session, long epochSecond) throws SQLException {
-        Jdbc.inOwnStatement(session, connection -> Jdbc.update(connection, "SET timestamp = " + epochSecond));
+        OwnWork.inOwnStatement(session, connection -> Jdbc.update(connection, "SET timestamp = " + epochSecond));
     }
 
     /** Defines the zone Europe/Berlin, because a new server's time zone tables are empty. */

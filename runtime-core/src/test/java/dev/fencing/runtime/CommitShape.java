@@ -2,6 +2,7 @@ package dev.fencing.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.runtime.internal.jdbc.Jdbc;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

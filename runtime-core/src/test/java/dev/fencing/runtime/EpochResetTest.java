@@ -3,6 +3,9 @@ package dev.fencing.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.store.Claims;
 import java.sql.Connection;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -114,7 +117,7 @@ class EpochResetTest {
         try (Connection reset = service.dataSource.getConnection();
                 Connection other = service.dataSource.getConnection()) {
             reset.setAutoCommit(false);
-            assertThat(Dialect.of(reset).moveSharedCounter(reset, jobs, 50)).isEqualTo(50);
+            assertThat(Claims.of(Dialect.of(reset)).moveSharedCounter(reset, jobs.schema(), 50)).isEqualTo(50);
             Jdbc.execute(other, "SET lock_timeout = '200ms'");
 
             assertThatThrownBy(() -> Jdbc.execute(other, "SELECT nextval('job_epoch')"))

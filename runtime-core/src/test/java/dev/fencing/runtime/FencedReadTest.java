@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.stream.LongStream;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;

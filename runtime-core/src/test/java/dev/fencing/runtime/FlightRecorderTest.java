@@ -3,6 +3,7 @@ package dev.fencing.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fencing.runtime.internal.events.Listeners;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,6 +4,7 @@ import static dev.fencing.runtime.CommitShape.ADD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,6 +3,9 @@ package dev.fencing.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.jdbc.OwnWork;
+import dev.fencing.runtime.internal.jdbc.RetryableFailure;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
@@ -17,7 +20,7 @@ class JdbcTest {
     void everyFailureRollsTheWorkBack(TestDatabase database) throws Exception {
         JobService service = JobService.on(database).pooled();
         for (Throwable end : new Throwable[] {new SQLException("a"), new IllegalStateException("b"), new Error("c")}) {
-            assertThatThrownBy(() -> Jdbc.inOwnTransaction(service.dataSource, connection -> {
+            assertThatThrownBy(() -> OwnWork.inOwnTransaction(service.dataSource, connection -> {
                         Jdbc.execute(connection, "INSERT INTO inventory (sku, quantity) VALUES ('A', 1)");
                         return thrown(end);
                     }))
@@ -30,7 +33,7 @@ class JdbcTest {
     @EnumSource
     void autoCommitIsRestored(TestDatabase database) throws Exception {
         JobService service = JobService.on(database).pooled();
-        assertThatThrownBy(() -> Jdbc.inOwnTransaction(service.dataSource, connection -> {
+        assertThatThrownBy(() -> OwnWork.inOwnTransaction(service.dataSource, connection -> {
                     throw new IllegalStateException("refused");
                 }))
                 .hasMessage("refused");

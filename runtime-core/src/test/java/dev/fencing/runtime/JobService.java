@@ -1,6 +1,9 @@
 package dev.fencing.runtime;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.fencing.runtime.internal.jdbc.H2;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.jdbc.OwnWork;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -240,7 +243,7 @@ final class JobService {
 
     /** Runs the work in one transaction. */
     <T> T inTransaction(Jdbc.Work<T> work) throws SQLException {
-        return Jdbc.inOwnTransaction(dataSource, work);
+        return OwnWork.inOwnTransaction(dataSource, work);
     }
 
     Connection transaction(int isolation) throws SQLException {

@@ -1,5 +1,6 @@
 package dev.fencing.runtime;
 
+import dev.fencing.runtime.internal.jdbc.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -3,6 +3,10 @@ package dev.fencing.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fencing.runtime.internal.claim.Claimer;
+import dev.fencing.runtime.internal.claim.Lease;
+import dev.fencing.runtime.internal.jdbc.Deadline;
+import dev.fencing.runtime.internal.store.JobFilter;
 import java.time.Duration;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -49,10 +53,10 @@ class NamesTest {
         FencingToken token = new FencingToken(new EpochCounter.PerJob("db", "jobs", JobId.of(7)), JobId.of(7), 3);
         Duration second = Duration.ofSeconds(1);
 
-        assertThat(new Claim(token, second, Deadline.of(System.nanoTime(), second)).toString())
+        assertThat(new Claim(new Lease(token, second, Deadline.of(System.nanoTime(), second), Claimer.Queue.of(JobFilter.NONE))).toString())
                 .startsWith(token + ", its lease of 1000 ms has ")
                 .endsWith(" ms left");
-        assertThat(new Claim(token, second, Deadline.of(System.nanoTime() - 2_000_000_000L, second)).toString())
+        assertThat(new Claim(new Lease(token, second, Deadline.of(System.nanoTime() - 2_000_000_000L, second), Claimer.Queue.of(JobFilter.NONE))).toString())
                 .startsWith(token + ", its lease of 1000 ms ran out ")
                 .endsWith(" ms ago");
     }

@@ -31,10 +31,18 @@ final class PausedWorker implements AutoCloseable {
     static PausedWorker in(DataSource dataSource, Claim claim, String sku, Predicate<String> at) throws Exception {
         PausedWorker worker = new PausedWorker();
         DataSource pausing = worker.pausing(dataSource, at);
-        return worker.start(() -> claim.source().orElseThrow().inTransaction(pausing, claim.token(), tx -> {
+        Arbiter arbiter = arbiterOf(claim, dataSource);
+        return worker.start(() -> arbiter.inTransaction(pausing, claim.token(), tx -> {
             tx.completeOnCommit();
             return increment(tx, sku);
         }));
+    }
+
+    static Arbiter arbiterOf(Claim claim, DataSource dataSource) throws SQLException {
+        JobTable jobs = claim.token().counter() instanceof EpochCounter.PerJob own
+                ? JobTable.of(own.table())
+                : JobTable.newBuilder("jobs").sharedCounter("job_epoch").build();
+        return Arbiter.of(dataSource, jobs);
     }
 
     DataSource pausing(DataSource dataSource, Predicate<String> at) {

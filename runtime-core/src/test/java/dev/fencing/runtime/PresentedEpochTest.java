@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.jdbc.OwnWork;
+import dev.fencing.runtime.internal.jdbc.PostgreSql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +32,7 @@ class PresentedEpochTest {
                         connection.commit();
                     }
                 }
-                assertThat(Jdbc.inOwnStatement(pool, PresentedEpochTest::isPresented))
+                assertThat(OwnWork.inOwnStatement(pool, PresentedEpochTest::isPresented))
                         .isFalse();
             }
         }
@@ -46,13 +50,13 @@ class PresentedEpochTest {
                 return isPresented(tx.connection());
             });
             assertThat(inside).isTrue();
-            assertThat(Jdbc.inOwnStatement(pool, PresentedEpochTest::isPresented))
+            assertThat(OwnWork.inOwnStatement(pool, PresentedEpochTest::isPresented))
                     .isFalse();
 
             assertThatThrownBy(() -> arbiter.inTransaction(
                             pool, token, tx -> Jdbc.update(tx.connection(), "DELETE FROM missing")))
                     .isInstanceOf(SQLException.class);
-            assertThat(Jdbc.inOwnStatement(pool, PresentedEpochTest::isPresented))
+            assertThat(OwnWork.inOwnStatement(pool, PresentedEpochTest::isPresented))
                     .isFalse();
         }
     }

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.fencing.runtime.internal.jdbc.Deadline;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.jdbc.OwnWork;
 import java.net.URI;
 import java.sql.Connection;
 import java.time.Duration;
@@ -31,7 +34,7 @@ class RenewalIsolationTest {
     @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
     void silentConnectionsTimeOutAndDelayNoOtherRenewal(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
-        String url = Jdbc.inOwnStatement(
+        String url = OwnWork.inOwnStatement(
                 service.dataSource, connection -> connection.getMetaData().getURL());
         int port = URI.create(url.substring("jdbc:".length(), url.indexOf('?'))).getPort();
         try (Relay relay = new Relay(port);

@@ -4,6 +4,9 @@ import static dev.fencing.runtime.JobService.MINUTE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.startup.ServerCheck;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.fencing.runtime.internal.claim.ClaimState;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.jdbc.OwnWork;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -61,7 +64,7 @@ class SnapshotIsolationTest {
         JobService service = JobService.withJobAndItem(database);
         try (HikariDataSource pool = service.pool(1);
                 LeaseKeeper keeper = LeaseKeeper.of(service.arbiter())) {
-            int usual = Jdbc.inOwnStatement(pool, Connection::getTransactionIsolation);
+            int usual = OwnWork.inOwnStatement(pool, Connection::getTransactionIsolation);
             FencedTransaction.Work<Integer, RuntimeException> level =
                     tx -> tx.connection().getTransactionIsolation();
             keeper.run(service.claim(7), execution -> {
@@ -136,7 +139,7 @@ class SnapshotIsolationTest {
             keeper.run(keeper.arbiter().claim(JobId.of(7), "w", LEASE).orElseThrow(), execution -> {
                 try (Connection connection = service.transaction(TRANSACTION_REPEATABLE_READ)) {
                     execution.confirm(connection);
-                    while (execution.token().state().blockedRenewal().isEmpty()) {
+                    while (ClaimState.of(execution.token()).blockedRenewal().isEmpty()) {
                         Thread.sleep(50);
                     }
                     execution.complete(connection);

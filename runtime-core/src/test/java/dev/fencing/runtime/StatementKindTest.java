@@ -2,6 +2,7 @@ package dev.fencing.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.runtime.internal.fence.StatementKind;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

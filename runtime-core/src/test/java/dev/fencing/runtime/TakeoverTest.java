@@ -8,6 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.fencing.runtime.internal.jdbc.Deadline;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.jdbc.OwnWork;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.sql.Connection;
@@ -286,7 +289,7 @@ class TakeoverTest {
                                     throw new IllegalStateException("gives up");
                                 }))
                                 .isInstanceOfAny(IllegalStateException.class, FencedOutException.class);
-                        return Jdbc.inOwnTransaction(pool, next -> {
+                        return OwnWork.inOwnTransaction(pool, next -> {
                             Jdbc.execute(next, database.isMariaDb() ? "DO SLEEP(0.01)" : "SELECT pg_sleep(0.01)");
                             return borrowed.add(stale.epoch());
                         });
@@ -433,7 +436,7 @@ class TakeoverTest {
         String settings = "SELECT @@wait_timeout, @@innodb_lock_wait_timeout";
         try (HikariDataSource pool = service.pool(1);
                 PausedWorker stale = PausedWorker.in(service, service.claimAndLapse(7), "A", IN_BODY)) {
-            List<Long> before = Jdbc.inOwnStatement(pool, connection -> Jdbc.numbers(connection, settings));
+            List<Long> before = OwnWork.inOwnStatement(pool, connection -> Jdbc.numbers(connection, settings));
             Arbiter arbiter = Arbiter.of(pool, JobTable.of("jobs")).withSessionTermination(false);
             FencingToken token =
                     arbiter.claimDue(1, "w", Duration.ofSeconds(9)).get(0).token();
@@ -458,7 +461,7 @@ class TakeoverTest {
         FencingToken token = service.claim(7).token();
         String now = "SELECT EXTRACT(EPOCH FROM clock_timestamp()) * 1000000";
         try (Connection locker = service.transaction(Connection.TRANSACTION_READ_COMMITTED)) {
-            FutureTask<Acknowledgement> renewal = new FutureTask<>(() -> Jdbc.inOwnStatement(
+            FutureTask<Acknowledgement> renewal = new FutureTask<>(() -> OwnWork.inOwnStatement(
                     service.dataSource, connection -> arbiter.statements().renew(connection, token, 1, 0)));
             Jdbc.update(locker, "UPDATE jobs SET status = 'claimed'");
             new Thread(renewal).start();
@@ -533,7 +536,7 @@ class TakeoverTest {
     }
 
     private static void finish(JobService service, Claim claim) throws SQLException {
-        claim.source().orElseThrow().inTransaction(service.dataSource, claim.token(), tx -> {
+        PausedWorker.arbiterOf(claim, service.dataSource).inTransaction(service.dataSource, claim.token(), tx -> {
             tx.completeOnCommit();
             return increment(tx, "A");
         });

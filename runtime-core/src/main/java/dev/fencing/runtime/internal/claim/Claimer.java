@@ -1,0 +1,139 @@
+package dev.fencing.runtime.internal.claim;
+
+import dev.fencing.runtime.FencingListener;
+import dev.fencing.runtime.FencingToken;
+import dev.fencing.runtime.internal.jdbc.Deadline;
+import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.jdbc.OwnWork;
+import dev.fencing.runtime.internal.jdbc.Route;
+import dev.fencing.runtime.internal.store.ClaimRequest;
+import dev.fencing.runtime.internal.store.ClaimScanCursor;
+import dev.fencing.runtime.internal.store.ClaimedJob;
+import dev.fencing.runtime.internal.store.Claims;
+import dev.fencing.runtime.internal.store.Epochs;
+import dev.fencing.runtime.internal.store.JobFilter;
+import dev.fencing.runtime.internal.takeover.Takeover;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import javax.sql.DataSource;
+
+/** Makes claims: scans the queue, takes over expired jobs and creates the tokens. */
+public record Claimer(DataSource dataSource, Dialect dialect, Epochs epochs, Takeover takeover, Acknowledger acknowledger, FencingListener listener, Queue queue) {
+
+    /** The jobs among which a claim of the next due ones chooses, and where it starts to look. */
+    public record Queue(JobFilter filter, ClaimScanCursor cursor) {
+
+        public static Queue of(JobFilter filter) {
+            return new Queue(filter, new ClaimScanCursor());
+        }
+    }
+
+    private static final Logger LOGGER = System.getLogger("dev.fencing.runtime.Arbiter");
+
+    /** Returns a copy that continues in the queue of an earlier claim, if its filter is another one. */
+    public Claimer after(Lease earlier) {
+        return earlier.queue().filter().equals(queue.filter())
+                ? this
+                : new Claimer(dataSource, dialect, epochs, takeover, acknowledger, listener, earlier.queue());
+    }
+
+    public Optional<Lease> claimOne(ClaimRequest request, Duration lease) throws SQLException {
+        List<Lease> claims = claim(request, lease);
+        if (claims.isEmpty() && takeover.makeClaimable(request.job().orElseThrow())) {
+            claims = claim(request.takingOver(), lease);
+        }
+        return claims.stream().findFirst();
+    }
+
+    /** Claims one job only if a single attempt can, without waiting or creating its row. */
+    public Optional<Lease> claimAtOnce(ClaimRequest request, Duration lease) throws SQLException {
+        return claim(request, lease).stream().findFirst();
+    }
+
+    public List<Lease> claimDue(int limit, String worker, Duration lease) throws SQLException {
+        Optional<Instant> scanStart = sweepAndGetScanStart();
+        ClaimRequest request = ClaimRequest.ofDue(limit, worker, ClaimRequest.micros(lease), scanStart, queue.filter());
+        List<Lease> claims = claim(request, lease);
+        if (scanStart.isEmpty() || claims.size() == limit) {
+            return claims;
+        }
+        ClaimRequest rest = request.fromBeginning(limit - claims.size());
+        return claims.isEmpty() ? claim(rest, lease) : claimMore(claims, rest, lease);
+    }
+
+    public Optional<Lease> completeAndClaimNext(FencingToken done, String worker, Duration lease) throws SQLException {
+        epochs.requireOwn(done);
+        ClaimRequest request = ClaimRequest.ofDue(1, worker, ClaimRequest.micros(lease), sweepAndGetScanStart(), queue.filter());
+        ClaimState.of(done).sending();
+        List<Lease> claims = claim(request.completing(done), lease);
+        if (claims.isEmpty()) {
+            // No job was claimed: the completion was refused, an earlier call had already completed the job, or no job
+            // is due after the queue.cursor(). Repeat the completion alone to find out, then scan the whole queue.
+            acknowledger.completeIfHeld(done).orThrow();
+            claims = claim(request.fromBeginning(1), lease);
+        }
+        ClaimState.of(done).set(ClaimState.Step.ENDED);
+        return claims.stream().findFirst();
+    }
+
+    /**
+     * Unlocks the expired jobs of paused workers if it is time for that, and returns the due time at which the claim
+     * starts to scan. The unlocking can take a second, so it comes first, where it does not use up the new leases.
+     */
+    private Optional<Instant> sweepAndGetScanStart() throws SQLException {
+        return queue.cursor().isSweepDue() && takeover.sweep(queue.filter()) ? Optional.empty() : queue.cursor().scanStart();
+    }
+
+    /**
+     * Adds further claims to those already made. A failure is only logged, because an exception would lose the jobs
+     * that are already claimed. If the problem persists, the next claim throws.
+     */
+    private List<Lease> claimMore(List<Lease> claims, ClaimRequest rest, Duration lease) {
+        List<Lease> all = new ArrayList<>(claims);
+        try {
+            all.addAll(claim(rest, lease));
+        } catch (SQLException e) {
+            LOGGER.log(Level.DEBUG, "Claiming further jobs failed. Returning those already claimed.", e);
+        }
+        return List.copyOf(all);
+    }
+
+    private List<Lease> claim(ClaimRequest request, Duration lease) throws SQLException {
+        long sentAt = System.nanoTime();
+        List<Route> route = new ArrayList<>(1);
+        Jdbc.Work<List<ClaimedJob>> claiming = connection -> {
+            List<ClaimedJob> rows = Claims.of(dialect).claim(connection, epochs.jobs(), request);
+            if (!rows.isEmpty()) {
+                route.add(Route.of(connection, rows.get(0).schema()));
+            }
+            for (ClaimedJob row : rows) {
+                takeover.endReplacedClaim(connection, request, row);
+            }
+            return rows;
+        };
+        List<ClaimedJob> claimed = Claims.of(dialect).claimsInOneStatement(epochs.jobs(), request)
+                ? OwnWork.inOwnStatement(dataSource, claiming)
+                : OwnWork.inShortTransaction(dataSource, dialect, lease, claiming);
+        if (request.job().isEmpty()) {
+            queue.cursor().advance(request, claimed);
+        }
+        Deadline deadline = Deadline.of(sentAt, lease);
+        List<Lease> claims = claimed.stream()
+                .map(row -> new Lease(epochs.token(row.job(), row.epoch()), lease, deadline, queue))
+                .toList();
+        claims.forEach(claim -> ClaimState.of(claim.token()).leased(lease, deadline));
+        claims.forEach(claim -> ClaimState.of(claim.token()).route(route.get(0)));
+        request.minInterval()
+                .ifPresent(interval ->
+                        claims.forEach(claim -> ClaimState.of(claim.token()).markAsNamedLease(interval)));
+        claims.forEach(claim -> listener.claimed(claim.token()));
+        return claims;
+    }
+}

@@ -1,0 +1,108 @@
+package dev.fencing.runtime.internal.fence;
+
+import dev.fencing.runtime.Acknowledgement;
+import dev.fencing.runtime.FencedOutException;
+import dev.fencing.runtime.FencingToken;
+import dev.fencing.runtime.InternalAccess;
+import dev.fencing.runtime.internal.claim.Acknowledger;
+import dev.fencing.runtime.internal.claim.ClaimState;
+import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.RetryableFailure;
+import dev.fencing.runtime.internal.store.JobStatements;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLNonTransientException;
+
+/**
+ * The claim check of one transaction among several of the same job: it locks the job's row, but never waits for a lock
+ * that another of them holds and cannot release meanwhile.
+ */
+final class ClaimLock {
+    /** The SQLSTATE with which guards refuse a write. */
+    private static final String FENCED_OUT = "45FEN";
+
+    private final Dialect dialect;
+    private final Acknowledger acknowledger;
+    private final JobStatements statements;
+    private final FencingToken token;
+
+    ClaimLock(Dialect dialect, Acknowledger acknowledger, FencingToken token) {
+        this.dialect = dialect;
+this.acknowledger = acknowledger;
+this.statements = acknowledger.statements();
+        this.token = token;
+    }
+
+    /**
+     * Returns only if no newer claim exists and none can be made until the transaction ends.
+     *
+     * @throws FencedOutException if the claim is lost
+     */
+    void acquire(Connection transaction) throws SQLException {
+        try {
+            if (ClaimState.of(token).phase() == ClaimState.Step.RUNNING) {
+                acquireWhileRunning(transaction);
+            } else {
+                acquireAfterEnd(transaction);
+            }
+        } catch (SQLException e) {
+            throw RetryableFailure.of(e);
+        }
+    }
+
+    /**
+     * Returns only if the row still shows that the transaction has ended the job.
+     *
+     * @throws FencedOutException if a rescue or a newer claim has changed the row instead
+     */
+    void requireEnded(Connection transaction, ClaimState.Uncommitted ending) throws SQLException {
+        Acknowledgement state = statements.confirm(transaction, token);
+        boolean isEnded = state instanceof Acknowledgement.NotHeld notHeld
+                && (!ending.isFinal() || acknowledger.jobs().isEnded(notHeld.status()));
+        if (!isEnded) {
+            throw InternalAccess.fencedOut(state);
+        }
+    }
+
+    void forget() {
+        ClaimState.of(token).rowLockers().remove(this);
+    }
+
+    private void acquireWhileRunning(Connection transaction) throws SQLException {
+        // H2 has no shared row lock. A suspended transaction of this thread keeps its lock until this one has ended.
+        boolean isLockedAlready = !dialect.hasSharedRowLocks()
+                && ClaimState.of(token).rowLockers().entrySet().stream()
+                        .anyMatch(
+                                locker -> !locker.getKey().equals(this) && locker.getValue() == Thread.currentThread());
+        if (isLockedAlready) {
+            statements.read(transaction, token).orThrow();
+        } else {
+            acknowledger.confirm(transaction, token).orThrow();
+            ClaimState.of(token).rowLockers().put(this, Thread.currentThread());
+        }
+    }
+
+    /**
+     * Checks a transaction that commits after the job has ended itself, as that of an after-commit listener does. The
+     * row is no longer claimed then, but a write is not stale as long as it has this epoch.
+     */
+    private void acquireAfterEnd(Connection transaction) throws SQLException {
+        if (ClaimState.of(token).phase() instanceof ClaimState.Uncommitted
+                && !statements.isHeldAndUnlocked(transaction, token)
+                && statements.read(transaction, token).isAccepted()) {
+            throw new IllegalStateException("This transaction would wait for the one that has ended " + token
+                    + ". Call tx.completeOnCommit() there instead, or end the job last.");
+        }
+        Acknowledgement state = statements.confirm(transaction, token);
+        if (state.isAccepted() || state instanceof Acknowledgement.NotHeld) {
+            return;
+        }
+        if (ClaimState.of(token).phase() != ClaimState.Step.ENDED) {
+            throw InternalAccess.fencedOut(state);
+        }
+        // Not a FencedOutException, which would tell the caller that the job's own transaction had rolled back.
+        throw new SQLNonTransientException(
+                "Fenced out: " + token + " has finished, and a newer run has begun before this later write.",
+                FENCED_OUT);
+    }
+}

@@ -1,0 +1,89 @@
+package dev.fencing.runtime.internal.fence;
+
+import dev.fencing.runtime.FencingToken;
+import dev.fencing.runtime.internal.claim.Acknowledger;
+import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.jdbc.OwnConnection;
+import dev.fencing.runtime.internal.jdbc.RetryableFailure;
+import dev.fencing.runtime.internal.renewal.KeptClaim;
+import dev.fencing.runtime.internal.store.ClaimMark;
+import dev.fencing.runtime.internal.store.Epochs;
+import dev.fencing.runtime.internal.takeover.Takeover;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/** Creates and runs the fenced transactions of one job table. */
+public record Fences(Dialect dialect, Epochs epochs, Acknowledger acknowledger, Takeover takeover) {
+
+    /** Returns the fence for one transaction of a claim, which a keeper may be running. */
+    public CommitFence newFence(FencingToken token, Optional<KeptClaim> execution) {
+        epochs.requireOwn(token);
+        return new CommitFence(dialect, acknowledger, takeover, ClaimMark.of(epochs.jobs(), token), token, execution);
+    }
+
+    /** Runs the work in a transaction on a connection of this pool, and commits it. */
+    public static <T extends @Nullable Object, X extends Exception> T run(
+            CommitFence fence, DataSource dataSource, OptionalInt isolation, TransactionBody.Work<T, X> work)
+            throws SQLException, X {
+        try {
+            return commit(fence, dataSource, isolation, work);
+        } catch (SQLException e) {
+            throw RetryableFailure.of(e);
+        } catch (RuntimeException e) {
+            RetryableFailure.throwIfCauseOf(e);
+            throw e;
+        }
+    }
+
+    private static <T extends @Nullable Object, X extends Exception> T commit(
+            CommitFence fence, DataSource dataSource, OptionalInt isolation, TransactionBody.Work<T, X> work)
+            throws SQLException, X {
+        List<T> result = new ArrayList<>(1);
+        try (OwnConnection own = OwnConnection.forTransaction(dataSource)) {
+            Jdbc.Cleanup restore = isolation.isPresent()
+                    ? Dialect.of(own.connection()).isolate(own.connection(), isolation.getAsInt())
+                    : () -> {};
+            own.afterTransaction(() -> {
+                fence.release();
+                restore.close();
+            });
+            result.add(fence.<T, X>run(own.connection(), work, false));
+            fence.beforeCommit();
+            own.commit();
+            fence.afterCommit();
+        } catch (Exception failure) {
+            if (fence.restart()) {
+                return commit(fence, dataSource, isolation, work);
+            }
+            if (!fence.resolve(failure)) {
+                throw failure;
+            }
+        }
+        return result.get(0);
+    }
+
+    /** Runs the work in the caller's transaction, and checks the claim. The session is not marked. */
+    public <T extends @Nullable Object, X extends Exception> T join(
+            Connection connection, FencingToken token, TransactionBody.Work<T, X> work) throws SQLException, X {
+        Jdbc.requireTransaction(connection);
+        TransactionBody transaction = new TransactionBody(acknowledger, token, connection);
+        Runnable close = transaction.open();
+        try {
+            T result = transaction.run(work);
+            transaction.check();
+            return result;
+        } catch (SQLException e) {
+            throw RetryableFailure.of(e);
+        } finally {
+            close.run();
+        }
+    }
+
+}

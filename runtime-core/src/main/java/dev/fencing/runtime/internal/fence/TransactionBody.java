@@ -1,0 +1,93 @@
+package dev.fencing.runtime.internal.fence;
+
+import dev.fencing.runtime.Acknowledgement;
+import dev.fencing.runtime.FencingToken;
+import dev.fencing.runtime.internal.claim.Acknowledger;
+import dev.fencing.runtime.internal.claim.ClaimState;
+import dev.fencing.runtime.internal.jdbc.RestrictedConnection;
+import dev.fencing.runtime.internal.store.JobStatements;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The application's part of a fenced transaction, and the claim check that follows it. Not thread-safe. */
+public final class TransactionBody {
+
+    /** The application's work. */
+    public interface Work<T extends @Nullable Object, X extends Exception> {
+        T run(TransactionBody transaction) throws SQLException, X;
+    }
+
+    private final Acknowledger acknowledger;
+    private final FencingToken token;
+    private final Connection own;
+    private final RestrictedConnection connection;
+    private final ClaimState.Phase before;
+    private boolean completesJob;
+
+    public TransactionBody(Acknowledger acknowledger, FencingToken token, Connection own) {
+        this.acknowledger = acknowledger;
+        this.token = token;
+        this.own = own;
+        this.connection = new RestrictedConnection(own);
+        this.before = ClaimState.of(token).phase();
+    }
+
+    /** Returns the view of the connection that cannot end the transaction. */
+    public Connection connection() {
+        connection.requireOpen();
+        return connection.view();
+    }
+
+    public FencingToken token() {
+        return token;
+    }
+
+    public void completeOnCommit() {
+        connection.requireOpen();
+        completesJob = true;
+    }
+
+    /**
+     * Registers the transaction in the {@link ClaimState}, so that ending the job on another connection throws. Returns
+     * the step that removes it.
+     */
+    public Runnable open() {
+        ClaimState.of(token).opened(connection);
+        return () -> ClaimState.of(token).closed(connection);
+    }
+
+    public <T extends @Nullable Object, X extends Exception> T run(Work<T, X> work) throws SQLException, X {
+        try {
+            return work.run(this);
+        } finally {
+            connection.end();
+        }
+    }
+
+    /**
+     * Checks the claim and locks the job's row. Returns the completion, failure, retry or release that commits with
+     * this transaction, if any.
+     */
+    public Optional<ClaimState.Uncommitted> check() throws SQLException {
+        return checkClaim() && ClaimState.of(token).phase() instanceof ClaimState.Uncommitted ended
+                ? Optional.of(ended)
+                : Optional.empty();
+    }
+
+    /** Locks the job's row and throws unless the claim is current. Returns whether the job has ended. */
+    private boolean checkClaim() throws SQLException {
+        // The work may have ended the job itself, as by execution.complete(tx.connection()). The row is still checked,
+        // since a rollback to a savepoint undoes that update and releases its lock.
+        if (ClaimState.of(token).phase() instanceof ClaimState.Uncommitted ended
+                && !ended.equals(before)
+                && acknowledger.statements().confirm(own, token) instanceof Acknowledgement.NotHeld) {
+            return true;
+        }
+        Acknowledgement answer = completesJob ? acknowledger.send(own, JobStatements.COMPLETE, token) : acknowledger.confirm(own, token);
+        answer.orThrow();
+        return completesJob;
+    }
+
+}

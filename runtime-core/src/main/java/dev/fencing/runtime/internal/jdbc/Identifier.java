@@ -1,0 +1,38 @@
+package dev.fencing.runtime.internal.jdbc;
+
+import java.util.regex.Pattern;
+
+/** The name of a table, column or sequence. It is a plain identifier, and therefore safe to put in SQL. */
+public final class Identifier {
+
+    private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_$]{0,62}");
+    private static final Pattern STATUS = Pattern.compile("[A-Za-z0-9_-]{1,63}");
+
+    private Identifier() {}
+
+    /** Validates and returns the name of a table or sequence, with or without its schema. */
+    public static String table(String name) {
+        int dot = name.indexOf('.');
+        if (dot < 0) {
+            return column(name);
+        }
+        return column(name.substring(0, dot)) + "." + column(name.substring(dot + 1));
+    }
+
+    /** Validates and returns the name of a column. */
+    public static String column(String name) {
+        if (!NAME.matcher(name).matches()) {
+            throw new IllegalArgumentException("Not a plain SQL identifier: \"" + name + "\"");
+        }
+        return name;
+    }
+
+    /** Validates and returns a value of the status column, which is put in SQL as a literal. */
+    public static String status(String value) {
+        if (!STATUS.matcher(value).matches()) {
+            throw new IllegalArgumentException(
+                    "A status must have 1 to 63 letters, digits, hyphens or underscores: \"" + value + "\"");
+        }
+        return value;
+    }
+}

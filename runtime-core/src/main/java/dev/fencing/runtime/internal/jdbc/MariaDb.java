@@ -1,0 +1,242 @@
+package dev.fencing.runtime.internal.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * MariaDB, from version 10.6, and MySQL, from version 8.0.
+ *
+ * <p>{@code CURRENT_TIMESTAMP(6)} is the time at which the statement began (MariaDB, "NOW"). {@code SYSDATE} is more
+ * recent, but a comparison with it cannot use an index.
+ */
+public final class MariaDb implements Dialect {
+
+    private static final String ACTIVE_TRANSACTION = "25001";
+
+    /**
+     * Sets the time zone for one statement on MariaDB; {@link #UTC_ON_MYSQL} does so on MySQL 8.0.17 and later. Both
+     * are added to a statement, since each server treats the other's syntax as a comment.
+     */
+    private static final String UTC_ON_MARIADB = "/*M! SET STATEMENT time_zone = '+00:00' FOR */ ";
+
+    private static final String UTC_ON_MYSQL = " /*+ SET_VAR(time_zone = '+00:00') */";
+
+    private static final String DATETIME_COLUMNS = """
+            SELECT 1
+              FROM information_schema.columns
+             WHERE table_schema = COALESCE(NULLIF(?, ''), DATABASE()) AND table_name = ?
+               AND column_name IN (?, ?) AND data_type = 'datetime'
+            """;
+
+    private final boolean usesUtc;
+
+    /**
+     * Whether MariaDB's {@code innodb_snapshot_isolation} is on, as it is by default in newer releases. Locking a row
+     * that has changed since the transaction's snapshot then fails.
+     */
+    private final boolean hasSnapshotIsolation;
+
+    public MariaDb(boolean usesUtc, boolean hasSnapshotIsolation) {
+        this.hasSnapshotIsolation = hasSnapshotIsolation;
+        this.usesUtc = usesUtc;
+    }
+
+    /**
+     * Looks up the column types and the snapshot isolation setting. Statements run in UTC unless the lease or due time
+     * is a DATETIME column: those hold the session's local time, so UTC would shift every stored lease.
+     */
+    @Override
+    public Dialect forTable(Connection connection, JobSchema jobs) throws SQLException {
+        int dot = jobs.name().indexOf('.');
+        String schema = jobs.name().substring(0, Math.max(0, dot));
+        String table = jobs.name().substring(dot + 1);
+        return new MariaDb(
+                !Jdbc.exists(connection, DATETIME_COLUMNS, schema, table, jobs.leaseColumn(), jobs.runAtColumn()),
+                Jdbc.exists(
+                        connection,
+                        "SHOW VARIABLES WHERE Variable_name = 'innodb_snapshot_isolation' AND Value = 'ON'"));
+    }
+
+    /**
+     * Also makes a statement that reads the clock run in UTC, without changing the session's time zone. The server adds
+     * and compares TIMESTAMP values in local time, which skips or repeats an hour when daylight saving time starts or
+     * ends.
+     */
+    @Override
+    public String withClock(String statement) {
+        String sql = Dialect.super.withClock(statement);
+        if (!usesUtc || sql.equals(statement)) {
+            return sql;
+        }
+        int verbEnd = sql.indexOf(' ');
+        return UTC_ON_MARIADB + sql.substring(0, verbEnd) + UTC_ON_MYSQL + sql.substring(verbEnd);
+    }
+
+    @Override
+    public String now() {
+        return "CURRENT_TIMESTAMP(6)";
+    }
+
+    @Override
+    public String after(String time) {
+        return time + " + INTERVAL ? MICROSECOND";
+    }
+
+    @Override
+    public String scanTime() {
+        return now();
+    }
+
+    @Override
+    public String shareLock() {
+        return "LOCK IN SHARE MODE";
+    }
+
+    @Override
+    public boolean refusesWrites(Connection connection, boolean mayBeReadOnly) throws SQLException {
+        return mayBeReadOnly && Jdbc.exists(connection, """
+                SHOW SESSION VARIABLES WHERE variable_name IN ('transaction_read_only', 'tx_read_only') AND value = 'ON'
+                """);
+    }
+
+    /** {@code ON DUPLICATE KEY UPDATE} counts 1 for an unchanged row ("INSERT ON DUPLICATE KEY UPDATE"). */
+    @Override
+    public boolean upsertCountsUnchangedRows() {
+        return true;
+    }
+
+    @Override
+    public boolean mayCountChangedRows() {
+        return true;
+    }
+
+    /**
+     * Leaves the insert unchanged; the caller catches the duplicate key error. INSERT IGNORE would also truncate a key
+     * that is too long, which could then match another job's.
+     */
+    @Override
+    public String insertIfAbsent(String insert) {
+        return insert;
+    }
+
+    @Override
+    public boolean isDuplicateKey(SQLException failure) {
+        return failure.getErrorCode() == 1062;
+    }
+
+    @Override
+    public Object bindable(Object value) {
+        if (value instanceof Instant instant) {
+            return Timestamp.from(instant);
+        }
+        return value instanceof UUID uuid ? uuid.toString() : value;
+    }
+
+    @Override
+    public String createTemporaryTable() {
+        return "CREATE TEMPORARY TABLE fencing_probe (id INT PRIMARY KEY, n INT)";
+    }
+
+    /** A trigger can change a row or fail, but cannot discard the write (MariaDB, "Trigger Limitations"). */
+    @Override
+    public Optional<String> swallowingTriggers() {
+        return Optional.empty();
+    }
+
+    /**
+     * Finds every collation except the binary no-pad ones, since only those distinguish 'a', 'A' and 'a ' (MariaDB
+     * manual, "Supported Character Sets").
+     */
+    @Override
+    public String mergingCollation() {
+        return """
+                SELECT c.collation_name
+                  FROM (SELECT ? AS table_name, ? AS column_name) asked
+                  JOIN information_schema.columns c
+                    ON c.table_name = SUBSTRING_INDEX(asked.table_name, '.', -1)
+                   AND c.table_schema = CASE WHEN LOCATE('.', asked.table_name) > 0
+                                             THEN SUBSTRING_INDEX(asked.table_name, '.', 1) ELSE DATABASE() END
+                   AND c.column_name = asked.column_name
+                 WHERE c.collation_name NOT LIKE '%nopad_bin' AND c.collation_name NOT LIKE '%0900_bin'
+                """;
+    }
+
+    @Override
+    public Optional<String> nonTransactionalTables() {
+        return Optional.of("""
+                SELECT t.table_name, t.engine,
+                       EXISTS (SELECT 1 FROM information_schema.triggers g
+                                WHERE g.event_object_schema = t.table_schema AND g.event_object_table = t.table_name
+                                  AND LOCATE('fencing_guard_', g.trigger_name) = 1)
+                  FROM information_schema.tables t
+                 WHERE t.table_schema = COALESCE(NULLIF(?, ''), DATABASE())
+                   AND t.engine IN (SELECT engine FROM information_schema.engines WHERE transactions <> 'YES')
+                 ORDER BY 1
+                """);
+    }
+
+    @Override
+    public String counterColumn() {
+        return "epoch";
+    }
+
+    @Override
+    public Optional<String> unorderedCounter() {
+        return Optional.empty();
+    }
+
+    /** Vendors append their own names to MySQL's version too, so only engines that are known to differ are found. */
+    @Override
+    public Optional<String> imitation() {
+        return Optional.of("""
+                SELECT v FROM (SELECT CONCAT(VERSION(), ' ', @@version_comment) AS v) AS server
+                 WHERE LOWER(v) REGEXP 'tidb|vitess|oceanbase|singlestore|memsql|doris|starrocks|dolt|xpand'
+                """);
+    }
+
+    @Override
+    public Optional<String> forgetfulCommits() {
+        return Optional.of("SELECT 'innodb_flush_log_at_trx_commit', @@innodb_flush_log_at_trx_commit"
+                + " FROM (SELECT 1) AS one WHERE @@innodb_flush_log_at_trx_commit IN (0, 2)");
+    }
+
+    @Override
+    public String presentEpoch() {
+        return "SET @fencing_epoch = ?";
+    }
+
+    @Override
+    public String withdrawEpoch() {
+        return "SET @fencing_epoch = NULL";
+    }
+
+    /**
+     * Tries SET TRANSACTION, which both servers refuse during a transaction. Only MariaDB has {@code @@in_transaction}.
+     */
+    @Override
+    public boolean hasOpenTransaction(Connection connection) throws SQLException {
+        try {
+            Jdbc.execute(connection, "SET TRANSACTION READ WRITE");
+            return false;
+        } catch (SQLException e) {
+            if (ACTIVE_TRANSACTION.equals(e.getSQLState())) {
+                return true;
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public Jdbc.Cleanup limitIdleTime(Connection connection, int seconds) throws SQLException {
+        Jdbc.execute(connection, "SET @fencing_wait = @@wait_timeout, SESSION wait_timeout = " + seconds);
+        return () -> Jdbc.execute(connection, "SET SESSION wait_timeout = @fencing_wait");
+    }
+
+    public boolean hasSnapshotIsolation() {
+        return hasSnapshotIsolation;
+    }
+}

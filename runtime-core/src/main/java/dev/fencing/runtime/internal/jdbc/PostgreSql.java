@@ -1,0 +1,234 @@
+package dev.fencing.runtime.internal.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Optional;
+
+/**
+ * PostgreSQL, from version 12.
+ *
+ * <p>Only {@code clock_timestamp()} advances within a transaction (manual, 9.9.5 "Current Date/Time"). A comparison with a volatile function cannot use
+ * an index (38.7 "Function Volatility Categories"), so {@code clock_timestamp()} is wrapped in a scalar subquery, which
+ * is evaluated once.
+ */
+public final class PostgreSql implements Dialect {
+
+    @Override
+    public String now() {
+        return "clock_timestamp()";
+    }
+
+    /**
+     * Counts from the start of the statement. With {@code clock_timestamp()}, a renewal that has waited for a row lock
+     * would grant a whole new lease to a worker that has been paused meanwhile.
+     */
+    @Override
+    public String later() {
+        return after("statement_timestamp()");
+    }
+
+    @Override
+    public String after(String time) {
+        return time + " + ? * INTERVAL '1 microsecond'";
+    }
+
+    @Override
+    public String scanTime() {
+        return "(SELECT clock_timestamp())";
+    }
+
+    @Override
+    public String shareLock() {
+        return "FOR SHARE";
+    }
+
+    /**
+     * Unlike FOR UPDATE, this clause does not conflict with the lock that inserting a row with a foreign key to the job
+     * takes.
+     */
+    @Override
+    public String tryUpdateLock() {
+        return "FOR NO KEY UPDATE SKIP LOCKED";
+    }
+
+    @Override
+    public boolean commitsImplicitly() {
+        return false;
+    }
+
+    /** The driver knows the flag of a read-only pool without a round trip. */
+    @Override
+    public boolean refusesWrites(Connection connection, boolean mayBeReadOnly) throws SQLException {
+        return (mayBeReadOnly || connection.isReadOnly())
+                && Jdbc.exists(connection, "SELECT 1 WHERE current_setting('transaction_read_only') = 'on'");
+    }
+
+    @Override
+    public boolean upsertCountsUnchangedRows() {
+        return false;
+    }
+
+    @Override
+    public boolean mayCountChangedRows() {
+        return false;
+    }
+
+    @Override
+    public String insertIfAbsent(String insert) {
+        return insert + " ON CONFLICT DO NOTHING";
+    }
+
+    @Override
+    public boolean isDuplicateKey(SQLException failure) {
+        return false; // an error would abort the transaction, so insertIfAbsent avoids it
+    }
+
+    @Override
+    public Object bindable(Object value) {
+        return value instanceof Instant instant ? instant.atOffset(ZoneOffset.UTC) : value;
+    }
+
+    @Override
+    public String createTemporaryTable() {
+        return "CREATE TEMPORARY TABLE fencing_probe (id INT PRIMARY KEY, n INT)";
+    }
+
+    /**
+     * Finds BEFORE row triggers that can return NULL, BEFORE UPDATE triggers that can return OLD, and INSTEAD rules.
+     * Returning OLD is not reported for a trigger that also fires on DELETE, where it is the normal result.
+     */
+    @Override
+    public Optional<String> swallowingTriggers() {
+        return Optional.of("""
+                WITH checked AS (SELECT CAST(? AS regclass) AS oid)
+                SELECT t.tgname
+                  FROM checked
+                  JOIN pg_trigger t ON t.tgrelid = checked.oid
+                  JOIN pg_proc p ON p.oid = t.tgfoid
+                 WHERE NOT t.tgisinternal AND t.tgenabled <> 'D'
+                   AND t.tgtype & 3 = 3
+                   AND (p.prosrc ~* 'return\\s+null' OR t.tgtype & 24 = 16 AND p.prosrc ~* 'return\\s+old')
+                 UNION ALL
+                SELECT r.rulename
+                  FROM checked
+                  JOIN pg_rewrite r ON r.ev_class = checked.oid
+                 WHERE r.is_instead AND r.ev_type IN ('2', '3', '4')
+                """);
+    }
+
+    /** Finds a nondeterministic collation, the only kind that treats different strings as equal (manual, 24.2.2.4). */
+    @Override
+    public String mergingCollation() {
+        return """
+                SELECT c.collname
+                  FROM pg_attribute a
+                  JOIN pg_collation c ON c.oid = a.attcollation
+                 WHERE a.attrelid = CAST(? AS regclass) AND a.attname = LOWER(?) AND NOT c.collisdeterministic
+                """;
+    }
+
+    @Override
+    public String counterColumn() {
+        return "last_value";
+    }
+
+    /**
+     * Finds a sequence that cycles, counts down, or has a cache, with which sessions take values out of order (manual,
+     * "CREATE SEQUENCE", Notes).
+     */
+    @Override
+    public Optional<String> unorderedCounter() {
+        return Optional.of("""
+                SELECT CASE WHEN seqcache > 1 THEN 'CACHE ' || seqcache
+                            WHEN seqincrement < 1 THEN 'INCREMENT ' || seqincrement
+                            ELSE 'CYCLE' END
+                  FROM pg_sequence
+                 WHERE seqrelid = CAST(? AS regclass) AND (seqcache > 1 OR seqincrement < 1 OR seqcycle)
+                """);
+    }
+
+    /** PostgreSQL's version is a plain number. Its forks append to that, or describe themselves after it. */
+    @Override
+    public Optional<String> imitation() {
+        return Optional.of("""
+                SELECT v FROM (SELECT version() AS v) AS server
+                 WHERE v !~ '^PostgreSQL [1-9][0-9]+([.][0-9]+|[a-z]+[0-9]*)[ ,]' OR v ~* 'greenplum|cloudberry'
+                """);
+    }
+
+    @Override
+    public Optional<String> roleThatCannotEndSessions() {
+        return Optional.of("""
+                SELECT current_user
+                 WHERE NOT pg_has_role(session_user, 'USAGE') AND NOT pg_has_role('pg_signal_backend', 'USAGE')
+                """);
+    }
+
+    @Override
+    public Optional<String> forgetfulCommits() {
+        return Optional.of(
+                "SELECT name, setting FROM pg_settings WHERE name IN ('fsync', 'synchronous_commit') AND setting = 'off'");
+    }
+
+    /**
+     * Sets the level for this transaction only. {@code setTransactionIsolation} would set it for the session, which
+     * PgBouncer may pass on to another client.
+     */
+    @Override
+    public Jdbc.Cleanup isolate(Connection connection, int level) throws SQLException {
+        String name = switch (level) {
+            case Connection.TRANSACTION_SERIALIZABLE -> "SERIALIZABLE";
+            case Connection.TRANSACTION_REPEATABLE_READ -> "REPEATABLE READ";
+            default -> "READ COMMITTED";
+        };
+        Jdbc.execute(connection, "SET TRANSACTION ISOLATION LEVEL " + name);
+        return () -> {};
+    }
+
+    @Override
+    public String presentEpoch() {
+        return "SELECT set_config('fencing.epoch', CAST(? AS text), false)";
+    }
+
+    @Override
+    public String withdrawEpoch() {
+        return "SELECT set_config('fencing.epoch', '', false)";
+    }
+
+    @Override
+    public Optional<String> presentEpochLocally() {
+        return Optional.of("SELECT set_config('fencing.epoch', CAST(? AS text), true)");
+    }
+
+    /**
+     * Tries {@code setReadOnly}, which JDBC forbids during a transaction, so the common case needs no round trip. If it
+     * throws, the transaction counts only if it holds locks. One that was left open by the pool's setup or validation
+     * query holds none.
+     */
+    @Override
+    public boolean hasOpenTransaction(Connection connection) throws SQLException {
+        try {
+            connection.setReadOnly(connection.isReadOnly());
+            return false;
+        } catch (SQLException inTransaction) {
+            return Jdbc.exists(
+                    connection,
+                    "SELECT 1 FROM pg_lock_status() WHERE pid = pg_backend_pid() AND locktype <> 'virtualxid'");
+        }
+    }
+
+    @Override
+    public Object comparable(Object value) {
+        return value instanceof String text ? new Jdbc.Untyped(text) : bindable(value);
+    }
+
+    @Override
+    public Jdbc.Cleanup limitIdleTime(Connection connection, int seconds) throws SQLException {
+        if (!connection.getAutoCommit()) {
+            Jdbc.execute(connection, "SET LOCAL idle_in_transaction_session_timeout = '" + seconds + "s'");
+        }
+        return () -> {};
+    }
+}

@@ -1,0 +1,99 @@
+package dev.fencing.runtime.internal.store;
+
+import dev.fencing.runtime.JobId;
+import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.jdbc.JobSchema;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The statements by which a {@code Takeover} finds and rescues expired claims. None of them waits for a lock. */
+public record ExpiredClaims(Dialect dialect, JobSchema jobs) {
+
+    private static final String OLDEST = """
+            SELECT {id}, {epoch} FROM {jobs} WHERE {status} = {claimed} AND {lease} < {now} {filter}
+             ORDER BY {lease} LIMIT {limit}
+            """;
+
+    /**
+     * Selects a job's epoch if the job is due or its lease has expired. CONCAT keeps the planner from choosing the
+     * index on the status instead of the primary key; {@link JobStatements} explains why.
+     */
+    private static final String CLAIMABLE = """
+            SELECT {epoch} FROM {jobs}
+             WHERE {id} = ?
+               AND (CONCAT({status}, '') = {pending} AND {run_at} <= {now}
+                    OR CONCAT({status}, '') = {claimed} AND {lease} < {now})
+            """;
+
+    private static final Instant RECORD_START = Instant.parse("2000-01-01T00:00:00Z");
+    private static final long RECORD_SECONDS = 600_000_000;
+
+    public List<ClaimMark> oldest(Connection connection, JobFilter filter, int limit) throws SQLException {
+        return select(connection, filter, limit, "");
+    }
+
+    /** Returns the job's last claim if the job is due or its lease has expired. */
+    public Optional<ClaimMark> claimable(Connection connection, JobId job) throws SQLException {
+        return Jdbc.numbers(connection, dialect.withClock(jobs.sql(CLAIMABLE)), dialect.bindable(job.value())).stream()
+                .findFirst()
+                .map(epoch -> new ClaimMark(jobs, job, epoch));
+    }
+
+    /** Whether the job could be claimed if another session had not locked its row. Requires auto-commit mode. */
+    public boolean isBlocked(Connection connection, ClaimMark claim) throws SQLException {
+        String probe = jobs.sql("SELECT 1 FROM {jobs} WHERE {id} = ? ") + dialect.tryUpdateLock();
+        return !Jdbc.exists(connection, probe, id(claim))
+                && claimable(connection, claim.job()).equals(Optional.of(claim));
+    }
+
+    /** Makes expired jobs pending, except locked ones, and returns their claims. Requires a transaction. */
+    public List<ClaimMark> rescue(Connection connection, int limit) throws SQLException {
+        List<ClaimMark> rescued = new ArrayList<>();
+        for (ClaimMark claim : select(connection, JobFilter.NONE, limit, dialect.tryUpdateLock())) {
+            if (Jdbc.update(connection, jobs.sql(JobStatements.RELEASE), id(claim), claim.epoch()) == 1) {
+                rescued.add(claim);
+            }
+        }
+        return rescued;
+    }
+
+    /**
+     * Records that a named lease was taken over, so that its old holder can later find out that its own commit did not
+     * happen. A newer epoch alone does not show that, since the name is also acquired again after a normal run. The
+     * record is a due time in the past, hashed from the old epoch, because later claims overwrite every other column.
+     */
+    public void recordTakeover(Connection connection, ClaimMark claim) throws SQLException {
+        String sql = dialect.withClock(jobs.sql("UPDATE {jobs} SET {run_at} = {time} WHERE {id} = ?"));
+        Jdbc.update(connection, sql, record(claim), id(claim));
+    }
+
+    public boolean isTakeoverRecorded(Connection connection, ClaimMark claim) throws SQLException {
+        String sql = dialect.withClock(jobs.sql("SELECT 1 FROM {jobs} WHERE {run_at} = {time} AND {id} = ?"));
+        return Jdbc.exists(connection, sql, record(claim), id(claim));
+    }
+
+    public static Instant recordedTime(ClaimMark claim) {
+        return RECORD_START.plusSeconds(Math.floorMod(claim.key("takeover " + claim.epoch()), RECORD_SECONDS));
+    }
+
+    private Object record(ClaimMark claim) {
+        return dialect.bindable(recordedTime(claim));
+    }
+
+    private List<ClaimMark> select(Connection connection, JobFilter filter, int limit, String lock)
+            throws SQLException {
+        String sql = dialect.withClock(filter.applyTo(jobs.sql(OLDEST, limit))) + lock;
+        return ClaimedJob.query(connection, sql, filter.parameters(dialect).toArray()).stream()
+                .map(row -> new ClaimMark(jobs, row.job(), row.epoch()))
+                .toList();
+    }
+
+    private Object id(ClaimMark claim) {
+        return dialect.bindable(claim.job().value());
+    }
+}

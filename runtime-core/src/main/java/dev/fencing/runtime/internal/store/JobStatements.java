@@ -1,0 +1,218 @@
+package dev.fencing.runtime.internal.store;
+
+import dev.fencing.runtime.Acknowledgement;
+import dev.fencing.runtime.FencingToken;
+import dev.fencing.runtime.JobId;
+import dev.fencing.runtime.internal.jdbc.BatchCounts;
+import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.jdbc.JobSchema;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The statements by which a holder renews, completes, fails or releases its job. Each requires the job's id, the epoch
+ * and the claimed status. Every update count is checked, and the row is read only to explain a count of 0.
+ */
+public final class JobStatements {
+
+    /**
+     * The condition that a claim is current. CONCAT keeps the planner from using an index on the status, so that it
+     * finds the row by its id. The statistics of a queue are always outdated: PostgreSQL would assume that the partial
+     * index of claimed jobs is empty, and scan all of it. CONCAT also works for an enum, and no planner optimises it
+     * away.
+     */
+    private static final String HELD = " WHERE {id} = ? AND {epoch} = ? AND CONCAT({status}, '') = {claimed}";
+
+    private static final String RENEW = "UPDATE {jobs} SET {lease} = {later}" + HELD;
+    public static final String COMPLETE = "UPDATE {jobs} SET {status} = {done}, {lease} = NULL" + HELD;
+    public static final String FAIL = "UPDATE {jobs} SET {status} = {failed}, {lease} = NULL" + HELD;
+    public static final String RETRY_LATER =
+            "UPDATE {jobs} SET {status} = {pending}, {run_at} = {later}, {lease} = NULL" + HELD;
+    public static final String RELEASE = "UPDATE {jobs} SET {status} = {pending}, {lease} = NULL" + HELD;
+
+    private static final String ENQUEUE = """
+            INSERT INTO {jobs} ({id}, {status}, {run_at}, {epoch}) VALUES (?, {pending}, {later}, 0)
+            """;
+    /** Completes a run of a named lease and starts its minimum interval. The claim has stored its start as run_at. */
+    public static final String SUCCEED =
+            "UPDATE {jobs} SET {status} = {done}, {lease} = NULL, {run_at} = {after}({run_at})" + HELD;
+
+    private static final String REOPEN = """
+            UPDATE {jobs} SET {status} = {pending}
+             WHERE {id} = ? AND {status} IN ({done}, {failed}) AND {run_at} <= {now}
+            """;
+    private static final String READ_STATE = "SELECT {epoch}, {status} FROM {jobs} WHERE {id} = ? ";
+
+    private final Dialect dialect;
+    private final Epochs epochs;
+    private final JobSchema jobs;
+
+    public JobStatements(Dialect dialect, Epochs epochs) {
+        this.dialect = dialect;
+        this.epochs = epochs;
+        this.jobs = epochs.jobs();
+    }
+
+    /**
+     * Extends the lease.
+     *
+     * @param seconds how long to wait for the job's row, which a transaction of the same worker may have locked
+     */
+    public Acknowledgement renew(Connection connection, FencingToken token, long leaseMicros, int seconds)
+            throws SQLException {
+        epochs.requireOwn(token);
+        if (Jdbc.updateWithin(connection, seconds, sql(RENEW), parameters(token, leaseMicros)) == 1) {
+            return new Acknowledgement.Accepted(token);
+        }
+        Acknowledgement state = readState(connection, token, "FOR UPDATE", seconds);
+        // The claim is current, but the update count was 0. That is normal if the driver counts only changed rows,
+        // because a second renewal within one clock tick stores the same expiry time.
+        if (state.isAccepted() && !dialect.mayCountChangedRows()) {
+            throw unchanged(token);
+        }
+        return state;
+    }
+
+    /**
+     * As {@link #renew}, but returns empty at once if the claim is current and another transaction has locked the row.
+     * In auto-commit mode no lock outlasts a statement, so a process that is paused here cannot block a takeover.
+     */
+    public Optional<Acknowledgement> renewUnlessLocked(
+            Connection connection, FencingToken token, long leaseMicros, int seconds) throws SQLException {
+        return isHeldAndUnlocked(connection, token)
+                ? Optional.of(renew(connection, token, leaseMicros, seconds))
+                : Optional.of(read(connection, token)).filter(state -> !state.isAccepted());
+    }
+
+    public boolean isHeldAndUnlocked(Connection connection, FencingToken token) throws SQLException {
+        return Jdbc.exists(
+                connection, sql("SELECT 1 FROM {jobs}" + HELD + " " + dialect.tryUpdateLock()), parameters(token));
+    }
+
+    /** Reads the state of the claim without a lock. */
+    public Acknowledgement read(Connection connection, FencingToken token) throws SQLException {
+        return readState(connection, token, "", 0);
+    }
+
+    /** Makes a done or failed job pending again, if it is due. It keeps its epoch. */
+    public void reopen(Connection connection, JobId job) throws SQLException {
+        Jdbc.update(connection, sql(REOPEN), dialect.bindable(job.value()));
+    }
+
+    public Acknowledgement acknowledge(Connection connection, String statement, FencingToken token, Object... leadingValues)
+            throws SQLException {
+        epochs.requireOwn(token);
+        String sql = sql(statement);
+        Object[] parameters = parameters(token, leadingValues);
+        if (Jdbc.update(connection, sql, parameters) == 1) {
+            return new Acknowledgement.Accepted(token);
+        }
+        Acknowledgement state = readState(connection, token, "FOR UPDATE", 0);
+        if (state.isAccepted() && Jdbc.update(connection, sql, parameters) != 1) {
+            throw unchanged(token);
+        }
+        return state;
+    }
+
+    /** Whether an acknowledgement's SQL sets this status, as {@link #COMPLETE} sets 'done'. */
+    public boolean setsStatus(String statement, String status) {
+        return jobs.sql(statement).contains(jobs.sql("SET {status} = '") + status + "'");
+    }
+
+    private IllegalStateException unchanged(FencingToken token) {
+        return new IllegalStateException(token + " is still held, but its row in " + jobs
+                + " was not updated. Check for a trigger that discards updates.");
+    }
+
+    /** Acknowledges many claims as one batch, in the connection's transaction. */
+    public List<Acknowledgement> acknowledgeAll(Connection connection, String statement, List<FencingToken> tokens)
+            throws SQLException {
+        int[] counts;
+        try (PreparedStatement batch = connection.prepareStatement(sql(statement))) {
+            for (FencingToken token : tokens) {
+                epochs.requireOwn(token);
+                Jdbc.bind(batch, parameters(token));
+                batch.addBatch();
+            }
+            counts = batch.executeBatch();
+        }
+        List<Acknowledgement> answers = new ArrayList<>(tokens.size());
+        for (int i = 0; i < counts.length; i++) {
+            FencingToken token = tokens.get(i);
+            answers.add(
+                    BatchCounts.reported(counts, i) == 1
+                            ? new Acknowledgement.Accepted(token)
+                            : acknowledge(connection, statement, token));
+        }
+        return answers;
+    }
+
+    /** Checks that the claim is current, and locks it until the transaction ends. */
+    public Acknowledgement confirm(Connection connection, FencingToken token) throws SQLException {
+        epochs.requireOwn(token);
+        return readState(connection, token, dialect.shareLock(), 0);
+    }
+
+    /**
+     * Reads the state of the claim. Without a lock, the read would see InnoDB's snapshot and could miss a newer claim.
+     *
+     * @param seconds the timeout for the lock; 0 means none
+     */
+    private Acknowledgement readState(Connection connection, FencingToken token, String lock, int seconds)
+            throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql(READ_STATE) + lock)) {
+            Jdbc.bind(statement, dialect.bindable(token.jobId().value()));
+            try (ResultSet row = Jdbc.queryWithin(statement, seconds)) {
+                if (!row.next()) {
+                    return new Acknowledgement.MissingJob(token);
+                }
+                long epoch = row.getLong(1);
+                String status = row.getString(2);
+                if (epoch != token.epoch()) {
+                    return new Acknowledgement.Superseded(token, epoch);
+                }
+                return jobs.claimedStatus().equals(status)
+                        ? new Acknowledgement.Accepted(token)
+                        : new Acknowledgement.NotHeld(token, status);
+            }
+        }
+    }
+
+    public void enqueue(Connection connection, JobId job, long delayMicros) throws SQLException {
+        Jdbc.update(connection, sql(ENQUEUE), dialect.bindable(job.value()), delayMicros);
+    }
+
+    /** Inserts a job's row unless it exists. */
+    public void enqueueIfAbsent(Connection connection, JobId job) throws SQLException {
+        Object id = dialect.bindable(job.value());
+        dialect.insertIfAbsent(connection, sql(ENQUEUE), id, 0L);
+    }
+
+    /** Returns a job's status, or empty if it has no row. */
+    public Optional<String> status(Connection connection, JobId job) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql(READ_STATE))) {
+            Jdbc.bind(statement, dialect.bindable(job.value()));
+            try (ResultSet row = statement.executeQuery()) {
+                return row.next() ? Optional.of(row.getString(2)) : Optional.empty();
+            }
+        }
+    }
+
+    private Object[] parameters(FencingToken token, Object... leadingValues) {
+        Object[] parameters = Arrays.copyOf(leadingValues, leadingValues.length + 2, Object[].class);
+        parameters[leadingValues.length] = dialect.bindable(token.jobId().value());
+        parameters[leadingValues.length + 1] = token.epoch();
+        return parameters;
+    }
+
+    private String sql(String statement) {
+        return dialect.withClock(jobs.sql(statement));
+    }
+}

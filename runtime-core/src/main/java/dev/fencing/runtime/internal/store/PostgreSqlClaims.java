@@ -1,0 +1,190 @@
+package dev.fencing.runtime.internal.store;
+
+import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.jdbc.JobSchema;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Claims jobs on PostgreSQL.
+ *
+ * <p>A locking subquery with a LIMIT may be evaluated again and lock more rows than its limit, so the rows are selected
+ * in a materialized CTE (manual, 7.8.3 "Common Table Expression Materialization").
+ */
+record PostgreSqlClaims(Dialect dialect) implements Claims {
+
+    /**
+     * Claims one job by id. CONCAT makes the planner use the primary key; {@link JobStatements} explains why. A shared
+     * counter's next value is taken only after the row is locked. Otherwise a concurrent claim could store a greater
+     * epoch first.
+     */
+    private static final String CLAIM_ONE = """
+            WITH free AS MATERIALIZED (
+                SELECT {id} AS job, CASE WHEN {status} = {claimed} THEN {epoch} END AS replaced
+                  FROM {jobs}
+                 WHERE {id} = ?
+                   AND (CONCAT({status}, '') {unclaimed} AND {run_at} <= clock_timestamp()
+                        OR CONCAT({status}, '') = {claimed} AND {lease} < clock_timestamp())
+                   FOR NO KEY UPDATE SKIP LOCKED
+            )
+            UPDATE {jobs} AS j
+               SET {status} = {claimed}, {worker} = ?, {epoch} = {next epoch},
+                   {lease} = clock_timestamp() + ? * INTERVAL '1 microsecond'{start}
+              FROM {free}
+             WHERE j.{id} = free.job
+            RETURNING j.{id}, j.{epoch}, free.replaced, CAST(NULL AS timestamptz), current_schema()
+            """;
+
+    private static final String CLAIM_DUE = """
+            WITH {completion} lapsed AS MATERIALIZED (
+                SELECT {id} AS job, {epoch} AS replaced
+                  FROM {jobs}
+                 WHERE {status} = {claimed} AND {lease} < (SELECT clock_timestamp()) {filter} {if completed}
+                 ORDER BY {lease}
+                 LIMIT {limit}
+                   FOR NO KEY UPDATE SKIP LOCKED
+            ), due AS MATERIALIZED (
+                SELECT {id} AS job
+                  FROM {jobs}
+                 WHERE {status} = {pending} AND {run_at} <= (SELECT clock_timestamp()) {filter} {if completed}
+                 ORDER BY {run_at}
+                 LIMIT {limit}
+                   FOR UPDATE SKIP LOCKED
+            ), free AS MATERIALIZED (
+                SELECT job, replaced FROM lapsed
+                 UNION ALL
+                SELECT job, NULL FROM due
+                 LIMIT {limit}
+            )
+            UPDATE {jobs} AS j
+               SET {status} = {claimed}, {worker} = ?, {epoch} = {next epoch},
+                   {lease} = clock_timestamp() + ? * INTERVAL '1 microsecond'
+              FROM {free}
+             WHERE j.{id} = free.job
+            RETURNING j.{id}, j.{epoch}, free.replaced, j.{run_at}, current_schema()
+            """;
+
+    /**
+     * Claims pending jobs that are due at or after the {@link ClaimScanCursor}, which skips the dead index entries
+     * before it. In a busy queue this usually finds enough jobs.
+     */
+    private static final String CLAIM_FROM_CURSOR = """
+            WITH {completion} free AS MATERIALIZED (
+                SELECT {id} AS job, CAST(NULL AS bigint) AS replaced
+                  FROM {jobs}
+                 WHERE {status} = {pending} AND {run_at} BETWEEN ? AND (SELECT clock_timestamp()) {filter} {if completed}
+                 ORDER BY {run_at}
+                 LIMIT {limit}
+                   FOR UPDATE SKIP LOCKED
+            )
+            UPDATE {jobs} AS j
+               SET {status} = {claimed}, {worker} = ?, {epoch} = {next epoch},
+                   {lease} = clock_timestamp() + ? * INTERVAL '1 microsecond'
+              FROM {free}
+             WHERE j.{id} = free.job
+            RETURNING j.{id}, j.{epoch}, free.replaced, j.{run_at}, current_schema()
+            """;
+
+    /** Completes a job within the claim statement, so that both share one commit. */
+    private static final String COMPLETION = "completed AS (" + JobStatements.COMPLETE + " RETURNING {id}),";
+
+    /**
+     * The parts of a statement run in any order unless one depends on another (7.8.4 "Data-Modifying Statements in
+     * WITH"). This condition makes the completion precede the locking of new jobs. A completion may wait for another
+     * worker's locks, and would deadlock if it already held some of its own.
+     */
+    private static final String IF_COMPLETED = "AND EXISTS (SELECT FROM completed)";
+
+    private static final String NEXT_PER_JOB = "j.{epoch} + 1";
+
+    /**
+     * The new epoch from a shared sequence. The claim must fail if that is not greater than the job's epoch, as after a
+     * restore, or with a CACHE, which lets sessions take values out of order. An invalid cast raises the error. Its
+     * text includes the row's epoch, so that the planner cannot evaluate it in advance.
+     */
+    private static final String NEXT_SHARED = """
+            CASE WHEN free.drawn > j.{epoch} THEN free.drawn
+                 ELSE CAST('{behind} ' || j.{epoch} AS bigint) END""";
+
+    private static final String FREE_PER_JOB = "free";
+    private static final String FREE_SHARED = "(SELECT job, replaced, nextval('{counter}') AS drawn FROM free) AS free";
+    private static final String BEHIND = "the counter has fallen behind epoch";
+
+    @Override
+    public boolean claimsInOneStatement(JobSchema jobs, ClaimRequest request) {
+        return true;
+    }
+
+    @Override
+    public List<ClaimedJob> claim(Connection connection, JobSchema jobs, ClaimRequest request) throws SQLException {
+        boolean isShared = jobs.sharedCounter().isPresent();
+        String nextEpoch = isShared ? NEXT_SHARED : NEXT_PER_JOB;
+        String free = isShared ? FREE_SHARED : FREE_PER_JOB;
+        try {
+            return request.job().isEmpty()
+                    ? claimDue(connection, jobs, request, nextEpoch, free)
+                    : ClaimedJob.query(
+                            connection,
+                            dialect.withClock(jobs.sql(withNextEpoch(request.applyTo(CLAIM_ONE), nextEpoch, free))),
+                            dialect.bindable(request.job().get().value()),
+                            request.worker(),
+                            request.leaseMicros());
+        } catch (SQLException e) {
+            boolean isCounterBehind = e.getMessage() != null && e.getMessage().contains(BEHIND);
+            throw isCounterBehind ? CounterRow.isBehind(jobs, e) : e;
+        }
+    }
+
+    /**
+     * Blocks all claims before it moves the sequence. The table lock blocks this job table's claims, which begin by
+     * locking a row (manual, 13.3.1). Another job table may use the same sequence, so an ALTER SEQUENCE that changes
+     * nothing also blocks nextval until the transaction ends; setval alone would not.
+     */
+    @Override
+    public long moveSharedCounter(Connection connection, JobSchema jobs, long atLeast) throws SQLException {
+        Jdbc.execute(connection, jobs.sql("LOCK TABLE {jobs} IN EXCLUSIVE MODE"));
+        Jdbc.execute(connection, jobs.sql("ALTER SEQUENCE {counter} NO CYCLE"));
+        String sql = jobs.sql("SELECT setval('{counter}', GREATEST(?, (SELECT last_value FROM {counter})))");
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            statement.setLong(1, atLeast);
+            try (ResultSet rows = statement.executeQuery()) {
+                rows.next();
+                return rows.getLong(1);
+            }
+        }
+    }
+
+    private static String withNextEpoch(String statement, String nextEpoch, String free) {
+        return statement
+                .replace("{next epoch}", nextEpoch)
+                .replace("{behind}", BEHIND)
+                .replace("{free}", free);
+    }
+
+    private List<ClaimedJob> claimDue(
+            Connection connection, JobSchema jobs, ClaimRequest request, String nextEpoch, String free)
+            throws SQLException {
+        String statement = (request.scanStart().isPresent() ? CLAIM_FROM_CURSOR : CLAIM_DUE)
+                .replace("{completion}", request.done().isPresent() ? COMPLETION : "")
+                .replace("{if completed}", request.done().isPresent() ? IF_COMPLETED : "");
+        List<Object> parameters = new ArrayList<>();
+        request.done()
+                .ifPresent(
+                        done -> parameters.addAll(List.of(dialect.bindable(done.jobId().value()), done.epoch())));
+        request.scanStart().map(dialect::bindable).ifPresent(parameters::add);
+        List<Object> filter = request.filter().parameters(dialect);
+        parameters.addAll(filter);
+        if (request.scanStart().isEmpty()) {
+            parameters.addAll(filter); // the filter appears twice: for expired jobs and for pending ones
+        }
+        parameters.addAll(List.of(request.worker(), request.leaseMicros()));
+        String sql = jobs.sql(withNextEpoch(request.filter().applyTo(statement), nextEpoch, free), request.limit());
+        return ClaimedJob.query(connection, sql, parameters.toArray());
+    }
+
+}

@@ -1,0 +1,133 @@
+package dev.fencing.runtime.internal.takeover;
+
+import dev.fencing.runtime.BlockingSession;
+import dev.fencing.runtime.FencingListener;
+import dev.fencing.runtime.internal.jdbc.Deadline;
+import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.JobSchema;
+import dev.fencing.runtime.internal.store.ClaimMark;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Ends the database sessions of an expired claim for a {@link Takeover}, and reports those that it cannot end. */
+public final class StaleSessions {
+
+    private static final Logger LOGGER = System.getLogger("dev.fencing.runtime.Takeover");
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(30);
+
+    private final JobSchema jobs;
+    private final Dialect dialect;
+    private final FencingListener listener;
+    private final boolean endsSessions;
+
+    /**
+     * The expired claims whose sessions could not be ended and have been reported. Takeovers skip them, instead of
+     * waiting for each again, until {@link #REPORT_INTERVAL} has passed or their sessions change.
+     */
+    private final Map<ClaimMark, Reported> reported = new ConcurrentHashMap<>();
+
+    public StaleSessions(JobSchema jobs, Dialect dialect, FencingListener listener, boolean endsSessions) {
+        this.jobs = jobs;
+        this.dialect = dialect;
+        this.listener = listener;
+        this.endsSessions = endsSessions;
+    }
+
+    public boolean canBeEnded() {
+        return endsSessions;
+    }
+
+    /** After a lock timeout in a fenced transaction of this claim, reports the sessions that may hold the lock. */
+    public void reportLockTimeout(Connection connection, ClaimMark claim) throws SQLException {
+        report(
+                claim,
+                ids(Sessions.of(dialect).blockingSessions(connection, claim)),
+                "a fenced transaction timed out waiting for a lock");
+    }
+
+    public List<ClaimMark> unreported(Connection connection, List<ClaimMark> claims) throws SQLException {
+        reported.values().removeIf(report -> report.until().hasPassed());
+        List<ClaimMark> unreported = new ArrayList<>();
+        for (ClaimMark claim : claims) {
+            Reported report = reported.get(claim);
+            if (report == null || !report.sessions().equals(Sessions.of(dialect).markedSessions(connection, claim))) {
+                unreported.add(claim);
+            }
+        }
+        return unreported;
+    }
+
+    /**
+     * As {@link #end}, for an expired claim that is still in the job's row, where later takeovers will find it again.
+     * If its sessions cannot be ended, it is added to {@link #reported}. Returns whether they were ended.
+     */
+    public boolean endOrRemember(Connection connection, ClaimMark claim) throws SQLException {
+        List<Long> marked = Sessions.of(dialect).markedSessions(connection, claim);
+        if (marked.isEmpty()) {
+            List<Long> blocking = Sessions.of(dialect).blockingSessions(connection, claim);
+            report(
+                    claim,
+                    blocking.isEmpty() ? List.of(OptionalLong.empty()) : ids(blocking),
+                    "it has locked the job's row, and is not known to be a fenced transaction of the expired claim");
+        } else if (end(connection, claim)) {
+            return true;
+        }
+        reported.put(claim, new Reported(marked, Deadline.after(REPORT_INTERVAL)));
+        return false;
+    }
+
+    /**
+     * Ends the claim's marked sessions, and returns false if that failed or is switched off. A failure is reported
+     * instead of thrown, because the caller would otherwise lose the job that it has just claimed.
+     */
+    public boolean end(Connection connection, ClaimMark claim) {
+        List<Long> marked = List.of();
+        try {
+            marked = Sessions.of(dialect).markedSessions(connection, claim);
+            if (!endsSessions) {
+                report(claim, ids(marked), "session termination is switched off");
+            } else if (!marked.isEmpty()) {
+                Sessions.of(dialect).endSessions(connection, claim).forEach(session -> ended(claim, session));
+            }
+            return endsSessions;
+        } catch (SQLException e) {
+            List<OptionalLong> sessions = marked.isEmpty() ? List.of(OptionalLong.empty()) : ids(marked);
+            report(claim, sessions, "it could not be ended (" + e.getMessage() + ")");
+            return false;
+        }
+    }
+
+    private void ended(ClaimMark claim, long session) {
+        LOGGER.log(
+                Level.WARNING,
+                "Ended database session " + session + ", which was in a transaction of the expired claim of job "
+                        + claim.job().printable() + " of " + jobs + ".");
+        listener.sessionEnded(new BlockingSession(jobs.name(), claim.job(), OptionalLong.of(session)));
+    }
+
+    private void report(ClaimMark claim, List<OptionalLong> sessions, String reason) {
+        for (OptionalLong id : sessions) {
+            BlockingSession session = new BlockingSession(jobs.name(), claim.job(), id);
+            LOGGER.log(
+                    Level.WARNING,
+                    "Database session " + session.name() + " may block job "
+                            + claim.job().printable() + " of " + jobs + ": " + reason
+                            + ". End that session or its worker.");
+            listener.takeoverBlocked(session);
+        }
+    }
+
+    private static List<OptionalLong> ids(List<Long> sessions) {
+        return sessions.stream().map(OptionalLong::of).toList();
+    }
+
+    private record Reported(List<Long> sessions, Deadline until) {}
+}

@@ -1,0 +1,283 @@
+package dev.fencing.runtime.internal.takeover;
+
+import dev.fencing.runtime.FencingListener;
+import dev.fencing.runtime.JobId;
+import dev.fencing.runtime.internal.jdbc.Deadline;
+import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.jdbc.JobSchema;
+import dev.fencing.runtime.internal.jdbc.OwnWork;
+import dev.fencing.runtime.internal.jdbc.Resets;
+import dev.fencing.runtime.internal.store.ClaimMark;
+import dev.fencing.runtime.internal.store.ClaimRequest;
+import dev.fencing.runtime.internal.store.ClaimedJob;
+import dev.fencing.runtime.internal.store.ExpiredClaims;
+import dev.fencing.runtime.internal.store.JobFilter;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Frees the locks of a paused worker by ending the sessions of its expired claim.
+ *
+ * <p>Normally the job is claimed first, after which those sessions cannot commit anyway. If the old holder has locked
+ * the job's row, the job cannot be claimed. The expired lease then does not prove a pause, since the lock also blocks
+ * that holder's renewals. A holder that is running sends {@linkplain Sessions#signal signals} instead, and its sessions
+ * are ended only if it sends none for a second.
+ */
+public final class Takeover {
+
+    /**
+     * How long a worker must send no signal before its sessions are ended. A running one sends about twenty in this
+     * time.
+     */
+    private static final Duration SIGNAL_TIMEOUT = Duration.ofSeconds(1);
+
+    /**
+     * The least number of checks for a signal, so that a pause of this process or a slow network does not make a
+     * running worker look paused.
+     */
+    private static final int MIN_PROBES = 30;
+
+    private static final Duration PROBE_INTERVAL = Duration.ofMillis(10);
+    private static final Duration ROLLBACK_WAIT = Duration.ofSeconds(1);
+    private static final Duration RECHECK_INTERVAL = Duration.ofMillis(250);
+    private static final int IDLE_SECONDS = 1;
+    private static final Duration RESCUE_IDLE_LIMIT = Duration.ofSeconds(5);
+    private static final int BATCH = 100;
+
+    private final DataSource dataSource;
+    private final JobSchema jobs;
+    private final Dialect dialect;
+    private final ExpiredClaims expired;
+    private final StaleSessions sessions;
+    private final AtomicBoolean isUnblocking = new AtomicBoolean();
+    private volatile @Nullable NoneExpired noneExpired;
+
+    public Takeover(DataSource dataSource, JobSchema jobs, Dialect dialect, FencingListener listener, boolean endsSessions) {
+        this.dataSource = dataSource;
+        this.jobs = jobs;
+        this.dialect = dialect;
+        this.expired = new ExpiredClaims(dialect, jobs);
+        this.sessions = new StaleSessions(jobs, dialect, listener, endsSessions);
+    }
+
+    public StaleSessions sessions() {
+        return sessions;
+    }
+
+    public ExpiredClaims expired() {
+        return expired;
+    }
+
+    /**
+     * Ends the sessions of the expired claim that a new claim has replaced, if any. Call it on the new claim's
+     * connection, before the commit if there is one, so that a pause of this worker cannot leave the job claimed with
+     * those sessions still open.
+     */
+    public void endReplacedClaim(Connection connection, ClaimRequest request, ClaimedJob claimed) throws SQLException {
+        if (claimed.replacedEpoch().isEmpty()) {
+            return;
+        }
+        ClaimMark stale =
+                new ClaimMark(jobs, claimed.job(), claimed.replacedEpoch().getAsLong());
+        // The record would replace the start of the run, from which a minimum interval counts.
+        if (request.isNamedLease()
+                && !request.recordsStart()
+                && !Sessions.of(dialect).recordsOutcomes()) {
+            expired.recordTakeover(connection, stale);
+        }
+        sessions.end(connection, stale);
+    }
+
+    /**
+     * Called when a claim by id has failed. If the job is due or its lease has expired, tries to remove a paused
+     * worker's lock from its row, and returns true, so that the caller claims again.
+     */
+    public boolean makeClaimable(JobId job) throws SQLException {
+        Optional<ClaimMark> free = OwnWork.inOwnStatement(dataSource, connection -> expired.claimable(connection, job));
+        if (free.isPresent()) {
+            unlock(this::borrow, List.of(free.get()));
+        }
+        return free.isPresent();
+    }
+
+    /**
+     * Finds expired jobs that claims skip because their rows are locked, and ends the sessions of their paused workers.
+     * Returns whether there were such jobs.
+     */
+    public boolean sweep(JobFilter filter) throws SQLException {
+        // Claims take the oldest expired jobs that are not locked, so the locked ones remain at the start of this list.
+        List<ClaimMark> locked = OwnWork.inOwnStatement(dataSource, connection -> {
+            List<ClaimMark> found = new ArrayList<>();
+            for (ClaimMark claim : expired.oldest(connection, filter, BATCH)) {
+                if (!expired.isBlocked(connection, claim)) {
+                    break;
+                }
+                found.add(claim);
+            }
+            return found;
+        });
+        if (!locked.isEmpty()) {
+            unlock(this::borrow, locked);
+        }
+        return !locked.isEmpty();
+    }
+
+    /**
+     * Makes the expired jobs pending and ends the sessions of their old claims. The next claim of such a job would not
+     * end them, because it sees only a pending job.
+     */
+    public long rescue() throws SQLException {
+        long count = rescueUnlocked();
+        return sweep(JobFilter.NONE) ? count + rescueUnlocked() : count;
+    }
+
+    /**
+     * If the transaction of the claim {@code waiting} is waiting for a lock, ends the sessions of other jobs' expired
+     * claims, whose paused workers may hold that lock. A takeover would do so too, but if all workers wait like this,
+     * none is left to make one. The rows of those jobs are not changed.
+     *
+     * @param isRunningHere the claims that the caller's keeper is running. They are not paused, but their signals may
+     *     go unseen, because one connection cannot both send and watch them.
+     */
+    public void unblockHandler(
+            Object source, Connections connections, ClaimMark waiting, Predicate<ClaimMark> isRunningHere)
+            throws SQLException {
+        NoneExpired last = noneExpired;
+        if (last != null && last.source().equals(source) && !last.until().hasPassed()) {
+            return;
+        }
+        List<ClaimMark> locked = connections.use(connection -> {
+            List<ClaimMark> claims = expired.oldest(connection, JobFilter.NONE, BATCH).stream()
+                    .filter(isRunningHere.negate())
+                    .toList();
+            if (claims.isEmpty()) {
+                noneExpired = new NoneExpired(source, Deadline.after(RECHECK_INTERVAL));
+            }
+            return claims.isEmpty() || !Sessions.of(dialect).isWaiting(connection, waiting)
+                    ? List.of()
+                    : endUnlocked(connection, sessions.unreported(connection, claims), waiting);
+        });
+        if (!locked.isEmpty() && isUnblocking.compareAndSet(false, true)) {
+            try {
+                unlock(connections, locked);
+            } finally {
+                isUnblocking.set(false);
+            }
+        }
+    }
+
+    /**
+     * Ends the sessions of the expired claims whose job rows are not locked. Returns the claims whose rows are locked:
+     * their workers may be running, so they must be watched for signals first.
+     */
+    private List<ClaimMark> endUnlocked(Connection connection, List<ClaimMark> claims, ClaimMark waiting)
+            throws SQLException {
+        List<ClaimMark> locked = new ArrayList<>();
+        for (ClaimMark claim : claims) {
+            if (claim.job().toString().equals(waiting.job().toString())
+                    || Sessions.of(dialect).markedSessions(connection, claim).isEmpty()) {
+                continue;
+            }
+            if (expired.isBlocked(connection, claim)) {
+                locked.add(claim);
+            } else {
+                endSessions(connection, claim);
+            }
+        }
+        return locked;
+    }
+
+    private long rescueUnlocked() throws SQLException {
+        long total = 0;
+        long count;
+        do {
+            count = OwnWork.inShortTransaction(dataSource, dialect, RESCUE_IDLE_LIMIT, connection -> {
+                List<ClaimMark> rescued = expired.rescue(connection, BATCH);
+                for (ClaimMark claim : rescued) {
+                    sessions.end(connection, claim);
+                }
+                return rescued.size();
+            });
+            total += count;
+        } while (count == BATCH);
+        return total;
+    }
+
+    private void unlock(Connections connections, List<ClaimMark> claims) throws SQLException {
+        List<ClaimMark> unreported = connections.use(connection -> sessions.unreported(connection, claims));
+        List<ClaimMark> ended = new ArrayList<>();
+        for (ClaimMark claim : stillBlocked(connections, unreported, SIGNAL_TIMEOUT)) {
+            if (connections.use(connection -> endSessions(connection, claim))) {
+                ended.add(claim);
+            }
+        }
+        stillBlocked(connections, ended, ROLLBACK_WAIT);
+    }
+
+    /**
+     * Ends the sessions of an expired claim. Meanwhile this session has an idle timeout, so that if this process is
+     * paused too, its locks do not block other workers that try the same takeover.
+     */
+    private boolean endSessions(Connection connection, ClaimMark claim) throws SQLException {
+        Jdbc.Cleanup limit = dialect.limitIdleTime(connection, IDLE_SECONDS);
+        Jdbc.Cleanup restore = () -> Resets.orDiscard(connection, limit);
+        try (restore) {
+            return sessions.endOrRemember(connection, claim);
+        }
+    }
+
+    /**
+     * Watches the claims for this time, and returns those whose job rows stayed locked without a renewal or a signal.
+     */
+    private List<ClaimMark> stillBlocked(Connections connections, List<ClaimMark> claims, Duration time)
+            throws SQLException {
+        Deadline end = Deadline.after(time);
+        List<ClaimMark> blocked = new ArrayList<>(claims);
+        for (int probe = 0; !blocked.isEmpty() && (probe < MIN_PROBES || !end.hasPassed()); probe++) {
+            if (probe > 0) {
+                LockSupport.parkNanos(PROBE_INTERVAL.toNanos());
+                if (Thread.currentThread().isInterrupted()) {
+                    return List.of();
+                }
+            }
+            List<ClaimMark> suspects = blocked;
+            blocked = connections.use(connection -> withoutSignal(connection, suspects));
+        }
+        return blocked;
+    }
+
+    private List<ClaimMark> withoutSignal(Connection connection, List<ClaimMark> claims) throws SQLException {
+        List<ClaimMark> withoutSignal = new ArrayList<>();
+        for (ClaimMark claim : claims) {
+            if (expired.isBlocked(connection, claim) && !Sessions.of(dialect).isSignalled(connection, claim)) {
+                withoutSignal.add(claim);
+            }
+        }
+        return withoutSignal;
+    }
+
+    private <T> T borrow(Jdbc.Work<T> work) throws SQLException {
+        return OwnWork.inOwnStatement(dataSource, work);
+    }
+
+    /** Lends a connection in auto-commit mode. */
+    public interface Connections {
+        <T> T use(Jdbc.Work<T> work) throws SQLException;
+    }
+
+    /**
+     * Records that the database of these connections had no expired claim. Until the deadline, other running jobs skip
+     * the same query.
+     */
+    private record NoneExpired(Object source, Deadline until) {}
+}
