@@ -44,6 +44,12 @@ public @interface FencedJob {
     /** What a call does if the name is taken. */
     IfTaken ifTaken() default IfTaken.SKIP;
 
+    /**
+     * How long a call waits or stands by for a name that is taken. The default is twice the lease plus five seconds for a
+     * call that waits, and one day for {@link IfTaken#STAND_BY}. With {@code 0}, it does neither.
+     */
+    String maxWait() default "";
+
     /** Whether the method runs in one transaction or keeps its own. */
     Transactions transactions() default Transactions.ONE;
 
@@ -75,9 +81,23 @@ public @interface FencedJob {
         THROW,
 
         /**
-         * Throws while another run holds the name, and skips if a run has succeeded within {@link #minInterval}, which
-         * is required. This suits messages and one-off jobs whose name identifies the work: duplicates are dropped.
+         * As {@link #WAIT}, but requires a {@link #minInterval}, and throws at once if the run that holds the name is
+         * in the same application instance.
          */
-        THROW_UNLESS_DONE
+        THROW_UNLESS_DONE,
+
+        /**
+         * Waits for the run that holds the name, and takes over if its lease expires. The call is then skipped if that
+         * run has succeeded within {@link #minInterval}, and runs otherwise. After {@link #maxWait} it throws
+         * {@code LeaseTakenException}. This suits messages and one-off jobs: none is lost, and duplicates are dropped.
+         */
+        WAIT,
+
+        /**
+         * Returns at once, as {@link #SKIP} does, and watches the run that holds the name from another thread. If that
+         * run succeeds, nothing happens. If it dies, pauses past its lease or fails, one instance runs the method on
+         * that thread. This suits scheduled jobs that must not wait for their next firing.
+         */
+        STAND_BY
     }
 }

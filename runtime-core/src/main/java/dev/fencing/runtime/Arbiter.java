@@ -202,7 +202,12 @@ public final class Arbiter {
         return acknowledger.send(JobStatements.COMPLETE, token);
     }
 
-    /** Marks the job as done, in the caller's transaction. */
+    /**
+     * Marks the job as done, in the caller's transaction.
+     *
+     * @deprecated Use {@link FencedTransaction#completeOnCommit}, or the execution's {@code complete}.
+     */
+    @Deprecated(since = "0.3.0")
     public Acknowledgement complete(Connection connection, FencingToken token) throws SQLException {
         return acknowledger.send(connection, JobStatements.COMPLETE, token);
     }
@@ -220,7 +225,12 @@ public final class Arbiter {
         return acknowledger.send(JobStatements.FAIL, token);
     }
 
-    /** Marks the job as permanently failed, in the caller's transaction. */
+    /**
+     * Marks the job as permanently failed, in the caller's transaction.
+     *
+     * @deprecated Use the execution's {@code fail}, which throws if the claim is lost.
+     */
+    @Deprecated(since = "0.3.0")
     public Acknowledgement fail(Connection connection, FencingToken token) throws SQLException {
         return acknowledger.send(connection, JobStatements.FAIL, token);
     }
@@ -234,7 +244,12 @@ public final class Arbiter {
         return acknowledger.send(JobStatements.RETRY_LATER, token, delayMicros(delay));
     }
 
-    /** As {@link #retryLater(FencingToken, Duration)}, in the caller's transaction. */
+    /**
+     * As {@link #retryLater(FencingToken, Duration)}, in the caller's transaction.
+     *
+     * @deprecated Use the execution's {@code retryLater}, which throws if the claim is lost.
+     */
+    @Deprecated(since = "0.3.0")
     public Acknowledgement retryLater(Connection connection, FencingToken token, Duration delay) throws SQLException {
         return acknowledger.send(connection, JobStatements.RETRY_LATER, token, delayMicros(delay));
     }
@@ -244,7 +259,12 @@ public final class Arbiter {
         return acknowledger.send(JobStatements.RELEASE, token);
     }
 
-    /** As {@link #release(FencingToken)}, in the caller's transaction. */
+    /**
+     * As {@link #release(FencingToken)}, in the caller's transaction.
+     *
+     * @deprecated Use the execution's {@code release}, which throws if the claim is lost.
+     */
+    @Deprecated(since = "0.3.0")
     public Acknowledgement release(Connection connection, FencingToken token) throws SQLException {
         return acknowledger.send(connection, JobStatements.RELEASE, token);
     }
@@ -275,7 +295,9 @@ public final class Arbiter {
      *
      * @throws FencedOutException if the claim is not current; the transaction is rolled back
      * @throws OutcomeUnknownException if the answer to the commit was lost, and it may have taken effect
+     * @deprecated Run the claim with a {@link LeaseKeeper}, which renews it, and use {@link Execution#inTransaction}.
      */
+    @Deprecated(since = "0.3.0")
     @CanIgnoreReturnValue
     public <T extends @Nullable Object, X extends Exception> T inTransaction(
             DataSource pool, FencingToken token, FencedTransaction.Work<T, X> work) throws SQLException, X {
@@ -355,7 +377,7 @@ public final class Arbiter {
         return statements;
     }
 
-    private static long delayMicros(Duration delay) {
+    static long delayMicros(Duration delay) {
         if (delay.isNegative()) {
             throw new IllegalArgumentException("The delay must not be negative: " + delay);
         }

@@ -7,6 +7,7 @@ import dev.fencing.runtime.internal.fence.RunningJob;
 import dev.fencing.runtime.internal.jdbc.OwnWork;
 import dev.fencing.runtime.internal.renewal.KeptClaim;
 import dev.fencing.runtime.internal.rows.WriteHooks;
+import dev.fencing.runtime.internal.store.JobStatements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -140,7 +141,9 @@ public final class Execution {
      *
      * @throws ExecutionCancelledException if the claim was lost
      * @throws IllegalStateException if the connection is in auto-commit mode
+     * @deprecated Use {@link FencingDataSource#runFenced}, which fences the transactions of any framework, or {@link #newFence}.
      */
+    @Deprecated(since = "0.3.0")
     public <T extends @Nullable Object, X extends Exception> T joinTransaction(
             Connection connection, FencedTransaction.Work<T, X> work) throws SQLException, X {
         throwIfCancelled();
@@ -194,7 +197,7 @@ public final class Execution {
      */
     public void complete(Connection connection) throws SQLException {
         throwIfCancelled();
-        cancelUnlessAccepted(arbiter.complete(connection, token()));
+        cancelUnlessAccepted(arbiter.acknowledger().send(connection, JobStatements.COMPLETE, token()));
     }
 
     /**
@@ -232,7 +235,7 @@ public final class Execution {
      */
     public void fail(Connection connection) throws SQLException {
         throwIfCancelled();
-        cancelUnlessAccepted(arbiter.fail(connection, token()));
+        cancelUnlessAccepted(arbiter.acknowledger().send(connection, JobStatements.FAIL, token()));
     }
 
     /**
@@ -253,7 +256,7 @@ public final class Execution {
      */
     public void retryLater(Connection connection, Duration delay) throws SQLException {
         throwIfCancelled();
-        cancelUnlessAccepted(arbiter.retryLater(connection, token(), delay));
+        cancelUnlessAccepted(arbiter.acknowledger().send(connection, JobStatements.RETRY_LATER, token(), Arbiter.delayMicros(delay)));
     }
 
     /**
@@ -274,7 +277,7 @@ public final class Execution {
      */
     public void release(Connection connection) throws SQLException {
         throwIfCancelled();
-        cancelUnlessAccepted(arbiter.release(connection, token()));
+        cancelUnlessAccepted(arbiter.acknowledger().send(connection, JobStatements.RELEASE, token()));
     }
 
     /**

@@ -35,4 +35,10 @@ public interface FencingListener {
 
     /** A database session that may block a job's new holder could not be ended. */
     default void takeoverBlocked(BlockingSession session) {}
+
+    /** A job was {@linkplain NamedLeases#declare declared}. It may not have run yet. */
+    default void declared(String job) {}
+
+    /** A call of a job under a named lease has ended. */
+    default void ran(JobRun run) {}
 }

@@ -2,29 +2,15 @@ package dev.fencing.runtime;
 
 import dev.fencing.runtime.internal.claim.Cancellation;
 import dev.fencing.runtime.internal.claim.ClaimState;
+import dev.fencing.runtime.internal.claim.NameClaimer;
+import dev.fencing.runtime.internal.claim.Waits;
 import dev.fencing.runtime.internal.jdbc.Failures;
 import dev.fencing.runtime.internal.renewal.CommitCheck;
-import dev.fencing.runtime.internal.renewal.KeptClaim;
-import dev.fencing.runtime.internal.renewal.LeaseWatch;
-import dev.fencing.runtime.internal.renewal.Renewal;
 import dev.fencing.runtime.internal.renewal.RenewalConnections;
-import dev.fencing.runtime.internal.renewal.ReservedConnection;
-import dev.fencing.runtime.internal.renewal.Routes;
-import dev.fencing.runtime.internal.store.ClaimMark;
-import dev.fencing.runtime.internal.takeover.Sessions;
+import dev.fencing.runtime.internal.renewal.Renewals;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
 
 /**
@@ -50,30 +36,17 @@ import javax.sql.DataSource;
 public final class LeaseKeeper implements AutoCloseable {
 
     private final Arbiter arbiter;
-    private final ExecutorService workers = Executors.newCachedThreadPool(daemons("fencing-renewal"));
-    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, daemons("fencing-watch"));
-    private final Routes routes;
-    private final List<ScheduledFuture<?>> housekeeping;
-    private final Set<LeaseWatch> watches = ConcurrentHashMap.newKeySet();
+    private final Renewals renewals;
+    private final Waits waits;
+    private final NameClaimer names;
     private final AtomicInteger running = new AtomicInteger();
     private volatile boolean isClosed;
 
-    private LeaseKeeper(Arbiter arbiter, Optional<DataSource> renewals) {
+    private LeaseKeeper(Arbiter arbiter, Optional<DataSource> renewalPool) {
         this.arbiter = arbiter;
-        RenewalConnections shared = renewals.isPresent()
-                ? new RenewalConnections.Dedicated(renewals.get())
-                : new ReservedConnection(arbiter.dataSource(), workers);
-        this.routes = new Routes(arbiter.dataSource(), workers, shared);
-        // Otherwise the timer would keep each finished execution in memory until its next renewal was due.
-        timer.setRemoveOnCancelPolicy(true);
-        long interval = LeaseWatch.UNBLOCK_INTERVAL.toMillis();
-        this.housekeeping = List.of(
-                timer.scheduleWithFixedDelay(() -> workers.execute(routes::releaseIfIdle), 1, 1, TimeUnit.SECONDS),
-                timer.scheduleWithFixedDelay(
-                        () -> watches.forEach(watch -> watch.unblockHandler(this::isRunning)),
-                        interval,
-                        interval,
-                        TimeUnit.MILLISECONDS));
+        this.renewals = new Renewals(arbiter.acknowledger(), arbiter.takeover(), renewalPool, () -> isClosed);
+        this.names = new NameClaimer(arbiter.claimer());
+        this.waits = new Waits(names);
     }
 
     /**
@@ -142,11 +115,33 @@ public final class LeaseKeeper implements AutoCloseable {
         }
     }
 
+    /**
+     * Ends the calls that {@linkplain NamedLeases#withWait wait} or {@linkplain NamedLeases#withStandby stand by} for a
+     * name, and lets no further call do so. Call it when the application begins to shut down, so that no job starts
+     * then. Running jobs continue.
+     */
+    public void stopWaiting() {
+        waits.stop();
+    }
+
     /** Stops the renewals. Handlers that still run are cancelled when their leases lapse. */
     @Override
     public void close() {
         isClosed = true;
+        stopWaiting();
         stopIfUnused();
+    }
+
+    Renewals renewals() {
+        return renewals;
+    }
+
+    NameClaimer names() {
+        return names;
+    }
+
+    Waits waits() {
+        return waits;
     }
 
     Arbiter arbiter() {
@@ -155,16 +150,13 @@ public final class LeaseKeeper implements AutoCloseable {
 
     private <R> R execute(Claim claim, Optional<Duration> maxRunTime, ExecutionHandler<R> handler) throws Exception {
         ClaimState state = ClaimState.of(claim.token());
-        Cancellation cancellation = new Cancellation(arbiter.listener(), Thread.currentThread());
-        RenewalConnections connections = routes.of(claim.issued());
-        Renewal renewal = new Renewal(arbiter.schema(), arbiter.statements(), Sessions.of(arbiter.dialect()), arbiter.takeover(), arbiter.listener(), claim.issued(), cancellation, connections, workers);
-        Execution execution = new Execution(arbiter, claim, new KeptClaim(claim.token(), renewal, cancellation));
-        LeaseWatch watch = new LeaseWatch(renewal, arbiter.listener(), timer, workers, () -> isClosed);
-        watch.begin();
-        watches.add(watch);
+        Renewals.Running run = renewals.begin(claim.issued());
+        Cancellation cancellation = run.claim().cancellation();
+        RenewalConnections connections = run.connections();
+        Execution execution = new Execution(arbiter, claim, run.claim());
         try {
             connections.prepare();
-            maxRunTime.ifPresent(watch::limit);
+            maxRunTime.ifPresent(run.watch()::limit);
             R result = handler.handle(execution);
             // If the job has ended, a lease that lapsed during that commit did no harm, so the run succeeds.
             if (state.phase() != ClaimState.Step.ENDED
@@ -180,24 +172,13 @@ public final class LeaseKeeper implements AutoCloseable {
         } catch (Exception thrown) {
             throw reasonFor(thrown, claim, cancellation);
         } finally {
-            watches.remove(watch);
-            watch.end();
-            state.set(ClaimState.Step.ENDED);
-            cancellation.handlerReturned();
-            connections.finished();
+            renewals.end(run);
         }
-    }
-
-    private boolean isRunning(ClaimMark claim) {
-        return watches.stream().anyMatch(watch -> watch.keeps(claim));
     }
 
     private void stopIfUnused() {
         if (isClosed && running.get() == 0) {
-            housekeeping.forEach(task -> task.cancel(false));
-            timer.shutdown();
-            workers.shutdown();
-            routes.releaseIfIdle();
+            renewals.stop();
         }
     }
 
@@ -217,16 +198,5 @@ public final class LeaseKeeper implements AutoCloseable {
         }
         reason.addSuppressed(thrown);
         return reason;
-    }
-
-    private static ThreadFactory daemons(String name) {
-        AtomicLong count = new AtomicLong();
-        return task -> {
-            // Inherit no thread-locals: a routing DataSource would send this thread to the tenant of whichever handler
-            // started it.
-            Thread thread = new Thread(null, task, name + "-" + count.incrementAndGet(), 0, false);
-            thread.setDaemon(true);
-            return thread;
-        };
     }
 }

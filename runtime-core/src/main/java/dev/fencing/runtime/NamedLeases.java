@@ -1,14 +1,15 @@
 package dev.fencing.runtime;
 
-import dev.fencing.runtime.internal.jdbc.OwnWork;
+import dev.fencing.runtime.internal.claim.ClaimState;
+import dev.fencing.runtime.internal.claim.Lease;
+import dev.fencing.runtime.internal.claim.NameClaimer;
+import dev.fencing.runtime.internal.jdbc.Failures;
 import dev.fencing.runtime.internal.store.ClaimRequest;
-import dev.fencing.runtime.internal.store.JobStatements;
-import java.sql.Connection;
-import java.sql.SQLDataException;
+import dev.fencing.runtime.internal.store.NameRows;
+import dev.fencing.runtime.internal.store.Purge;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Leases for work that recurs, such as a scheduled method or a leader's duties. A name has one holder at a time and can
@@ -19,29 +20,38 @@ import org.jspecify.annotations.Nullable;
  * leases.runIfFree("nightly-report", "worker-7", Duration.ofSeconds(30), execution -> report.write(execution));
  * }</pre>
  *
- * <p>The table is a job table of its own with a text id. A row is created on first use and must not be deleted, because
- * it holds the epoch. Completing, failing or releasing the claim frees the name; {@code retryLater} frees it after a
- * delay. Thread-safe.
+ * <p>The table is a job table of its own with a text id. A row is created on first use and holds the epoch, so only
+ * {@link #purge} may delete it. Completing, failing or releasing the claim frees the name; {@code retryLater} frees it
+ * after a delay. Thread-safe.
  */
 public final class NamedLeases {
 
-    private static final String VALUE_TOO_LONG = "22001";
+    /** What a call does if its name is held. With a limit of zero, it only returns. */
+    private record IfHeld(Duration limit, boolean standsBy) {}
 
     private final LeaseKeeper keeper;
     private final Arbiter arbiter;
     private final Optional<Duration> maxRunTime;
     private final Duration minInterval;
+    private final IfHeld ifHeld;
+    private final Optional<String> declaredJob;
 
-    private NamedLeases(LeaseKeeper keeper, Optional<Duration> maxRunTime, Duration minInterval) {
-        this.minInterval = minInterval;
-        this.maxRunTime = maxRunTime;
+    private NamedLeases(LeaseKeeper keeper, Optional<Duration> maxRunTime, Duration minInterval, IfHeld ifHeld, Optional<String> declaredJob) {
         this.keeper = keeper;
         this.arbiter = keeper.arbiter();
+        this.maxRunTime = maxRunTime;
+        this.minInterval = minInterval;
+        this.ifHeld = ifHeld;
+        this.declaredJob = declaredJob;
     }
 
-    /** Returns the leases in the table of this keeper's arbiter. The caller closes the keeper. */
+    /**
+     * Returns the leases in the table of this keeper's arbiter. From now on, the keeper watches that table and ends the
+     * database sessions of expired claims, also while it runs no job. The caller closes the keeper.
+     */
     public static NamedLeases of(LeaseKeeper keeper) {
-        return new NamedLeases(keeper, Optional.empty(), Duration.ZERO);
+        keeper.renewals().watchNames();
+        return new NamedLeases(keeper, Optional.empty(), Duration.ZERO, new IfHeld(Duration.ZERO, false), Optional.empty());
     }
 
     /**
@@ -52,7 +62,7 @@ public final class NamedLeases {
      */
     @CheckReturnValue
     public NamedLeases withMaxRunTime(Duration limit) {
-        return new NamedLeases(keeper, Optional.of(LeaseKeeper.requireRunTime(limit)), minInterval);
+        return new NamedLeases(keeper, Optional.of(LeaseKeeper.requireRunTime(limit)), minInterval, ifHeld, declaredJob);
     }
 
     /**
@@ -64,10 +74,43 @@ public final class NamedLeases {
      */
     @CheckReturnValue
     public NamedLeases withMinInterval(Duration interval) {
-        if (interval.isNegative()) {
-            throw new IllegalArgumentException("The minimum interval must not be negative: " + interval);
-        }
-        return new NamedLeases(keeper, maxRunTime, interval);
+        return new NamedLeases(keeper, maxRunTime, notNegative("minimum interval", interval), ifHeld, declaredJob);
+    }
+
+    /**
+     * Returns a copy whose {@link #runIfFree} waits for a name that is held. It runs its task when the name becomes free
+     * or the holder's lease expires. It returns false after this time, and as soon as the holder's success has started
+     * a minimum interval. This suits messages, which a broker redelivers only a few times. It replaces
+     * {@link #withStandby}.
+     *
+     * @throws IllegalArgumentException if the duration is negative
+     */
+    @CheckReturnValue
+    public NamedLeases withWait(Duration limit) {
+        return new NamedLeases(keeper, maxRunTime, minInterval, new IfHeld(notNegative("maximum wait", limit), false), declaredJob);
+    }
+
+    /**
+     * Returns a copy whose {@link #runIfFree} stands by if the name is held. The call still returns false at once, and
+     * another thread waits for the holder, for at most this time. If the holder succeeds, nothing happens. If it dies,
+     * pauses past its lease or fails, one of the instances that stand by runs its task on that thread, and logs any
+     * exception. This suits scheduled jobs that must not wait for their next firing. It replaces {@link #withWait}.
+     *
+     * @throws IllegalArgumentException if the duration is negative
+     */
+    @CheckReturnValue
+    public NamedLeases withStandby(Duration limit) {
+        return new NamedLeases(keeper, maxRunTime, minInterval, new IfHeld(notNegative("maximum wait", limit), true), declaredJob);
+    }
+
+    /**
+     * Tells the listeners that a job exists, and returns a copy whose runs they receive under that job's name. Declare a
+     * job that uses many lease names, such as one for each message, so that its metrics are not split by name.
+     */
+    @CheckReturnValue
+    public NamedLeases declare(String job) {
+        arbiter.listener().declared(job);
+        return new NamedLeases(keeper, maxRunTime, minInterval, ifHeld, Optional.of(job));
     }
 
     /**
@@ -80,7 +123,7 @@ public final class NamedLeases {
      */
     @CheckReturnValue
     public Optional<Claim> tryAcquire(String name, String worker, Duration lease) throws SQLException {
-        return acquire(name, worker, lease, Duration.ZERO);
+        return keeper.names().acquire(request(name, worker, lease, Duration.ZERO, false), lease).claim().map(Claim::new);
     }
 
     /**
@@ -91,25 +134,22 @@ public final class NamedLeases {
      * @throws Exception as {@link LeaseKeeper#run}
      */
     public boolean runIfFree(String name, String worker, Duration lease, Task task) throws Exception {
-        Optional<Claim> claim = acquire(name, worker, lease, minInterval);
+        ClaimRequest request = request(name, worker, lease, minInterval, false);
+        NameClaimer.Attempt attempt = keeper.names().acquire(request, lease);
+        Optional<Lease> claim = attempt.claim();
+        if (claim.isEmpty() && !ifHeld.limit().isZero()) {
+            if (!ifHeld.standsBy()) {
+                claim = keeper.waits().await(request, lease, ifHeld.limit());
+            } else if (attempt.state() == NameRows.State.HELD) {
+                keeper.waits().standBy(request(name, worker, lease, minInterval, true), lease, ifHeld.limit(), successor -> run(successor, task));
+            }
+        }
         if (claim.isEmpty()) {
+            arbiter.listener().ran(new JobRun(declaredJob.orElse(name), JobRun.Outcome.SKIPPED, Duration.ZERO));
             return false;
         }
-        FencingToken token = claim.get().token();
-        try {
-            return keeper.runWithin(claim.get(), maxRunTime, execution -> {
-                task.run(execution);
-                return true;
-            });
-        } catch (Exception | Error failure) {
-            try {
-                // The result is ignored: a refusal means that the name is already free or has a new holder.
-                Acknowledgement unused = arbiter.release(token);
-            } catch (SQLException | RuntimeException e) {
-                failure.addSuppressed(e);
-            }
-            throw failure;
-        }
+        run(claim.get(), task);
+        return true;
     }
 
     /**
@@ -122,48 +162,67 @@ public final class NamedLeases {
         return arbiter.status(JobId.of(name)).filter(arbiter.schema()::isDone).isPresent();
     }
 
-    /** A name that is free takes one statement. Otherwise its row may be missing, locked, or due for a takeover. */
-    private Optional<Claim> acquire(String name, String worker, Duration lease, Duration interval) throws SQLException {
-        JobId id = JobId.of(name);
-        ClaimRequest request = ClaimRequest.ofJob(id, worker, ClaimRequest.micros(lease), Optional.of(interval));
-        Optional<Claim> claim = arbiter.claimer().claimAtOnce(request, lease).map(Claim::new);
-        if (claim.isPresent()) {
-            return claim;
-        }
-        OwnWork.inOwnStatement(arbiter.dataSource(), connection -> prepare(connection, id));
-        return arbiter.claimer().claimOne(request, lease).map(Claim::new);
+    /** Returns whether this instance's keeper is running a task under this name. */
+    @CheckReturnValue
+    public boolean isRunningHere(String name) {
+        return keeper.renewals().isRunning(JobId.of(name));
     }
 
-    /** Creates the name's row if it is missing, or makes it pending again if its last run has ended and it is due. */
-    private JobId prepare(Connection connection, JobId id) throws SQLException {
-        JobStatements statements = arbiter.statements();
-        Optional<String> status = statements.status(connection, id);
-        if (status.isEmpty()) {
-            create(connection, id);
-        } else if (arbiter.schema().isEnded(status.get())) {
-            statements.reopen(connection, id);
-        }
-        return id;
+    /**
+     * Deletes the rows of the names that have been free for at least this long, so that a name for each message does
+     * not fill the table. A name that is held, or within its minimum interval, stays. A name that is used again gets an
+     * epoch above every one that it has had. Jobs can run meanwhile.
+     *
+     * <p>Call it only when all workers run version 0.3.0 or later. Earlier ones would start such a name at epoch 1.
+     *
+     * @return the number of names deleted
+     * @throws IllegalArgumentException if the duration is negative
+     */
+    @CanIgnoreReturnValue
+    public long purge(Duration age) throws SQLException {
+        return new Purge(arbiter.dataSource(), arbiter.dialect(), arbiter.schema()).run(notNegative("age", age));
     }
 
-    private void create(Connection connection, JobId id) throws SQLException {
+    private void run(Lease claim, Task task) throws Exception {
+        FencingToken token = claim.token();
+        long start = System.nanoTime();
+        JobRun.Outcome outcome = JobRun.Outcome.FAILED;
         try {
-            arbiter.statements().enqueueIfAbsent(connection, id);
-        } catch (SQLException e) {
-            throw VALUE_TOO_LONG.equals(e.getSQLState()) ? tooLong(id, e) : e;
-        }
-        // A database may cut the name instead of refusing it. Every call would then find the name taken.
-        if (arbiter.statements().status(connection, id).isEmpty()) {
-            throw tooLong(id, null);
+            keeper.runWithin(new Claim(claim), maxRunTime, execution -> {
+                task.run(execution);
+                return true;
+            });
+            if (ClaimState.of(token).isCompletion()) {
+                outcome = JobRun.Outcome.SUCCEEDED;
+            }
+        } catch (Exception | Error failure) {
+            if (Failures.isOutcomeUnknown(failure)) {
+                outcome = JobRun.Outcome.UNKNOWN;
+            } else if (failure instanceof ExecutionCancelledException) {
+                outcome = JobRun.Outcome.CANCELLED;
+            }
+            try {
+                // The result is ignored: a refusal means that the name is already free or has a new holder.
+                Acknowledgement unused = arbiter.release(token);
+            } catch (SQLException | RuntimeException e) {
+                failure.addSuppressed(e);
+            }
+            throw failure;
+        } finally {
+            String job = declaredJob.orElse(token.jobId().toString());
+            arbiter.listener().ran(new JobRun(job, outcome, Duration.ofNanos(System.nanoTime() - start)));
         }
     }
 
-    private SQLException tooLong(JobId id, @Nullable SQLException cause) {
-        return new SQLDataException(
-                "The name " + id.printable() + " has " + id.toString().length() + " characters and does not fit into "
-                        + arbiter.schema() + "." + arbiter.schema().idColumn() + ". Shorten the name, or widen the column.",
-                VALUE_TOO_LONG,
-                cause);
+    private static ClaimRequest request(String name, String worker, Duration lease, Duration interval, boolean unlessDone) {
+        return ClaimRequest.ofJob(JobId.of(name), worker, ClaimRequest.micros(lease), Optional.of(new ClaimRequest.NameTerms(interval, unlessDone)));
+    }
+
+    private static Duration notNegative(String what, Duration duration) {
+        if (duration.isNegative()) {
+            throw new IllegalArgumentException("The " + what + " must not be negative: " + duration);
+        }
+        return duration;
     }
 
     /** The work to do under a named lease. */

@@ -1,6 +1,7 @@
 package dev.fencing.runtime;
 
 import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.Failures;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.JobSchema;
 import dev.fencing.runtime.internal.jdbc.OwnWork;
@@ -94,6 +95,9 @@ public final class StartupCheck {
         }
         if (findings.isEmpty()) {
             findings.addAll(checkKeys(connection, dialect, jobs));
+            dialect.missingLeaseIndex(connection, jobs).ifPresent(ddl -> LOGGER.log(Level.WARNING, jobs + " has no index on " + jobs.leaseColumn()
+                    + ". The search for paused workers reads the whole table, and finds them later as it grows."
+                    + " For the lease table, mvn fencing:migration writes the index. Otherwise run: " + ddl));
         }
         findings.addAll(checkTriggers(connection, dialect, jobs.name()));
         return findings;
@@ -116,7 +120,8 @@ public final class StartupCheck {
             Jdbc.execute(connection, "SELECT 1 FROM " + table + " WHERE 1 = 0");
             return Optional.empty();
         } catch (SQLException e) {
-            return Optional.of(new StartupFinding.MissingTable(table, String.valueOf(e.getMessage())));
+            String reason = String.valueOf(e.getMessage());
+            return Optional.of(Failures.isDenied(e) ? new StartupFinding.MissingPrivilege(table, "SELECT", reason) : new StartupFinding.MissingTable(table, reason));
         }
     }
 

@@ -11,6 +11,15 @@ public sealed interface StartupFinding {
         }
     }
 
+    /** The database user may not use a table. MySQL and MariaDB also answer so if the table does not exist. */
+    record MissingPrivilege(String table, String privilege, String reason) implements StartupFinding {
+        @Override
+        public String message() {
+            return "the database user lacks a privilege for " + privilege + " on " + table + ": grant it, and the use of the"
+                    + " table's schema (" + reason + ")";
+        }
+    }
+
     /** A required column is missing. */
     record MissingColumn(String table, String column, String reason) implements StartupFinding {
         @Override
@@ -107,6 +116,15 @@ public sealed interface StartupFinding {
         public String message() {
             return "the server (" + version + ") only passes for PostgreSQL or MySQL. The fence needs their row locks,"
                     + " and takeovers their advisory locks: use a supported database";
+        }
+    }
+
+    /** A node of a Galera cluster answers reads before it has applied the commits of other nodes. */
+    record UnsynchronisedReads() implements StartupFinding {
+        @Override
+        public String message() {
+            return "this Galera node may answer a read before it has applied another node's commit, so a job could miss"
+                    + " what its predecessor did: set wsrep_sync_wait to 1, for example with sessionVariables=wsrep_sync_wait=1 in the URL";
         }
     }
 

@@ -107,11 +107,14 @@ class NamedLeasesTest {
 
     @ParameterizedTest
     @EnumSource
-    void aRunUnderAKnownNameWritesTheLeaseTwice(TestDatabase database) throws Exception {
+    void aRunWritesTheLeaseTwiceUnderAKnownOrANewName(TestDatabase database) throws Exception {
         JobService service = JobService.withShippedTables(database);
         List<String> sent = new CopyOnWriteArrayList<>();
+        Thread caller = Thread.currentThread();
         DataSource recorded = Intercepted.of(service.dataSource, (connection, sql, call) -> {
-            sent.add(sql);
+            if (Thread.currentThread() == caller) {
+                sent.add(sql);
+            }
             return call.proceed();
         });
         try (LeaseKeeper keeper = LeaseKeeper.of(Arbiter.of(recorded, JobTable.of("fencing_lease")))) {
@@ -121,8 +124,12 @@ class NamedLeasesTest {
                 assertThat(leases.runIfFree("report", "w", MINUTE, execution -> {}))
                         .isTrue();
             }
+            assertThat(sent).filteredOn(sql -> sql.contains("fencing_lease")).hasSize(2);
+            sent.clear();
+            assertThat(leases.runIfFree("new", "w", MINUTE, execution -> {})).isTrue();
         }
-        assertThat(sent).filteredOn(sql -> sql.contains("fencing_lease")).hasSize(2);
+        // Except on PostgreSQL, a read comes first.
+        assertThat(sent).filteredOn(sql -> sql.contains("fencing_lease")).hasSize(database == TestDatabase.POSTGRESQL ? 2 : 3);
     }
 
     @ParameterizedTest

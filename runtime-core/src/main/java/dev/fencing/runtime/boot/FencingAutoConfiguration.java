@@ -2,10 +2,12 @@ package dev.fencing.runtime.boot;
 
 import dev.fencing.runtime.Arbiter;
 import dev.fencing.runtime.FencingListener;
+import dev.fencing.runtime.JobTable;
 import dev.fencing.runtime.LeaseKeeper;
 import dev.fencing.runtime.NamedLeases;
 import dev.fencing.runtime.StartupCheck;
 import dev.fencing.runtime.StartupFinding;
+import dev.fencing.runtime.internal.startup.LeaseTableSetup;
 import dev.fencing.runtime.micrometer.FencingMetrics;
 import dev.fencing.runtime.spring.FencedJobPostProcessor;
 import dev.fencing.runtime.spring.FencedJobs;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -26,6 +29,8 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -54,6 +59,9 @@ import org.springframework.transaction.PlatformTransactionManager;
 @Lazy(false)
 public final class FencingAutoConfiguration {
 
+    /** The properties that say in which schema migrations create their tables. */
+    private static final List<String> MIGRATION_SCHEMAS = List.of("spring.flyway.default-schema", "spring.flyway.schemas", "spring.liquibase.default-schema");
+
     FencingAutoConfiguration() {}
 
     @Bean
@@ -66,8 +74,10 @@ public final class FencingAutoConfiguration {
             ObjectProvider<FencingListener> listeners,
             Environment environment)
             throws SQLException {
-        check(pool(dataSource), properties, FencingInitializer.allowsFixtures(environment));
-        Arbiter arbiter = Arbiter.of(pool(dataSource), properties.table())
+        boolean isTest = FencingInitializer.allowsFixtures(environment);
+        JobTable table = leaseTable(pool(dataSource), properties, environment, isTest);
+        check(pool(dataSource), table, properties, isTest);
+        Arbiter arbiter = Arbiter.of(pool(dataSource), table)
                 .withSessionTermination(properties.sessionTermination());
         for (FencingListener listener : listeners.orderedStream().toList()) {
             arbiter = arbiter.withListener(listener);
@@ -85,7 +95,7 @@ public final class FencingAutoConfiguration {
             return LeaseKeeper.of(arbiter);
         }
         for (StartupFinding finding : StartupCheck.run(renewals.get(), arbiter.jobs(), List.of())) {
-            if (finding instanceof StartupFinding.MissingTable) {
+            if (finding instanceof StartupFinding.MissingTable || finding instanceof StartupFinding.MissingPrivilege) {
                 throw new IllegalStateException(
                         "The pool fencingRenewals must lead to the lease table, but " + finding.message());
             }
@@ -149,8 +159,23 @@ public final class FencingAutoConfiguration {
                 : dataSource;
     }
 
-    private static void check(DataSource dataSource, FencingProperties properties, boolean isTest) throws SQLException {
-        String problems = StartupCheck.run(dataSource, properties.table(), properties.rows()).stream()
+    private static JobTable leaseTable(DataSource dataSource, FencingProperties properties, Environment environment, boolean isTest) throws SQLException {
+        // Validate the name before it is used in SQL.
+        String name = properties.table(properties.leaseTable()).name();
+        Binder binder = Binder.get(environment);
+        List<String> schemas = MIGRATION_SCHEMAS.stream()
+                .flatMap(property -> binder.bind(property, Bindable.listOf(String.class)).orElseGet(List::of).stream())
+                .toList();
+        LeaseTableSetup setup = new LeaseTableSetup(dataSource);
+        Optional<String> found = setup.find(name, schemas);
+        if (found.isEmpty() && isTest) {
+            setup.create(name);
+        }
+        return properties.table(found.orElse(name));
+    }
+
+    private static void check(DataSource dataSource, JobTable table, FencingProperties properties, boolean isTest) throws SQLException {
+        String problems = Stream.concat(StartupCheck.run(dataSource, table, properties.rows()).stream(), new LeaseTableSetup(dataSource).checkWrites(table.name()).stream())
                 // Batch update counts matter only for tables with an epoch column. Named leases and fenced transactions
                 // do not use them.
                 .filter(finding -> !(finding instanceof StartupFinding.UnreportedBatchCounts

@@ -49,8 +49,8 @@ record FencingProperties(
         }
     }
 
-    JobTable table() {
-        JobTable.Builder table = JobTable.newBuilder(leaseTable);
+    JobTable table(String name) {
+        JobTable.Builder table = JobTable.newBuilder(name);
         return (sharedCounter == null ? table : table.sharedCounter(sharedCounter)).build();
     }
 

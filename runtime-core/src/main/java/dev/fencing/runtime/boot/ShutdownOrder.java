@@ -26,7 +26,7 @@ import org.springframework.scheduling.TaskScheduler;
  * <p>A scheduler may wait for running jobs when it is destroyed. Spring destroys beans in the reverse order of their
  * creation, so it would first close the lease keeper, which is created late, and that stops the renewals. This listener
  * declares that schedulers and jobs depend on the runtime, so that Spring destroys them first, together with the beans
- * that inject them. It waits for nothing itself: the scheduler's own timeout bounds the shutdown.
+ * that inject them. It also ends the calls that wait or stand by for a name. It waits for nothing itself: the scheduler's own timeout bounds the shutdown.
  */
 final class ShutdownOrder implements ApplicationListener<ContextClosedEvent> {
 
@@ -49,6 +49,9 @@ final class ShutdownOrder implements ApplicationListener<ContextClosedEvent> {
     public void onApplicationEvent(ContextClosedEvent event) {
         if (!event.getApplicationContext().equals(context)) {
             return;
+        }
+        for (String keeper : singletons(LeaseKeeper.class::isInstance)) {
+            beans.getBean(keeper, LeaseKeeper.class).stopWaiting();
         }
         // Schedulers come first, so that a job's bean is not destroyed while a scheduler is still waiting for it.
         List<String> users = new ArrayList<>(singletons(ShutdownOrder::isScheduler));

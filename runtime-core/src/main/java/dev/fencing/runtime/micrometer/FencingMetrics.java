@@ -6,6 +6,7 @@ import dev.fencing.runtime.BlockingSession;
 import dev.fencing.runtime.ExecutionCancelledException;
 import dev.fencing.runtime.FencingListener;
 import dev.fencing.runtime.FencingToken;
+import dev.fencing.runtime.JobRun;
 import dev.fencing.runtime.WriteOutcome;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -16,12 +17,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Counts the runtime's events. Pass it to {@link Arbiter#withListener} and bind it to a registry. The number of job ids
- * is unbounded, so only {@code fencing.takeovers.blocked} has tags, and only for its first hundred sessions.
- * Thread-safe.
+ * is unbounded, so only declared jobs get meters of their own, and {@code fencing.takeovers.blocked} has tags only for
+ * its first hundred sessions. Thread-safe.
  */
 public final class FencingMetrics implements FencingListener, MeterBinder {
 
@@ -35,6 +37,8 @@ public final class FencingMetrics implements FencingListener, MeterBinder {
     private final LongAdder cancellations = new LongAdder();
     private final LongAdder pauses = new LongAdder();
     private final LongAdder endedSessions = new LongAdder();
+
+    private final Map<String, JobMeters> jobs = new ConcurrentHashMap<>();
 
     // The next two fields are guarded by this object's monitor.
     private final Map<Tags, LongAdder> blocked = new HashMap<>(Map.of(OTHER, new LongAdder()));
@@ -58,6 +62,7 @@ public final class FencingMetrics implements FencingListener, MeterBinder {
                 endedSessions,
                 "Database sessions of expired claims that were ended");
         registries.add(registry);
+        jobs.values().forEach(meters -> meters.bindTo(registry));
         blocked.forEach((tags, count) -> registerBlocked(registry, tags, count));
     }
 
@@ -105,6 +110,25 @@ public final class FencingMetrics implements FencingListener, MeterBinder {
                     return count;
                 })
                 .increment();
+    }
+
+    @Override
+    public void declared(String job) {
+        meters(job);
+    }
+
+    @Override
+    public void ran(JobRun run) {
+        JobMeters declared = jobs.get(run.job());
+        (declared != null ? declared : meters("other")).record(run);
+    }
+
+    private synchronized JobMeters meters(String job) {
+        return jobs.computeIfAbsent(job, unused -> {
+            JobMeters meters = new JobMeters(job);
+            registries.forEach(meters::bindTo);
+            return meters;
+        });
     }
 
     private static void registerBlocked(MeterRegistry registry, Tags tags, LongAdder count) {

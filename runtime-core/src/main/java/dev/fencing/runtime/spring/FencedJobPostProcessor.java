@@ -91,6 +91,7 @@ public final class FencedJobPostProcessor
             }
             if (JobProxy.hasJobAdvice(bean)) {
                 hasJobs = true;
+                JobProxy.interceptor(bean).ifPresent(JobInterceptor::declareJobs);
             } else {
                 throw new IllegalStateException(
                         "The @FencedJob methods of the bean " + name + " would run unfenced, because"

@@ -46,7 +46,7 @@ public final class FencedJobs {
 
     /**
      * Returns a copy whose {@link #runIfFree} uses this isolation level instead of the pool's. The task of
-     * {@link #executeIfFree} chooses its own with {@link FencedTransactions#withIsolation}.
+     * {@link #executeFencedIfFree} chooses its own.
      */
     public FencedJobs withIsolation(Isolation isolation) {
         return new FencedJobs(leases, transactions.withIsolation(isolation), worker, lease);
@@ -70,6 +70,32 @@ public final class FencedJobs {
      */
     public FencedJobs withMinInterval(Duration interval) {
         return new FencedJobs(leases.withMinInterval(interval), transactions, worker, lease);
+    }
+
+    /** Returns a copy that waits for a name that is held, for at most this time; see {@link NamedLeases#withWait}. */
+    public FencedJobs withWait(Duration limit) {
+        return new FencedJobs(leases.withWait(limit), transactions, worker, lease);
+    }
+
+    /**
+     * Returns a copy that stands by for a name that is held, and runs the job on another thread unless the holder
+     * succeeds; see {@link NamedLeases#withStandby}.
+     */
+    public FencedJobs withStandby(Duration limit) {
+        return new FencedJobs(leases.withStandby(limit), transactions, worker, lease);
+    }
+
+    /** Returns a copy whose runs the metrics count under this job; see {@link NamedLeases#declare}. */
+    public FencedJobs declare(String job) {
+        return new FencedJobs(leases.declare(job), transactions, worker, lease);
+    }
+
+    Duration lease() {
+        return lease;
+    }
+
+    boolean isRunningHere(String name) {
+        return leases.isRunningHere(name);
     }
 
     FencedJobs withTimeout(int seconds) {
@@ -119,7 +145,9 @@ public final class FencedJobs {
      *
      * @return whether the task ran; false if the name is taken
      * @throws ExecutionCancelledException if the lease was lost
+     * @deprecated Use {@link #executeFencedIfFree}, which leaves no commit of the task unfenced.
      */
+    @Deprecated(since = "0.3.0")
     public <X extends Exception> boolean executeIfFree(String name, Task<X> task) throws X {
         FencedTransactions.requireNoTransaction();
         Optional<Execution> outerJob = CurrentJob.execution();
@@ -141,7 +169,7 @@ public final class FencedJobs {
      * claim is checked on another connection. The test will roll the work back, so the minimum interval is not applied.
      */
     <X extends Exception> boolean joinTestTransaction(String name, Task<X> task) throws X {
-        return withMinInterval(Duration.ZERO)
+        return withMinInterval(Duration.ZERO).withWait(Duration.ZERO)
                 .<X>underLease(name, execution -> transactions.<X>joinTestTransaction(execution, task));
     }
 

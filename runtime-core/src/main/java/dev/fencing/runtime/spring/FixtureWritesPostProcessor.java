@@ -1,8 +1,8 @@
 package dev.fencing.runtime.spring;
 
-import dev.fencing.runtime.FencedTransaction;
 import dev.fencing.runtime.LeaseKeeper;
 import dev.fencing.runtime.WriteScope;
+import dev.fencing.runtime.internal.fence.Fences;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -24,7 +24,7 @@ public final class FixtureWritesPostProcessor implements BeanPostProcessor, Orde
 
     /** The classes through which the core calls job code. A thread is in a job if one of them is on its stack. */
     private static final Set<String> JOB_RUNNERS =
-            Set.of(LeaseKeeper.class.getName(), FencedTransaction.class.getName());
+            Set.of(LeaseKeeper.class.getName(), Fences.class.getName());
 
     private static final Advisor DECLARE =
             new DefaultPointcutAdvisor((MethodInterceptor) FixtureWritesPostProcessor::borrow);

@@ -4,12 +4,15 @@ import dev.fencing.runtime.JobId;
 import java.lang.reflect.Method;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.interceptor.ExposeInvocationInterceptor;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.log.LogAccessor;
 import org.springframework.dao.DataAccessException;
@@ -23,6 +26,7 @@ final class JobInterceptor implements MethodInterceptor {
     private final Class<?> type;
     private final Map<Method, JobMethod> methods;
     private final Supplier<FencedJobs> defaults;
+    private final Map<Method, FencedJobs> runners = new ConcurrentHashMap<>();
     private final BooleanSupplier joinsTestTransaction;
 
     JobInterceptor(
@@ -43,21 +47,35 @@ final class JobInterceptor implements MethodInterceptor {
             return invocation.proceed();
         }
         String name = job.name().evaluate(invocation.getArguments());
-        FencedJobs jobs = job.configure(defaults.get());
+        FencedJobs jobs = runner(job);
+        // A run in this instance is known to be alive, so the caller can be told at once.
+        if (job.ifTaken() == JobMethod.IfTaken.THROW_UNLESS_DONE && job.maxWait().isEmpty() && jobs.isRunningHere(name)) {
+            jobs = jobs.withWait(Duration.ZERO);
+        }
         Call call = new Call(invocation);
         if (run(job, jobs, name, call)) {
             return call.result;
         }
         boolean skips = switch (job.ifTaken()) {
-            case SKIP -> true;
+            case SKIP, STAND_BY -> true;
             case THROW -> false;
-            case THROW_UNLESS_DONE -> jobs.isDone(name);
+            case THROW_UNLESS_DONE, WAIT -> job.minInterval().isPresent() && jobs.isDone(name);
         };
         if (!skips) {
             throw new LeaseTakenException(name);
         }
         LOGGER.debug(() -> "Skipped the job " + JobId.of(name).printable() + ", because its name is taken.");
         return job.skippedResult();
+    }
+
+    /** Tells the listeners about the jobs before their first run, so that a job that never runs has metrics too. */
+    void declareJobs() {
+        methods.values().forEach(this::runner);
+    }
+
+    private FencedJobs runner(JobMethod job) {
+        FencedJobs base = defaults.get();
+        return runners.computeIfAbsent(job.method(), unused -> job.configure(base));
     }
 
     private boolean run(JobMethod job, FencedJobs jobs, String name, Call call) throws Exception {
@@ -80,6 +98,7 @@ final class JobInterceptor implements MethodInterceptor {
     private static final class Call {
 
         private final MethodInvocation invocation;
+        private final Thread caller = Thread.currentThread();
         private @Nullable Object result;
         private @Nullable SQLException sqlFailure;
 
@@ -89,7 +108,8 @@ final class JobInterceptor implements MethodInterceptor {
 
         void run() throws Exception {
             try {
-                result = invocation.proceed();
+                // On a standby thread, aspects need the invocation to be exposed again.
+                result = Thread.currentThread() == caller ? invocation.proceed() : ExposeInvocationInterceptor.INSTANCE.invoke(invocation);
             } catch (SQLException e) {
                 sqlFailure = e;
                 throw e;

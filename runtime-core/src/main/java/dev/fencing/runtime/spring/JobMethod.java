@@ -25,6 +25,7 @@ record JobMethod(
         Optional<Duration> minInterval,
         Optional<Duration> maxRunTime,
         IfTaken ifTaken,
+        Optional<Duration> maxWait,
         boolean keepsTransactions,
         TransactionDefinition transaction) {
 
@@ -32,8 +33,15 @@ record JobMethod(
     enum IfTaken {
         SKIP,
         THROW,
-        THROW_UNLESS_DONE
+        THROW_UNLESS_DONE,
+        WAIT,
+        STAND_BY
     }
+
+    /** What a takeover needs beyond the lease, with room for a busy machine. */
+    private static final Duration WAIT_MARGIN = Duration.ofSeconds(5);
+
+    private static final Duration DEFAULT_STANDBY = Duration.ofDays(1);
 
     JobMethod {
         if (lease.isPresent() && lease.get().toMillis() < 1) {
@@ -46,8 +54,12 @@ record JobMethod(
             throw new IllegalArgumentException(
                     "THROW_UNLESS_DONE needs a minInterval, for which a run counts as done.");
         }
+        if (maxWait.isPresent() && (ifTaken == IfTaken.SKIP || ifTaken == IfTaken.THROW)) {
+            throw new IllegalArgumentException("maxWait has no effect with ifTaken = " + ifTaken + ". Use WAIT or STAND_BY.");
+        }
         Class<?> type = method.getReturnType();
-        if (ifTaken != IfTaken.THROW && type != void.class && type != Void.class && skippedResult(type) == null) {
+        boolean maySkip = ifTaken == IfTaken.WAIT ? minInterval.isPresent() : ifTaken != IfTaken.THROW;
+        if (maySkip && type != void.class && type != Void.class && skippedResult(type) == null) {
             throw new IllegalArgumentException("A skipped run has no " + type.getSimpleName()
                     + " to return. Return void, boolean or Optional, or set ifTaken = THROW.");
         }
@@ -83,7 +95,8 @@ record JobMethod(
                 duration("minInterval", attribute),
                 duration("maxRunTime", attribute),
                 IfTaken.valueOf(annotation.getValue("ifTaken").orElseThrow().toString()),
-                // An application may have the annotations of a release without this attribute.
+                // An application may have the annotations of a release without the next two attributes.
+                annotation.getValue("maxWait").isPresent() ? duration("maxWait", attribute) : Optional.empty(),
                 annotation
                         .getValue("transactions")
                         .filter(mode -> mode.toString().equals("EACH"))
@@ -96,7 +109,7 @@ record JobMethod(
      * {@code @Transactional}, which Spring would ignore, because the method only joins the fenced transaction.
      */
     FencedJobs configure(FencedJobs defaults) {
-        FencedJobs jobs = defaults.withTimeout(transaction.getTimeout());
+        FencedJobs jobs = defaults.declare(name.template()).withTimeout(transaction.getTimeout());
         jobs = Stream.of(Isolation.values())
                 .filter(level -> level != Isolation.DEFAULT && level.value() == transaction.getIsolationLevel())
                 .findFirst()
@@ -104,7 +117,12 @@ record JobMethod(
                 .orElse(jobs);
         jobs = lease.map(jobs::withLease).orElse(jobs);
         jobs = minInterval.map(jobs::withMinInterval).orElse(jobs);
-        return maxRunTime.map(jobs::withMaxRunTime).orElse(jobs);
+        jobs = maxRunTime.map(jobs::withMaxRunTime).orElse(jobs);
+        return switch (ifTaken) {
+            case SKIP, THROW -> jobs;
+            case THROW_UNLESS_DONE, WAIT -> jobs.withWait(maxWait.orElse(jobs.lease().multipliedBy(2).plus(WAIT_MARGIN)));
+            case STAND_BY -> jobs.withStandby(maxWait.orElse(DEFAULT_STANDBY));
+        };
     }
 
     @Nullable

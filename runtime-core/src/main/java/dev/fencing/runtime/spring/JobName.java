@@ -23,7 +23,7 @@ import org.springframework.expression.spel.support.SimpleEvaluationContext;
  *
  * @param variables the index of the parameter that each variable refers to
  */
-record JobName(List<Expression> parts, Map<String, Integer> variables) {
+record JobName(String template, List<Expression> parts, Map<String, Integer> variables) {
 
     /**
      * Parses the name of a method's job.
@@ -51,7 +51,7 @@ record JobName(List<Expression> parts, Map<String, Integer> variables) {
                 requireParameters(expression, variables);
             }
         }
-        return new JobName(parts, Map.copyOf(variables));
+        return new JobName(template, parts, Map.copyOf(variables));
     }
 
     /** Returns the job's name for one call. An argument that itself contains SpEL syntax is not evaluated. */

@@ -2,8 +2,10 @@ package dev.fencing.runtime.spring;
 
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
@@ -48,9 +50,19 @@ record JobProxy(Object bean, Advised advised) {
     }
 
     static boolean hasJobAdvice(Object bean) {
-        return bean instanceof Advised proxy
-                && (Stream.of(proxy.getAdvisors()).anyMatch(advisor -> advisor.getAdvice() instanceof JobInterceptor)
-                        || (AopProxyUtils.getSingletonTarget(proxy) instanceof Advised inner && hasJobAdvice(inner)));
+        return interceptor(bean).isPresent();
+    }
+
+    static Optional<JobInterceptor> interceptor(@Nullable Object bean) {
+        if (!(bean instanceof Advised proxy)) {
+            return Optional.empty();
+        }
+        return Stream.of(proxy.getAdvisors())
+                .map(Advisor::getAdvice)
+                .filter(JobInterceptor.class::isInstance)
+                .map(JobInterceptor.class::cast)
+                .findFirst()
+                .or(() -> interceptor(AopProxyUtils.getSingletonTarget(proxy)));
     }
 
     /** Returns what {@code @Transactional} declares for a method, or the defaults. */

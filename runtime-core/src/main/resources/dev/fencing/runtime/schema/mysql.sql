@@ -12,7 +12,7 @@ CREATE TABLE jobs (
 CREATE INDEX jobs_due    ON jobs (status, run_at);
 CREATE INDEX jobs_lapsed ON jobs (status, lease_expires_at);
 
--- NamedLeases. Never delete a row: it holds the epoch.
+-- NamedLeases. A row holds its epoch, so delete rows only with NamedLeases.purge.
 CREATE TABLE fencing_lease (
     id               VARCHAR(200) COLLATE utf8mb4_0900_bin PRIMARY KEY,
     status           VARCHAR(16) NOT NULL,
@@ -21,6 +21,7 @@ CREATE TABLE fencing_lease (
     lease_expires_at TIMESTAMP(6) NULL,
     worker           VARCHAR(100)
 );
+CREATE INDEX fencing_lease_held ON fencing_lease (status, lease_expires_at);
 
 -- MessageClaims
 CREATE TABLE message_claims (

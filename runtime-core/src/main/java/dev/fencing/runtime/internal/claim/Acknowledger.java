@@ -168,6 +168,7 @@ public record Acknowledger(DataSource dataSource, Dialect dialect, JobSchema job
     /** Completing a named lease also starts its minimum interval. */
     private Acknowledgement acknowledge(Connection connection, String statement, FencingToken token, Object... values)
             throws SQLException {
+        ClaimState.of(token).isCompletion(statement.equals(JobStatements.COMPLETE));
         Duration interval = ClaimState.of(token).minInterval();
         return statement.equals(JobStatements.COMPLETE) && !interval.isZero()
                 ? statements.acknowledge(connection, JobStatements.SUCCEED, token, TimeUnit.MICROSECONDS.convert(interval))

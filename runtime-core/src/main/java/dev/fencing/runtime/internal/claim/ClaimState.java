@@ -52,6 +52,7 @@ public final class ClaimState {
     private volatile Duration lease = Duration.ZERO;
     private volatile Deadline expiry = Deadline.after(Duration.ZERO);
     private volatile boolean isNamedLease;
+    private volatile boolean isCompletion;
     private volatile Duration minInterval = Duration.ZERO;
     private volatile Optional<Route> route = Optional.empty();
     private final AtomicInteger snapshotTransactions = new AtomicInteger();
@@ -121,6 +122,15 @@ public final class ClaimState {
      */
     public AtomicInteger snapshotTransactions() {
         return snapshotTransactions;
+    }
+
+    /** Whether the last acknowledgement that was sent is a completion. */
+    public boolean isCompletion() {
+        return isCompletion;
+    }
+
+    void isCompletion(boolean value) {
+        isCompletion = value;
     }
 
     public Phase phase() {

@@ -57,6 +57,11 @@ public record Claimer(DataSource dataSource, Dialect dialect, Epochs epochs, Tak
         return claim(request, lease).stream().findFirst();
     }
 
+    /** Claims a name whose row does not exist yet. */
+    Optional<Lease> create(ClaimRequest request, Duration lease) throws SQLException {
+        return issue(request, lease, true, connection -> Claims.of(dialect).create(connection, epochs.jobs(), request)).stream().findFirst();
+    }
+
     public List<Lease> claimDue(int limit, String worker, Duration lease) throws SQLException {
         Optional<Instant> scanStart = sweepAndGetScanStart();
         ClaimRequest request = ClaimRequest.ofDue(limit, worker, ClaimRequest.micros(lease), scanStart, queue.filter());
@@ -106,10 +111,15 @@ public record Claimer(DataSource dataSource, Dialect dialect, Epochs epochs, Tak
     }
 
     private List<Lease> claim(ClaimRequest request, Duration lease) throws SQLException {
+        Claims claims = Claims.of(dialect);
+        return issue(request, lease, claims.claimsInOneStatement(epochs.jobs(), request), connection -> claims.claim(connection, epochs.jobs(), request));
+    }
+
+    private List<Lease> issue(ClaimRequest request, Duration lease, boolean isOneStatement, Jdbc.Work<List<ClaimedJob>> statement) throws SQLException {
         long sentAt = System.nanoTime();
         List<Route> route = new ArrayList<>(1);
         Jdbc.Work<List<ClaimedJob>> claiming = connection -> {
-            List<ClaimedJob> rows = Claims.of(dialect).claim(connection, epochs.jobs(), request);
+            List<ClaimedJob> rows = statement.run(connection);
             if (!rows.isEmpty()) {
                 route.add(Route.of(connection, rows.get(0).schema()));
             }
@@ -118,7 +128,7 @@ public record Claimer(DataSource dataSource, Dialect dialect, Epochs epochs, Tak
             }
             return rows;
         };
-        List<ClaimedJob> claimed = Claims.of(dialect).claimsInOneStatement(epochs.jobs(), request)
+        List<ClaimedJob> claimed = isOneStatement
                 ? OwnWork.inOwnStatement(dataSource, claiming)
                 : OwnWork.inShortTransaction(dataSource, dialect, lease, claiming);
         if (request.job().isEmpty()) {
@@ -128,12 +138,13 @@ public record Claimer(DataSource dataSource, Dialect dialect, Epochs epochs, Tak
         List<Lease> claims = claimed.stream()
                 .map(row -> new Lease(epochs.token(row.job(), row.epoch()), lease, deadline, queue))
                 .toList();
-        claims.forEach(claim -> ClaimState.of(claim.token()).leased(lease, deadline));
-        claims.forEach(claim -> ClaimState.of(claim.token()).route(route.get(0)));
-        request.minInterval()
-                .ifPresent(interval ->
-                        claims.forEach(claim -> ClaimState.of(claim.token()).markAsNamedLease(interval)));
-        claims.forEach(claim -> listener.claimed(claim.token()));
+        for (Lease claim : claims) {
+            ClaimState state = ClaimState.of(claim.token());
+            state.leased(lease, deadline);
+            state.route(route.get(0));
+            request.name().ifPresent(terms -> state.markAsNamedLease(terms.minInterval()));
+            listener.claimed(claim.token());
+        }
         return claims;
     }
 }

@@ -5,6 +5,7 @@ import dev.fencing.runtime.BlockingSession;
 import dev.fencing.runtime.ExecutionCancelledException;
 import dev.fencing.runtime.FencingListener;
 import dev.fencing.runtime.FencingToken;
+import dev.fencing.runtime.JobRun;
 import dev.fencing.runtime.WriteOutcome;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -69,6 +70,16 @@ public final class Listeners {
         @Override
         public void takeoverBlocked(BlockingSession session) {
             dispatch(listener -> listener.takeoverBlocked(session));
+        }
+
+        @Override
+        public void declared(String job) {
+            dispatch(listener -> listener.declared(job));
+        }
+
+        @Override
+        public void ran(JobRun run) {
+            dispatch(listener -> listener.ran(run));
         }
 
         private void dispatch(Consumer<FencingListener> event) {

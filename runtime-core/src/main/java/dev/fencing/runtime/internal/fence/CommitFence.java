@@ -261,10 +261,14 @@ public final class CommitFence {
         if (marked == null || failure instanceof ExecutionCancelledException || failure instanceof Error) {
             return false;
         }
-        LostSession lost = new LostSession(acknowledger.dataSource(), acknowledger.statements(), takeover, claim, token, marked, failure);
+        LostSession lost = new LostSession(acknowledger.dataSource(), dialect, acknowledger.statements(), takeover, claim, token, marked, failure);
         if (hasSessionSurvived && (stage == Stage.OPEN || !Failures.mayHaveTakenEffect(failure))) {
             if (Failures.isLockTimeout(failure)) {
                 lost.reportLockTimeout();
+            }
+            // A cluster reports a takeover on another node as a deadlock.
+            if (dialect.clusterStep().isPresent() && Failures.isRolledBack(failure)) {
+                throwIfRefused(lost.beforeCommit(), failure);
             }
             if (checkFailure instanceof SQLException cause) {
                 throw cause;
@@ -276,12 +280,7 @@ public final class CommitFence {
             afterCommit();
             return true;
         }
-        if (outcome.refusal().isPresent()) {
-            acknowledger.listener().refused(outcome.refusal().get());
-            FencedOutException refused = InternalAccess.fencedOut(outcome.refusal().get());
-            refused.addSuppressed(failure);
-            throw cancel(refused);
-        }
+        throwIfRefused(outcome, failure);
         if (stage == Stage.COMMITTING && Failures.mayHaveTakenEffect(failure)) {
             throw RetryableFailure.of(new SQLTransactionRollbackException(
                     "the connection broke, and the transaction was rolled back", "40000", failure));
@@ -324,6 +323,15 @@ public final class CommitFence {
         AtomicInteger snapshotTransactions = ClaimState.of(token).snapshotTransactions();
         snapshotTransactions.incrementAndGet();
         untracking.add(snapshotTransactions::decrementAndGet);
+    }
+
+    private void throwIfRefused(LostSession.Outcome outcome, Throwable failure) {
+        if (outcome.refusal().isPresent()) {
+            acknowledger.listener().refused(outcome.refusal().get());
+            FencedOutException refused = InternalAccess.fencedOut(outcome.refusal().get());
+            refused.addSuppressed(failure);
+            throw cancel(refused);
+        }
     }
 
     private void throwIfLost() {

@@ -6,6 +6,7 @@ import dev.fencing.runtime.InternalAccess;
 import dev.fencing.runtime.OutcomeUnknownException;
 import dev.fencing.runtime.internal.claim.ClaimState;
 import dev.fencing.runtime.internal.jdbc.Deadline;
+import dev.fencing.runtime.internal.jdbc.Dialect;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.NetworkTimeout;
 import dev.fencing.runtime.internal.jdbc.OwnWork;
@@ -24,7 +25,7 @@ import javax.sql.DataSource;
  * Uses another connection to find out whether a fenced transaction has committed, after its own connection broke or its
  * session was ended.
  */
-record LostSession(DataSource dataSource, JobStatements statements, Takeover takeover, ClaimMark claim, FencingToken token, Sessions.Marked marked, Throwable failure) {
+record LostSession(DataSource dataSource, Dialect dialect, JobStatements statements, Takeover takeover, ClaimMark claim, FencingToken token, Sessions.Marked marked, Throwable failure) {
 
     /**
      * How long to wait for the server to finish the transaction, and for the worker that has ended its session to claim
@@ -118,7 +119,8 @@ record LostSession(DataSource dataSource, JobStatements statements, Takeover tak
                     .isPresent();
             Acknowledgement state = statements.read(connection, token);
             if (!state.isAccepted() || (isUnlocked && !isExpired) || deadline.hasPassed()) {
-                return new Row(state, isUnlocked || !state.isAccepted());
+                // On a cluster, the transaction may still be committing on another node, whose locks are not seen here.
+                return new Row(state, !state.isAccepted() || (isUnlocked && dialect.clusterStep().isEmpty()));
             }
             LockSupport.parkNanos(PROBE_INTERVAL.toNanos());
         }

@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** The SQL and behaviour that differ between databases. Each database has one implementation. */
 public sealed interface Dialect permits PostgreSql, MariaDb, H2 {
@@ -27,7 +28,7 @@ public sealed interface Dialect permits PostgreSql, MariaDb, H2 {
     private static Optional<Dialect> named(String product) {
         return switch (product.toLowerCase(Locale.ROOT)) {
             case "postgresql" -> Optional.of(new PostgreSql());
-            case "mariadb", "mysql" -> Optional.of(new MariaDb(true, false));
+            case "mariadb", "mysql" -> Optional.of(new MariaDb(true, false, OptionalLong.empty()));
             case "h2" -> Optional.of(new H2());
             default -> Optional.empty();
         };
@@ -74,6 +75,20 @@ public sealed interface Dialect permits PostgreSql, MariaDb, H2 {
 
     /** The clause of a SELECT that keeps others from writing its rows until the transaction ends. */
     String shareLock();
+
+    /**
+     * On a cluster whose nodes all accept writes, returns the smallest step of a job's due time in microseconds. Locks
+     * are local to a node there, so a claim check must change the job's row: only that conflicts with a takeover on
+     * another node.
+     */
+    default OptionalLong clusterStep() {
+        return OptionalLong.empty();
+    }
+
+    /** Returns a query that has two rows if a read on this node of a cluster may miss another node's commit. */
+    default Optional<String> unsynchronisedReads() {
+        return Optional.empty();
+    }
 
     /** Whether several transactions can hold a {@link #shareLock} on one row. */
     default boolean hasSharedRowLocks() {
@@ -129,6 +144,11 @@ public sealed interface Dialect permits PostgreSql, MariaDb, H2 {
      * parameter is the schema, or '' for the current one. Empty if the database has no such engines.
      */
     default Optional<String> nonTransactionalTables() {
+        return Optional.empty();
+    }
+
+    /** Returns the statement that creates the index on a job table's leases, if that is missing and would be used. */
+    default Optional<String> missingLeaseIndex(Connection connection, JobSchema jobs) throws SQLException {
         return Optional.empty();
     }
 

@@ -37,6 +37,16 @@ public final class Failures {
                         || cause.getErrorCode() == 50200);
     }
 
+    /** Whether the database has rolled the transaction back because of a conflict with another. */
+    public static boolean isRolledBack(Throwable failure) {
+        return sqlCauses(failure).anyMatch(cause -> "40001".equals(cause.getSQLState()));
+    }
+
+    /** Whether the user lacks a privilege: 42501 on PostgreSQL, 1044, 1142 or 1143 on MySQL and MariaDB, 90096 on H2. */
+    public static boolean isDenied(SQLException failure) {
+        return "42501".equals(failure.getSQLState()) || Set.of(1044, 1142, 1143, 90096).contains(failure.getErrorCode());
+    }
+
     /** Whether PostgreSQL has refused the statement because an earlier one failed. It will not commit either. */
     public static boolean isAbortedTransaction(SQLException failure) {
         return "25P02".equals(failure.getSQLState());

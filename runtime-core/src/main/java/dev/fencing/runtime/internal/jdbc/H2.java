@@ -11,6 +11,9 @@ import java.util.Optional;
  *
  * <p>The clock does not advance within a transaction (manual, "CURRENT_TIMESTAMP"). Claims and renewals see the right
  * time because each runs in a new transaction.
+ *
+ * <p>The catalogue's names are written in capitals, because {@code DATABASE_TO_UPPER=FALSE} makes H2 take them as they
+ * are.
  */
 public final class H2 implements Dialect {
 
@@ -22,6 +25,12 @@ public final class H2 implements Dialect {
     @Override
     public String after(String time) {
         return "DATEADD(MICROSECOND, ?, " + time + ")";
+    }
+
+    /** Also replaces LIMIT, which some compatibility modes refuse. */
+    @Override
+    public String withClock(String statement) {
+        return Dialect.super.withClock(statement).replaceAll("\\bLIMIT (\\d+)", "FETCH FIRST $1 ROWS ONLY");
     }
 
     @Override
@@ -77,20 +86,20 @@ public final class H2 implements Dialect {
     @Override
     public Optional<String> swallowingTriggers() {
         return Optional.of("""
-                SELECT trigger_name
-                  FROM information_schema.triggers
-                 WHERE LOWER(event_object_table) = LOWER(REGEXP_REPLACE(?, '^.*[.]', ''))
-                   AND action_timing = 'INSTEAD OF'
+                SELECT TRIGGER_NAME
+                  FROM INFORMATION_SCHEMA.TRIGGERS
+                 WHERE LOWER(EVENT_OBJECT_TABLE) = LOWER(REGEXP_REPLACE(?, '^.*[.]', ''))
+                   AND ACTION_TIMING = 'INSTEAD OF'
                 """);
     }
 
     @Override
     public String mergingCollation() {
         return """
-                SELECT data_type
-                  FROM information_schema.columns
-                 WHERE LOWER(table_name) = LOWER(REGEXP_REPLACE(?, '^.*[.]', ''))
-                   AND LOWER(column_name) = LOWER(?) AND data_type = 'VARCHAR_IGNORECASE'
+                SELECT DATA_TYPE
+                  FROM INFORMATION_SCHEMA.COLUMNS
+                 WHERE LOWER(TABLE_NAME) = LOWER(REGEXP_REPLACE(?, '^.*[.]', ''))
+                   AND LOWER(COLUMN_NAME) = LOWER(?) AND UPPER(DATA_TYPE) = 'VARCHAR_IGNORECASE'
                 """;
     }
 

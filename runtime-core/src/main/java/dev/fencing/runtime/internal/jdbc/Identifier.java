@@ -1,22 +1,35 @@
 package dev.fencing.runtime.internal.jdbc;
 
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** The name of a table, column or sequence. It is a plain identifier, and therefore safe to put in SQL. */
 public final class Identifier {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_$]{0,62}");
+    private static final Pattern QUOTED_SCHEMA = Pattern.compile("([\"`])[\\p{L}\\p{N}_$ -]{1,64}\\1");
     private static final Pattern STATUS = Pattern.compile("[A-Za-z0-9_-]{1,63}");
 
     private Identifier() {}
 
-    /** Validates and returns the name of a table or sequence, with or without its schema. */
+    /** Validates and returns the name of a table or sequence, with or without its schema, which may be quoted. */
     public static String table(String name) {
         int dot = name.indexOf('.');
         if (dot < 0) {
             return column(name);
         }
-        return column(name.substring(0, dot)) + "." + column(name.substring(dot + 1));
+        String schema = name.substring(0, dot);
+        return (QUOTED_SCHEMA.matcher(schema).matches() ? schema : column(schema)) + "." + column(name.substring(dot + 1));
+    }
+
+    /** Returns a table's name without the quotes of its schema, as the catalogue has it. */
+    public static String unquoted(String table) {
+        return table.replace("`", "").replace("\"", "");
+    }
+
+    /** Returns a schema's name as it must be written in SQL, given the database's quote character. */
+    public static String schema(String name, String quote) {
+        return NAME.matcher(name).matches() && name.equals(name.toLowerCase(Locale.ROOT)) ? name : quote + name + quote;
     }
 
     /** Validates and returns the name of a column. */

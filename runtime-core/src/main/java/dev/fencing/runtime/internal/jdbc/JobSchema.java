@@ -26,6 +26,11 @@ public record JobSchema(String name, String idColumn, String statusColumn, Strin
         return isDone(status) || status.equals(statuses.failed());
     }
 
+    /** The name of the index on the leases, without a schema. */
+    public String leaseIndex() {
+        return name.substring(name.indexOf('.') + 1) + "_held";
+    }
+
     public Set<String> columns() {
         return Set.of(idColumn, statusColumn, epochColumn, leaseColumn, runAtColumn, workerColumn);
     }

@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 
 /**
@@ -32,6 +33,18 @@ public final class MariaDb implements Dialect {
                AND column_name IN (?, ?) AND data_type = 'datetime'
             """;
 
+    private static final String IS_CLUSTER = """
+            SHOW VARIABLES WHERE Variable_name = 'wsrep_on' AND Value = 'ON'
+                              OR Variable_name = 'group_replication_single_primary_mode' AND Value = 'OFF'
+            """;
+
+    private static final String TIME_STEP = """
+            SELECT CAST(POW(10, 6 - COALESCE(MIN(datetime_precision), 0)) AS SIGNED)
+              FROM information_schema.columns
+             WHERE table_schema = COALESCE(NULLIF(?, ''), DATABASE()) AND table_name = ? AND column_name = ?
+            """;
+
+    private final OptionalLong clusterStep;
     private final boolean usesUtc;
 
     /**
@@ -40,25 +53,49 @@ public final class MariaDb implements Dialect {
      */
     private final boolean hasSnapshotIsolation;
 
-    public MariaDb(boolean usesUtc, boolean hasSnapshotIsolation) {
+    public MariaDb(boolean usesUtc, boolean hasSnapshotIsolation, OptionalLong clusterStep) {
+        this.clusterStep = clusterStep;
         this.hasSnapshotIsolation = hasSnapshotIsolation;
         this.usesUtc = usesUtc;
     }
 
     /**
-     * Looks up the column types and the snapshot isolation setting. Statements run in UTC unless the lease or due time
+     * Looks up the column types and the server's settings. Statements run in UTC unless the lease or due time
      * is a DATETIME column: those hold the session's local time, so UTC would shift every stored lease.
      */
     @Override
     public Dialect forTable(Connection connection, JobSchema jobs) throws SQLException {
-        int dot = jobs.name().indexOf('.');
-        String schema = jobs.name().substring(0, Math.max(0, dot));
-        String table = jobs.name().substring(dot + 1);
+        String name = Identifier.unquoted(jobs.name());
+        int dot = name.indexOf('.');
+        String schema = name.substring(0, Math.max(0, dot));
+        String table = name.substring(dot + 1);
         return new MariaDb(
                 !Jdbc.exists(connection, DATETIME_COLUMNS, schema, table, jobs.leaseColumn(), jobs.runAtColumn()),
                 Jdbc.exists(
                         connection,
-                        "SHOW VARIABLES WHERE Variable_name = 'innodb_snapshot_isolation' AND Value = 'ON'"));
+                        "SHOW VARIABLES WHERE Variable_name = 'innodb_snapshot_isolation' AND Value = 'ON'"),
+                Jdbc.exists(connection, IS_CLUSTER)
+                        ? OptionalLong.of(Jdbc.numbers(connection, TIME_STEP, schema, table, jobs.runAtColumn()).get(0))
+                        : OptionalLong.empty());
+    }
+
+    @Override
+    public OptionalLong clusterStep() {
+        return clusterStep;
+    }
+
+    @Override
+    public boolean hasSharedRowLocks() {
+        return clusterStep.isEmpty();
+    }
+
+    /** The lowest bit of the setting makes reads wait. */
+    @Override
+    public Optional<String> unsynchronisedReads() {
+        return Optional.of("""
+                SHOW VARIABLES WHERE Variable_name = 'wsrep_on' AND Value = 'ON'
+                                  OR Variable_name = 'wsrep_sync_wait' AND Value REGEXP '[02468]$'
+                """);
     }
 
     /**
@@ -155,7 +192,7 @@ public final class MariaDb implements Dialect {
     public String mergingCollation() {
         return """
                 SELECT c.collation_name
-                  FROM (SELECT ? AS table_name, ? AS column_name) asked
+                  FROM (SELECT REPLACE(?, '`', '') AS table_name, ? AS column_name) asked
                   JOIN information_schema.columns c
                     ON c.table_name = SUBSTRING_INDEX(asked.table_name, '.', -1)
                    AND c.table_schema = CASE WHEN LOCATE('.', asked.table_name) > 0
@@ -238,5 +275,12 @@ public final class MariaDb implements Dialect {
 
     public boolean hasSnapshotIsolation() {
         return hasSnapshotIsolation;
+    }
+
+    @Override
+    public Optional<String> missingLeaseIndex(Connection connection, JobSchema jobs) throws SQLException {
+        return Jdbc.exists(connection, jobs.sql("SHOW INDEX FROM {jobs} WHERE Column_name = '{lease}'"))
+                ? Optional.empty()
+                : Optional.of(jobs.sql("CREATE INDEX " + jobs.leaseIndex() + " ON {jobs} ({status}, {lease})"));
     }
 }

@@ -231,4 +231,16 @@ public final class PostgreSql implements Dialect {
         }
         return () -> {};
     }
+
+    @Override
+    public Optional<String> missingLeaseIndex(Connection connection, JobSchema jobs) throws SQLException {
+        String query = """
+                SELECT 1
+                  FROM pg_index i JOIN pg_attribute a ON a.attrelid = i.indrelid AND a.attnum = ANY (i.indkey)
+                 WHERE i.indrelid = CAST(? AS regclass) AND i.indisvalid AND a.attname = LOWER(?)
+                """;
+        return Jdbc.exists(connection, query, jobs.name(), jobs.leaseColumn())
+                ? Optional.empty()
+                : Optional.of(jobs.sql("CREATE INDEX CONCURRENTLY " + jobs.leaseIndex() + " ON {jobs} ({lease}) WHERE {status} = {claimed}"));
+    }
 }

@@ -2,7 +2,6 @@ package dev.fencing.runtime.internal.renewal;
 
 import dev.fencing.runtime.FencingListener;
 import dev.fencing.runtime.internal.jdbc.Deadline;
-import dev.fencing.runtime.internal.store.ClaimMark;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
@@ -10,7 +9,6 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,21 +17,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaseWatch {
 
-    /**
-     * The pause between renewal attempts while the job's row is locked and the lease is about to expire, or has
-     * expired. It is short because another worker can claim the job as soon as the lock is released, and because each
-     * attempt sends a signal that a {@code Takeover} must not miss.
-     */
-    private static final Duration LOCKED_RETRY = Duration.ofMillis(20);
-
-    public static final Duration UNBLOCK_INTERVAL = Duration.ofMillis(400);
-
     private final Renewal renewal;
+    private final Signals signals;
     private final FencingListener listener;
     private final ScheduledExecutorService timer;
     private final ExecutorService workers;
     private final BooleanSupplier isKeeperClosed;
-    private final Deadline firstUnblock = Deadline.after(UNBLOCK_INTERVAL);
     private long lastTick = System.nanoTime();
     private boolean wasLapsed;
     private @Nullable ScheduledFuture<?> next;
@@ -41,12 +30,13 @@ public final class LeaseWatch {
     private boolean hasEnded;
 
     public LeaseWatch(
-            Renewal renewal,
+            Renewal renewal, Signals signals,
             FencingListener listener,
             ScheduledExecutorService timer,
             ExecutorService workers,
             BooleanSupplier isKeeperClosed) {
         this.renewal = renewal;
+this.signals = signals;
         this.listener = listener;
         this.timer = timer;
         this.workers = workers;
@@ -57,20 +47,6 @@ public final class LeaseWatch {
     public synchronized void begin() {
         tickAfter(renewal.deadline().remaining().toNanos()
                 - 2 * renewal.interval().toNanos());
-    }
-
-    /**
-     * Starts {@link Renewal#unblockHandler} unless the execution has only just begun. The keeper calls this for all
-     * executions from one periodic task, because a task for each would wake the timer's thread for every job.
-     */
-    public void unblockHandler(Predicate<ClaimMark> isRunningHere) {
-        if (firstUnblock.hasPassed()) {
-            workers.execute(() -> renewal.unblockHandler(isRunningHere));
-        }
-    }
-
-    public boolean keeps(ClaimMark claim) {
-        return renewal.keeps(claim);
     }
 
     /** Cancels the execution after this time, which stops its renewals. */
@@ -127,9 +103,10 @@ public final class LeaseWatch {
             boolean isUrgent = result == Renewal.Result.ROW_LOCKED
                     && renewal.deadline().remaining().toNanos() < pause;
             if (isUrgent) {
-                renewal.signal();
+                signals.add(renewal);
+                return;
             }
-            LockSupport.parkNanos(isUrgent ? Math.min(pause, LOCKED_RETRY.toNanos()) : pause);
+            LockSupport.parkNanos(pause);
             if (nextTick.hasPassed()) {
                 return;
             }

@@ -14,10 +14,8 @@ import dev.fencing.runtime.internal.jdbc.NetworkTimeout;
 import dev.fencing.runtime.internal.store.ClaimMark;
 import dev.fencing.runtime.internal.store.ClaimRequest;
 import dev.fencing.runtime.internal.store.JobStatements;
-import dev.fencing.runtime.internal.takeover.Sessions;
-import dev.fencing.runtime.internal.takeover.Takeover;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
+import dev.fencing.runtime.internal.store.SideRenewals;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
@@ -27,9 +25,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * prevent the next.
  *
  * <p>A renewal does not wait for the lock of the job's row, which the handler's own transaction may hold for longer
- * than the lease. The handler then continues, and the renewal is tried again. Meanwhile {@link #signal} shows that this
- * worker is running, so that a {@link Takeover} does not end that transaction.
+ * than the lease. A named lease is then renewed in {@link SideRenewals}. The row itself is tried again, and
+ * {@link Signals} show meanwhile that this worker is running.
  */
 public final class Renewal {
 
@@ -49,12 +45,10 @@ public final class Renewal {
         FAILED
     }
 
-    private static final Logger LOGGER = System.getLogger("dev.fencing.runtime.LeaseKeeper");
 
-    private final JobSchema jobs;
+    private final ClaimMark mark;
     private final JobStatements statements;
-    private final Sessions sessions;
-    private final Takeover takeover;
+    private final SideRenewals aside;
     private final FencingListener listener;
     private final FencingToken token;
     private final Duration lease;
@@ -68,18 +62,19 @@ public final class Renewal {
      */
     private final AtomicReference<Deadline> trustedUntil;
 
-    private final AtomicBoolean isUnblocking = new AtomicBoolean();
+    /** When the next renewal beside the row is due, or null if none has been attempted. */
+    private volatile @Nullable Deadline nextAside;
+
     private volatile @Nullable Exception lastFailure;
 
     public Renewal(
-            JobSchema jobs, JobStatements statements, Sessions sessions, Takeover takeover, FencingListener listener, Lease claim,
+            JobSchema jobs, JobStatements statements, SideRenewals aside, FencingListener listener, Lease claim,
             Cancellation cancellation,
             RenewalConnections connections,
             ExecutorService workers) {
-        this.jobs = jobs;
+        this.mark = ClaimMark.of(jobs, claim.token());
 this.statements = statements;
-this.sessions = sessions;
-this.takeover = takeover;
+this.aside = aside;
 this.listener = listener;
         this.token = claim.token();
         this.lease = claim.length();
@@ -97,6 +92,15 @@ this.listener = listener;
         return Objects.requireNonNull(trustedUntil.get());
     }
 
+    ClaimMark mark() {
+        return mark;
+    }
+
+    /** Whether the handler has a fenced transaction open, and this process has not just been paused past the lease. */
+    boolean mayBeWaiting() {
+        return ClaimState.of(token).hasOpenTransaction() && !trustedUntil().hasPassed();
+    }
+
     public Duration lease() {
         return lease;
     }
@@ -111,51 +115,12 @@ this.listener = listener;
                 && cancellation.reason().isEmpty();
     }
 
-    /** Whether this is the renewal of that claim, and its execution has not been cancelled. */
-    public boolean keeps(ClaimMark claim) {
-        return claim.equals(ClaimMark.of(jobs, token)) && isNeeded();
-    }
-
     /** Makes one attempt to renew the lease. Called on one of the keeper's threads. */
     public Result renew() {
         if (!isNeeded()) {
             return Result.SETTLED;
         }
         return ClaimState.of(token).isAcknowledged() ? awaitCommit() : attempt(false);
-    }
-
-    /** Shows other workers that this worker is not paused, while a lock on the job's row prevents renewals. */
-    public void signal() {
-        try {
-            use(connection -> {
-                sessions.signal(connection, ClaimMark.of(jobs, token));
-                return true;
-            });
-        } catch (SQLException | RuntimeException e) {
-            lastFailure = e;
-        }
-    }
-
-    /**
-     * If the handler's fenced transaction is waiting for a lock, ends the sessions of other jobs whose leases have
-     * expired. A paused worker may be holding that lock.
-     */
-    public void unblockHandler(Predicate<ClaimMark> isRunningHere) {
-        // Do nothing if this lease has expired: this process may just have been paused, and would then end the sessions
-        // of its own other jobs, whose leases are about to be renewed.
-        if (!ClaimState.of(token).hasOpenTransaction()
-                || trustedUntil().hasPassed()
-                || !isUnblocking.compareAndSet(false, true)) {
-            return;
-        }
-        try {
-            takeover
-                    .unblockHandler(connections, this::use, ClaimMark.of(jobs, token), isRunningHere);
-        } catch (SQLException | RuntimeException e) {
-            LOGGER.log(Level.DEBUG, "Looking for paused holders of other jobs failed.", e);
-        } finally {
-            isUnblocking.set(false);
-        }
     }
 
     public void cancelAsOverdue(Duration maxRunTime) {
@@ -180,8 +145,48 @@ this.listener = listener;
             lastFailure = e;
             return Result.FAILED;
         }
+        return rowIsLocked(sentAt, false);
+    }
+
+    /** The claim is current, but its row cannot be renewed. */
+    private Result rowIsLocked(long sentAt, boolean isForHandler) {
         trustedUntil.accumulateAndGet(Deadline.of(sentAt, lease), Deadline::orLater);
+        Deadline due = nextAside;
+        if (ClaimState.of(token).isNamedLease() && (due == null || due.hasPassed())) {
+            nextAside = Deadline.after(interval().dividedBy(2));
+            if (isForHandler) {
+                workers.execute(this::renewAside);
+            } else {
+                renewAside();
+            }
+        }
         return Result.ROW_LOCKED;
+    }
+
+    private void renewAside() {
+        try {
+            use(connection -> {
+                aside.extend(connection, mark, lease);
+                return true;
+            });
+        } catch (SQLException | RuntimeException e) {
+            lastFailure = e;
+        }
+    }
+
+    /** Removes the row of the renewals beside the job's row, if there were any. Call it when the run has ended. */
+    void finish() {
+        if (nextAside == null) {
+            return;
+        }
+        try {
+            onWorker(connection -> {
+                aside.remove(connection, mark);
+                return true;
+            });
+        } catch (SQLException | RuntimeException e) {
+            lastFailure = e; // the row expires by itself, and a purge removes it
+        }
     }
 
     /**
@@ -213,7 +218,7 @@ this.listener = listener;
         boolean wasLapsed = trustedUntil().hasPassed();
         Optional<Acknowledgement> answer;
         try {
-            answer = isForHandler ? sendFromWorker() : send();
+            answer = isForHandler ? onWorker(this::send) : use(this::send);
         } catch (SQLException | RuntimeException e) {
             lastFailure = e;
             // Cancel only if the lease had expired before this attempt began. An earlier attempt may have failed only
@@ -226,8 +231,7 @@ this.listener = listener;
         lastFailure = null;
         ClaimState.of(token).blockedRenewal(answer.isEmpty() ? Optional.of(lease) : Optional.empty());
         if (answer.isEmpty()) {
-            trustedUntil.accumulateAndGet(Deadline.of(sentAt, lease), Deadline::orLater);
-            return Result.ROW_LOCKED;
+            return rowIsLocked(sentAt, isForHandler);
         }
         if (answer.get().isAccepted()) {
             ClaimState.of(token).extended(lease, Deadline.of(sentAt, lease));
@@ -250,23 +254,21 @@ this.listener = listener;
                 || (isForHandler && refusal instanceof Acknowledgement.Superseded);
     }
 
-    private Optional<Acknowledgement> send() throws SQLException {
-        int seconds = NetworkTimeout.seconds(interval());
-        return use(connection ->
-                statements.renewUnlessLocked(connection, token, ClaimRequest.micros(lease), seconds));
+    private Optional<Acknowledgement> send(Connection connection) throws SQLException {
+        return statements.renewUnlessLocked(connection, token, ClaimRequest.micros(lease), NetworkTimeout.seconds(interval()));
     }
 
-    private <T> T use(Jdbc.Work<T> work) throws SQLException {
+    <T> T use(Jdbc.Work<T> work) throws SQLException {
         return connections.use(lease, NetworkTimeout.seconds(interval()), work);
     }
 
     /**
-     * Renews on one of the keeper's threads, and waits for the result. On the handler's thread, a transaction-aware
+     * Runs the work on one of the keeper's threads, and waits for the result. On the handler's thread, a transaction-aware
      * DataSource could return the connection of the handler's own transaction.
      */
-    private Optional<Acknowledgement> sendFromWorker() throws SQLException {
+    private <T> T onWorker(Jdbc.Work<T> work) throws SQLException {
         try {
-            return workers.submit(this::send).get(lease.toNanos(), TimeUnit.NANOSECONDS);
+            return workers.submit(() -> use(work)).get(lease.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof SQLException cause ? cause : new SQLException(e.getCause());
         } catch (TimeoutException e) {

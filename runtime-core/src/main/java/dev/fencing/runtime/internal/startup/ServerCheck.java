@@ -29,6 +29,9 @@ public final class ServerCheck {
         Optional<String> imitation = firstValue(connection, dialect.imitation());
         imitation.map(StartupFinding.UntestedEngine::new).ifPresent(findings::add);
         if (imitation.isEmpty()) {
+            if (values(connection, dialect.unsynchronisedReads()).size() == 2) {
+                findings.add(new StartupFinding.UnsynchronisedReads());
+            }
             firstValue(connection, dialect.roleThatCannotEndSessions())
                     .ifPresent(
                             role -> LOGGER.log(
@@ -41,12 +44,19 @@ public final class ServerCheck {
     }
 
     private static Optional<String> firstValue(Connection connection, Optional<String> query) throws SQLException {
-        if (query.isEmpty()) {
-            return Optional.empty();
+        return values(connection, query).stream().findFirst();
+    }
+
+    private static List<String> values(Connection connection, Optional<String> query) throws SQLException {
+        List<String> values = new ArrayList<>();
+        if (query.isPresent()) {
+            try (Statement statement = connection.createStatement();
+                    ResultSet rows = statement.executeQuery(query.get())) {
+                while (rows.next()) {
+                    values.add(rows.getString(1));
+                }
+            }
         }
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(query.get())) {
-            return row.next() ? Optional.of(row.getString(1)) : Optional.empty();
-        }
+        return values;
     }
 }

@@ -1,6 +1,7 @@
 package dev.fencing.runtime.internal.startup;
 
 import dev.fencing.runtime.StartupFinding;
+import dev.fencing.runtime.internal.jdbc.Identifier;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -45,7 +46,7 @@ public final class StorageEngines {
         Map<String, Set<String>> protectedBySchema = new TreeMap<>();
         String database = Objects.requireNonNullElse(connection.getCatalog(), "");
         protectedBySchema.put(database, new TreeSet<>(String.CASE_INSENSITIVE_ORDER));
-        List<String> names = new ArrayList<>(listed);
+        List<String> names = new ArrayList<>(listed.stream().map(Identifier::unquoted).toList());
         names.addAll(declared());
         for (String name : names) {
             int dot = name.indexOf('.');

@@ -16,7 +16,7 @@ import java.util.Optional;
  *     {@link ClaimScanCursor}
  * @param done if present, the token of a job to complete first; if the completion is refused, nothing is claimed
  * @param mayTakeOver if false, a dialect may ignore a job whose lease has expired, to save round trips
- * @param minInterval for a named lease, how long after this claim a success keeps the name taken; otherwise empty
+ * @param name the terms of a named lease; empty for a job
  */
 public record ClaimRequest(
         Optional<JobId> job,
@@ -27,9 +27,17 @@ public record ClaimRequest(
         Optional<FencingToken> done,
         JobFilter filter,
         boolean mayTakeOver,
-        Optional<Duration> minInterval) {
+        Optional<NameTerms> name) {
 
-    public static ClaimRequest ofJob(JobId job, String worker, long leaseMicros, Optional<Duration> minInterval) {
+    /**
+     * The terms on which a name is acquired.
+     *
+     * @param minInterval how long after this claim a success keeps the name taken
+     * @param unlessDone whether to leave the name alone if its last run has succeeded, however long ago
+     */
+    public record NameTerms(Duration minInterval, boolean unlessDone) {}
+
+    public static ClaimRequest ofJob(JobId job, String worker, long leaseMicros, Optional<NameTerms> name) {
         return new ClaimRequest(
                 Optional.of(job),
                 1,
@@ -39,7 +47,7 @@ public record ClaimRequest(
                 Optional.empty(),
                 JobFilter.NONE,
                 false,
-                minInterval);
+                name);
     }
 
     public static ClaimRequest ofDue(
@@ -59,25 +67,25 @@ public record ClaimRequest(
     /** Returns a copy that scans the queue from its beginning. */
     public ClaimRequest fromBeginning(int newLimit) {
         return new ClaimRequest(
-                job, newLimit, worker, leaseMicros, Optional.empty(), done, filter, mayTakeOver, minInterval);
+                job, newLimit, worker, leaseMicros, Optional.empty(), done, filter, mayTakeOver, name);
     }
 
     public ClaimRequest completing(FencingToken token) {
         return new ClaimRequest(
-                job, limit, worker, leaseMicros, scanStart, Optional.of(token), filter, mayTakeOver, minInterval);
+                job, limit, worker, leaseMicros, scanStart, Optional.of(token), filter, mayTakeOver, name);
     }
 
     public ClaimRequest takingOver() {
-        return new ClaimRequest(job, limit, worker, leaseMicros, scanStart, done, filter, true, minInterval);
+        return new ClaimRequest(job, limit, worker, leaseMicros, scanStart, done, filter, true, name);
     }
 
     public boolean isNamedLease() {
-        return minInterval.isPresent();
+        return name.isPresent();
     }
 
-    /** Whether the claim stores its time as the due time, to which a success adds the minimum interval. */
-    public boolean recordsStart() {
-        return minInterval.filter(interval -> !interval.isZero()).isPresent();
+    /** Whether a success adds a minimum interval to the start of the run, which the claim stores as the due time. */
+    public boolean hasInterval() {
+        return name.filter(terms -> !terms.minInterval().isZero()).isPresent();
     }
 
     /**
@@ -85,9 +93,13 @@ public record ClaimRequest(
      * assignments. A name, unlike a job, can be claimed again after it has ended.
      */
     public String applyTo(String statement) {
+        String unclaimed = name.map(terms -> terms.unlessDone() ? "IN ({pending}, {failed})" : "IN ({pending}, {done}, {failed})")
+                .orElse("= {pending}");
+        // A takeover record is kept for as long as possible, because the old holder may stay paused for several runs.
+        String start = hasInterval() ? "{now}" : "CASE WHEN " + ExpiredClaims.HAS_RECORD + " THEN {run_at} ELSE {now} END";
         return statement
-                .replace("{unclaimed}", isNamedLease() ? "IN ({pending}, {done}, {failed})" : "= {pending}")
-                .replace("{start}", recordsStart() ? ", {run_at} = {now}" : "");
+                .replace("{unclaimed}", unclaimed)
+                .replace("{start}", isNamedLease() ? ", {run_at} = " + start : "");
     }
 
     public static long micros(Duration lease) {

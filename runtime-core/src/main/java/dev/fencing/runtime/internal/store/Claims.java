@@ -31,4 +31,9 @@ public interface Claims {
     /** Locks a shared counter until the transaction ends, advances it to at least this epoch, and returns its value. */
     long moveSharedCounter(Connection connection, JobSchema jobs, long atLeast) throws SQLException;
 
+    /**
+     * Creates the row of a name as claimed, with an epoch above the floor of {@link Purge}. Returns nothing if the row
+     * exists, without waiting for its lock. Requires auto-commit mode and per-job counters.
+     */
+    List<ClaimedJob> create(Connection connection, JobSchema jobs, ClaimRequest request) throws SQLException;
 }

@@ -5,6 +5,8 @@ import dev.fencing.runtime.internal.jdbc.Dialect;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.JobSchema;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,6 +15,12 @@ import java.util.Optional;
 
 /** The statements by which a {@code Takeover} finds and rescues expired claims. None of them waits for a lock. */
 public record ExpiredClaims(Dialect dialect, JobSchema jobs) {
+
+    private static final String CLAIMED = """
+            SELECT {id}, {epoch}, CASE WHEN {lease} < {now} THEN 1 ELSE 0 END, CONCAT({lease}, '') FROM {jobs}
+             WHERE {status} = {claimed} {only expired}
+             ORDER BY {lease} DESC
+            """;
 
     private static final String OLDEST = """
             SELECT {id}, {epoch} FROM {jobs} WHERE {status} = {claimed} AND {lease} < {now} {filter}
@@ -24,11 +32,14 @@ public record ExpiredClaims(Dialect dialect, JobSchema jobs) {
      * index on the status instead of the primary key; {@link JobStatements} explains why.
      */
     private static final String CLAIMABLE = """
-            SELECT {epoch} FROM {jobs}
+            SELECT {epoch}, CASE WHEN {status} = {claimed} THEN 1 ELSE 0 END FROM {jobs}
              WHERE {id} = ?
                AND (CONCAT({status}, '') = {pending} AND {run_at} <= {now}
                     OR CONCAT({status}, '') = {claimed} AND {lease} < {now})
             """;
+
+    /** Whether the due time is the record of a takeover, all of which lie before this date. */
+    static final String HAS_RECORD = "{run_at} < TIMESTAMP '2020-01-01 00:00:00'";
 
     private static final Instant RECORD_START = Instant.parse("2000-01-01T00:00:00Z");
     private static final long RECORD_SECONDS = 600_000_000;
@@ -37,11 +48,40 @@ public record ExpiredClaims(Dialect dialect, JobSchema jobs) {
         return select(connection, filter, limit, "");
     }
 
+    /**
+     * A claim in the job table.
+     *
+     * @param expiry the end of its lease as text, which changes with each renewal
+     */
+    public record Held(ClaimMark claim, boolean isExpired, String expiry) {}
+
+    /** Returns the claims in the table, the latest expiry first. With the table's index it reads no finished job. */
+    public List<Held> held(Connection connection, boolean isOnlyExpired) throws SQLException {
+        String sql = CLAIMED.replace("{only expired}", isOnlyExpired ? "AND {lease} < {now}" : "");
+        List<Held> held = new ArrayList<>();
+        try (PreparedStatement statement = connection.prepareStatement(dialect.withClock(jobs.sql(sql)));
+                ResultSet rows = statement.executeQuery()) {
+            while (rows.next()) {
+                ClaimMark claim = new ClaimMark(jobs, new JobId(rows.getObject(1)), rows.getLong(2));
+                held.add(new Held(claim, rows.getInt(3) == 1, String.valueOf(rows.getString(4))));
+            }
+        }
+        return held;
+    }
+
+    /** Whether a claim whose row shows an expired lease has been renewed beside that row. */
+    public boolean isRenewedAside(Connection connection, ClaimMark claim) throws SQLException {
+        return new SideRenewals(dialect).isValid(connection, claim);
+    }
+
     /** Returns the job's last claim if the job is due or its lease has expired. */
     public Optional<ClaimMark> claimable(Connection connection, JobId job) throws SQLException {
-        return Jdbc.numbers(connection, dialect.withClock(jobs.sql(CLAIMABLE)), dialect.bindable(job.value())).stream()
-                .findFirst()
-                .map(epoch -> new ClaimMark(jobs, job, epoch));
+        List<Long> epoch = Jdbc.numbers(connection, dialect.withClock(jobs.sql(CLAIMABLE)), dialect.bindable(job.value()));
+        if (epoch.isEmpty()) {
+            return Optional.empty();
+        }
+        ClaimMark claim = new ClaimMark(jobs, job, epoch.get(0));
+        return epoch.get(1) == 1 && isRenewedAside(connection, claim) ? Optional.empty() : Optional.of(claim);
     }
 
     /** Whether the job could be claimed if another session had not locked its row. Requires auto-commit mode. */
@@ -55,7 +95,7 @@ public record ExpiredClaims(Dialect dialect, JobSchema jobs) {
     public List<ClaimMark> rescue(Connection connection, int limit) throws SQLException {
         List<ClaimMark> rescued = new ArrayList<>();
         for (ClaimMark claim : select(connection, JobFilter.NONE, limit, dialect.tryUpdateLock())) {
-            if (Jdbc.update(connection, jobs.sql(JobStatements.RELEASE), id(claim), claim.epoch()) == 1) {
+            if (!isRenewedAside(connection, claim) && Jdbc.update(connection, jobs.sql(JobStatements.RELEASE), id(claim), claim.epoch()) == 1) {
                 rescued.add(claim);
             }
         }

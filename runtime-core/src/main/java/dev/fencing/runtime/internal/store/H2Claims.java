@@ -1,5 +1,6 @@
 package dev.fencing.runtime.internal.store;
 
+import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.internal.jdbc.Dialect;
 import dev.fencing.runtime.internal.jdbc.JobSchema;
 import java.sql.Connection;
@@ -27,6 +28,14 @@ record H2Claims(Dialect dialect) implements Claims {
                  WHERE {id} = ? AND {status} {unclaimed} AND {run_at} <= CURRENT_TIMESTAMP)
             """;
 
+    private static final String CREATE = """
+            SELECT {id}, {epoch}
+              FROM FINAL TABLE (
+                INSERT INTO {jobs} ({id}, {status}, {run_at}, {epoch}, {worker}, {lease})
+                VALUES (?, {claimed}, {now}, 1 + COALESCE((SELECT {epoch} FROM {jobs} WHERE {id} = %s FOR UPDATE), 0),
+                        ?, {later}))
+            """.formatted(Purge.FLOOR);
+
     @Override
     public boolean claimsInOneStatement(JobSchema jobs, ClaimRequest request) {
         return !request.mayTakeOver() && jobs.sharedCounter().isEmpty();
@@ -47,4 +56,19 @@ record H2Claims(Dialect dialect) implements Claims {
         return CounterRow.moveTo(connection, jobs, atLeast);
     }
 
+    @Override
+    public List<ClaimedJob> create(Connection connection, JobSchema jobs, ClaimRequest request) throws SQLException {
+        JobId name = request.job().orElseThrow();
+        String sql = dialect.withClock(jobs.sql(CREATE));
+        try {
+            return new NameRows(dialect, jobs).exists(connection, name)
+                    ? List.of()
+                    : ClaimedJob.query(connection, sql, name.value(), request.worker(), request.leaseMicros());
+        } catch (SQLException e) {
+            if (dialect.isDuplicateKey(e)) {
+                return List.of();
+            }
+            throw e;
+        }
+    }
 }

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The statements by which a holder renews, completes, fails or releases its job. Each requires the job's id, the epoch
@@ -37,6 +38,9 @@ public final class JobStatements {
             "UPDATE {jobs} SET {status} = {pending}, {run_at} = {later}, {lease} = NULL" + HELD;
     public static final String RELEASE = "UPDATE {jobs} SET {status} = {pending}, {lease} = NULL" + HELD;
 
+    /** Changes the row as little as possible; see {@link Dialect#clusterStep}. */
+    private static final String TOUCH = "UPDATE {jobs} SET {run_at} = {after}({run_at}) WHERE {id} = ? AND {epoch} = ?";
+
     private static final String ENQUEUE = """
             INSERT INTO {jobs} ({id}, {status}, {run_at}, {epoch}) VALUES (?, {pending}, {later}, 0)
             """;
@@ -44,10 +48,6 @@ public final class JobStatements {
     public static final String SUCCEED =
             "UPDATE {jobs} SET {status} = {done}, {lease} = NULL, {run_at} = {after}({run_at})" + HELD;
 
-    private static final String REOPEN = """
-            UPDATE {jobs} SET {status} = {pending}
-             WHERE {id} = ? AND {status} IN ({done}, {failed}) AND {run_at} <= {now}
-            """;
     private static final String READ_STATE = "SELECT {epoch}, {status} FROM {jobs} WHERE {id} = ? ";
 
     private final Dialect dialect;
@@ -101,11 +101,6 @@ public final class JobStatements {
         return readState(connection, token, "", 0);
     }
 
-    /** Makes a done or failed job pending again, if it is due. It keeps its epoch. */
-    public void reopen(Connection connection, JobId job) throws SQLException {
-        Jdbc.update(connection, sql(REOPEN), dialect.bindable(job.value()));
-    }
-
     public Acknowledgement acknowledge(Connection connection, String statement, FencingToken token, Object... leadingValues)
             throws SQLException {
         epochs.requireOwn(token);
@@ -157,6 +152,10 @@ public final class JobStatements {
     /** Checks that the claim is current, and locks it until the transaction ends. */
     public Acknowledgement confirm(Connection connection, FencingToken token) throws SQLException {
         epochs.requireOwn(token);
+        OptionalLong step = dialect.clusterStep();
+        if (step.isPresent()) {
+            Jdbc.update(connection, sql(TOUCH), parameters(token, -step.getAsLong()));
+        }
         return readState(connection, token, dialect.shareLock(), 0);
     }
 

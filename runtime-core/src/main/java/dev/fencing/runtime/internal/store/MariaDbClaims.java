@@ -35,6 +35,12 @@ record MariaDbClaims(Dialect dialect) implements Claims {
              WHERE j.{status} {unclaimed} AND j.{run_at} <= {now}
             """;
 
+    private static final String CREATE = """
+            INSERT INTO {jobs} ({id}, {status}, {run_at}, {epoch}, {worker}, {lease})
+            SELECT ?, {claimed}, {now}, LAST_INSERT_ID(1 + COALESCE(MAX(purged.{epoch}), 0)), ?, {later}
+              FROM {jobs} AS purged WHERE purged.{id} = %s LOCK IN SHARE MODE
+            """.formatted(Purge.FLOOR);
+
     /**
      * Runs before a claim. At InnoDB's default level, REPEATABLE READ, the claim would also lock the gaps between rows,
      * and so block workers that insert jobs.
@@ -52,8 +58,27 @@ record MariaDbClaims(Dialect dialect) implements Claims {
             Jdbc.execute(connection, READ_COMMITTED);
             return new LockThenClaim(dialect, jobs, request).run(connection);
         }
+        return claimOne(connection, jobs, request, request.applyTo(CLAIM_ONE));
+    }
+
+    /** Reads first, because the insert would wait for a paused worker that has locked the row. */
+    @Override
+    public List<ClaimedJob> create(Connection connection, JobSchema jobs, ClaimRequest request) throws SQLException {
+        try {
+            return new NameRows(dialect, jobs).exists(connection, request.job().orElseThrow())
+                    ? List.of()
+                    : claimOne(connection, jobs, request, CREATE);
+        } catch (SQLException e) {
+            if (dialect.isDuplicateKey(e)) {
+                return List.of();
+            }
+            throw e;
+        }
+    }
+
+    private List<ClaimedJob> claimOne(Connection connection, JobSchema jobs, ClaimRequest request, String claim) throws SQLException {
         JobId job = request.job().orElseThrow();
-        String sql = dialect.withClock(jobs.sql(request.applyTo(CLAIM_ONE)));
+        String sql = dialect.withClock(jobs.sql(claim));
         try (PreparedStatement statement = connection.prepareStatement(sql, Statement.RETURN_GENERATED_KEYS)) {
             Jdbc.bind(statement, dialect.bindable(job.value()), request.worker(), request.leaseMicros());
             if (statement.executeUpdate() == 0) {

@@ -29,7 +29,7 @@ record PostgreSqlClaims(Dialect dialect) implements Claims {
                   FROM {jobs}
                  WHERE {id} = ?
                    AND (CONCAT({status}, '') {unclaimed} AND {run_at} <= clock_timestamp()
-                        OR CONCAT({status}, '') = {claimed} AND {lease} < clock_timestamp())
+                        OR CONCAT({status}, '') = {claimed} AND {lease} < clock_timestamp() AND {may take over})
                    FOR NO KEY UPDATE SKIP LOCKED
             )
             UPDATE {jobs} AS j
@@ -39,6 +39,16 @@ record PostgreSqlClaims(Dialect dialect) implements Claims {
              WHERE j.{id} = free.job
             RETURNING j.{id}, j.{epoch}, free.replaced, CAST(NULL AS timestamptz), current_schema()
             """;
+
+    private static final String CREATE = """
+            INSERT INTO {jobs} ({id}, {status}, {run_at}, {epoch}, {worker}, {lease})
+            SELECT ?, {claimed}, clock_timestamp(),
+                   1 + COALESCE((SELECT {epoch} FROM {jobs} WHERE {id} = %s FOR SHARE), 0),
+                   ?, clock_timestamp() + ? * INTERVAL '1 microsecond'
+             WHERE NOT EXISTS (SELECT FROM {jobs} WHERE {id} = ?)
+                ON CONFLICT DO NOTHING
+            RETURNING {id}, {epoch}, CAST(NULL AS bigint), CAST(NULL AS timestamptz), current_schema()
+            """.formatted(Purge.FLOOR);
 
     private static final String CLAIM_DUE = """
             WITH {completion} lapsed AS MATERIALIZED (
@@ -130,7 +140,7 @@ record PostgreSqlClaims(Dialect dialect) implements Claims {
                     ? claimDue(connection, jobs, request, nextEpoch, free)
                     : ClaimedJob.query(
                             connection,
-                            dialect.withClock(jobs.sql(withNextEpoch(request.applyTo(CLAIM_ONE), nextEpoch, free))),
+                            dialect.withClock(jobs.sql(withNextEpoch(claimOne(request), nextEpoch, free))),
                             dialect.bindable(request.job().get().value()),
                             request.worker(),
                             request.leaseMicros());
@@ -157,6 +167,18 @@ record PostgreSqlClaims(Dialect dialect) implements Claims {
                 return rows.getLong(1);
             }
         }
+    }
+
+    @Override
+    public List<ClaimedJob> create(Connection connection, JobSchema jobs, ClaimRequest request) throws SQLException {
+        Object name = request.job().orElseThrow().value();
+        return ClaimedJob.query(connection, jobs.sql(CREATE), name, request.worker(), request.leaseMicros(), name);
+    }
+
+    /** A name is not taken over at the first attempt, because it may have {@link SideRenewals}. */
+    private static String claimOne(ClaimRequest request) {
+        boolean mayTakeOver = request.mayTakeOver() || !request.isNamedLease();
+        return request.applyTo(CLAIM_ONE).replace("{may take over}", Boolean.toString(mayTakeOver));
     }
 
     private static String withNextEpoch(String statement, String nextEpoch, String free) {

@@ -33,4 +33,8 @@ record H2Sessions(Dialect dialect) implements Sessions {
                 "SELECT SESSION_ID FROM INFORMATION_SCHEMA.SESSIONS WHERE SESSION_ID <> SESSION_ID() AND CONTAINS_UNCOMMITTED");
     }
 
+    @Override
+    public boolean canEnd() {
+        return false;
+    }
 }

@@ -1,6 +1,7 @@
 package dev.fencing.runtime.internal.takeover;
 
 import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.Identifier;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.Resets;
 import dev.fencing.runtime.internal.store.ClaimMark;
@@ -157,12 +158,11 @@ record MariaDbSessions(Dialect dialect, boolean hasSnapshotIsolation) implements
     }
 
     @Override
-    public void signal(Connection connection, ClaimMark claim) throws SQLException {
-        String lock = lock(claim, claimName(claim) + "s");
-        Resets.orDiscard(
-                connection,
-                () -> Jdbc.execute(
-                        connection, "DO GET_LOCK(" + lock + ", 0), SLEEP(0.03), RELEASE_LOCK(" + lock + ")"));
+    public void signal(Connection connection, List<ClaimMark> claims) throws SQLException {
+        List<String> locks = claims.stream().map(claim -> lock(claim, claimName(claim) + "s")).toList();
+        String sql = "DO GET_LOCK(" + String.join(", 0), GET_LOCK(", locks) + ", 0), SLEEP(0.03), RELEASE_LOCK("
+                + String.join("), RELEASE_LOCK(", locks) + ")";
+        Resets.orDiscard(connection, () -> Jdbc.execute(connection, sql));
     }
 
     @Override
@@ -184,7 +184,7 @@ record MariaDbSessions(Dialect dialect, boolean hasSnapshotIsolation) implements
      * lock names are global to the server, and hashed because they have at most 64 characters.
      */
     private static String lockPrefix(ClaimMark claim) {
-        String name = claim.jobs().name();
+        String name = Identifier.unquoted(claim.jobs().name());
         String qualified = name.contains(".") ? "'" + name + "'" : "CONCAT(IFNULL(DATABASE(), ''), '." + name + "')";
         return "CONCAT('fencing:', LEFT(SHA2(" + qualified + ", 256), 16))";
     }

@@ -154,8 +154,9 @@ final class PostgreSqlSessions implements Sessions {
     }
 
     @Override
-    public void signal(Connection connection, ClaimMark claim) throws SQLException {
-        Jdbc.exists(connection, sql("SELECT pg_advisory_xact_lock({key}), pg_sleep(0.03)", claim), signalKey(claim));
+    public void signal(Connection connection, List<ClaimMark> claims) throws SQLException {
+        String sql = "SELECT " + "pg_advisory_xact_lock({key}), ".repeat(claims.size()) + "pg_sleep(0.03)";
+        Jdbc.exists(connection, sql(sql, claims.get(0)), claims.stream().map(PostgreSqlSessions::signalKey).toArray());
     }
 
     @Override

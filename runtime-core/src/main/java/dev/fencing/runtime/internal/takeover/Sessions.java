@@ -43,6 +43,11 @@ public interface Sessions {
         return true;
     }
 
+    /** Whether the database can find and end the sessions of a claim. */
+    default boolean canEnd() {
+        return true;
+    }
+
     /** Returns the other sessions that carry this claim's mark, or that of an older claim of the job. */
     default List<Long> markedSessions(Connection connection, ClaimMark claim) throws SQLException {
         return List.of();
@@ -69,10 +74,10 @@ public interface Sessions {
     List<Long> blockingSessions(Connection connection, ClaimMark claim) throws SQLException;
 
     /**
-     * Holds an advisory lock for about 30 ms, to show other workers that the claim's worker is not paused. It is one
-     * statement in auto-commit mode, so the lock is released even if the worker is paused meanwhile.
+     * Holds an advisory lock for each claim for about 30 ms, to show other workers that this one is not paused. It is one
+     * statement in auto-commit mode, so the locks are released even if the worker is paused meanwhile.
      */
-    default void signal(Connection connection, ClaimMark claim) throws SQLException {}
+    default void signal(Connection connection, List<ClaimMark> claims) throws SQLException {}
 
     /** Whether a {@link #signal} of this claim is in progress. Requires auto-commit mode. */
     default boolean isSignalled(Connection connection, ClaimMark claim) throws SQLException {

@@ -19,19 +19,18 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Frees the locks of a paused worker by ending the sessions of its expired claim.
  *
  * <p>Normally the job is claimed first, after which those sessions cannot commit anyway. If the old holder has locked
- * the job's row, the job cannot be claimed. The expired lease then does not prove a pause, since the lock also blocks
- * that holder's renewals. A holder that is running sends {@linkplain Sessions#signal signals} instead, and its sessions
- * are ended only if it sends none for a second.
+ * the job's row, the job cannot be claimed. The row's expired lease then does not prove a pause, since the lock also
+ * blocks that holder's renewals. The holder of a name renews in {@code SideRenewals} instead. The holder of a queued
+ * job, or one of an older release, only sends {@linkplain Sessions#signal signals}, so sessions are ended only after a
+ * second without one.
  */
 public final class Takeover {
 
@@ -49,7 +48,6 @@ public final class Takeover {
 
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(10);
     private static final Duration ROLLBACK_WAIT = Duration.ofSeconds(1);
-    private static final Duration RECHECK_INTERVAL = Duration.ofMillis(250);
     private static final int IDLE_SECONDS = 1;
     private static final Duration RESCUE_IDLE_LIMIT = Duration.ofSeconds(5);
     private static final int BATCH = 100;
@@ -59,8 +57,6 @@ public final class Takeover {
     private final Dialect dialect;
     private final ExpiredClaims expired;
     private final StaleSessions sessions;
-    private final AtomicBoolean isUnblocking = new AtomicBoolean();
-    private volatile @Nullable NoneExpired noneExpired;
 
     public Takeover(DataSource dataSource, JobSchema jobs, Dialect dialect, FencingListener listener, boolean endsSessions) {
         this.dataSource = dataSource;
@@ -91,7 +87,7 @@ public final class Takeover {
                 new ClaimMark(jobs, claimed.job(), claimed.replacedEpoch().getAsLong());
         // The record would replace the start of the run, from which a minimum interval counts.
         if (request.isNamedLease()
-                && !request.recordsStart()
+                && !request.hasInterval()
                 && !Sessions.of(dialect).recordsOutcomes()) {
             expired.recordTakeover(connection, stale);
         }
@@ -142,59 +138,26 @@ public final class Takeover {
     }
 
     /**
-     * If the transaction of the claim {@code waiting} is waiting for a lock, ends the sessions of other jobs' expired
-     * claims, whose paused workers may hold that lock. A takeover would do so too, but if all workers wait like this,
-     * none is left to make one. The rows of those jobs are not changed.
+     * Ends the sessions of expired claims without claiming their jobs, so that other work no longer waits for their
+     * locks. A claim whose row is locked is first watched for signals, since its worker may be running.
      *
-     * @param isRunningHere the claims that the caller's keeper is running. They are not paused, but their signals may
-     *     go unseen, because one connection cannot both send and watch them.
+     * @param mayEndAtOnce whether a claim whose row is not locked has had the time to renew its lease
      */
-    public void unblockHandler(
-            Object source, Connections connections, ClaimMark waiting, Predicate<ClaimMark> isRunningHere)
-            throws SQLException {
-        NoneExpired last = noneExpired;
-        if (last != null && last.source().equals(source) && !last.until().hasPassed()) {
-            return;
-        }
+    public void endExpired(Connections connections, List<ClaimMark> claims, Predicate<ClaimMark> mayEndAtOnce) throws SQLException {
         List<ClaimMark> locked = connections.use(connection -> {
-            List<ClaimMark> claims = expired.oldest(connection, JobFilter.NONE, BATCH).stream()
-                    .filter(isRunningHere.negate())
-                    .toList();
-            if (claims.isEmpty()) {
-                noneExpired = new NoneExpired(source, Deadline.after(RECHECK_INTERVAL));
+            List<ClaimMark> found = new ArrayList<>();
+            for (ClaimMark claim : sessions.unreported(connection, claims)) {
+                if (expired.isBlocked(connection, claim)) {
+                    found.add(claim);
+                } else if (mayEndAtOnce.test(claim) && !expired.isRenewedAside(connection, claim) && !Sessions.of(dialect).markedSessions(connection, claim).isEmpty()) {
+                    endSessions(connection, claim);
+                }
             }
-            return claims.isEmpty() || !Sessions.of(dialect).isWaiting(connection, waiting)
-                    ? List.of()
-                    : endUnlocked(connection, sessions.unreported(connection, claims), waiting);
+            return found;
         });
-        if (!locked.isEmpty() && isUnblocking.compareAndSet(false, true)) {
-            try {
-                unlock(connections, locked);
-            } finally {
-                isUnblocking.set(false);
-            }
+        if (!locked.isEmpty()) {
+            unlock(connections, locked);
         }
-    }
-
-    /**
-     * Ends the sessions of the expired claims whose job rows are not locked. Returns the claims whose rows are locked:
-     * their workers may be running, so they must be watched for signals first.
-     */
-    private List<ClaimMark> endUnlocked(Connection connection, List<ClaimMark> claims, ClaimMark waiting)
-            throws SQLException {
-        List<ClaimMark> locked = new ArrayList<>();
-        for (ClaimMark claim : claims) {
-            if (claim.job().toString().equals(waiting.job().toString())
-                    || Sessions.of(dialect).markedSessions(connection, claim).isEmpty()) {
-                continue;
-            }
-            if (expired.isBlocked(connection, claim)) {
-                locked.add(claim);
-            } else {
-                endSessions(connection, claim);
-            }
-        }
-        return locked;
     }
 
     private long rescueUnlocked() throws SQLException {
@@ -274,10 +237,4 @@ public final class Takeover {
     public interface Connections {
         <T> T use(Jdbc.Work<T> work) throws SQLException;
     }
-
-    /**
-     * Records that the database of these connections had no expired claim. Until the deadline, other running jobs skip
-     * the same query.
-     */
-    private record NoneExpired(Object source, Deadline until) {}
 }

@@ -1,0 +1,146 @@
+package dev.fencing.runtime.internal.startup;
+
+import dev.fencing.runtime.StartupFinding;
+import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.Failures;
+import dev.fencing.runtime.internal.jdbc.Identifier;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.jdbc.MariaDb;
+import dev.fencing.runtime.internal.jdbc.OwnWork;
+import dev.fencing.runtime.internal.jdbc.PostgreSql;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import javax.sql.DataSource;
+
+/** Finds an application's lease table, checks that it can be written, and creates it for tests. */
+public record LeaseTableSetup(DataSource dataSource) {
+
+    private static final Logger LOGGER = System.getLogger("dev.fencing.runtime.StartupCheck");
+    private static final String SHIPPED_NAME = "fencing_lease";
+
+    /**
+     * Returns the name by which connections reach the table, or empty if there is none. A migration tool may have put
+     * it into another schema than the connection's.
+     *
+     * @param migrationSchemas the schemas in which the application's migrations run
+     * @throws IllegalStateException if it is in none of those, and several other schemas have one
+     */
+    public Optional<String> find(String table, List<String> migrationSchemas) throws SQLException {
+        return OwnWork.inOwnStatement(dataSource, connection -> {
+            if (isPresent(connection, table)) {
+                return Optional.of(table);
+            }
+            if (table.contains(".")) {
+                return Optional.empty();
+            }
+            List<String> schemas = schemasWith(connection, table, migrationSchemas);
+            if (schemas.size() > 1) {
+                throw new IllegalStateException("The connection's schema has no table " + table + ", and the schemas " + schemas
+                        + " each have one. Choose one, as in fencing.runtime.lease-table=" + schemas.get(0) + "." + table);
+            }
+            String quote = connection.getMetaData().getIdentifierQuoteString();
+            boolean foldsToUpper = connection.getMetaData().storesUpperCaseIdentifiers();
+            Optional<String> found = schemas.stream().findFirst().map(schema -> (foldsToUpper ? quote + schema + quote : Identifier.schema(schema, quote)) + "." + table);
+            found.ifPresent(name -> LOGGER.log(Level.INFO, "Using the lease table " + name + "."));
+            return found;
+        });
+    }
+
+    /** Returns a finding for each kind of write that the database user may not make. No row is changed. */
+    public List<StartupFinding> checkWrites(String table) throws SQLException {
+        Map<String, String> probes = new TreeMap<>(Map.of(
+                "INSERT", "INSERT INTO " + table + " (id, status, run_at) SELECT id, status, run_at FROM " + table + " WHERE 1 = 0",
+                "UPDATE", "UPDATE " + table + " SET worker = worker WHERE 1 = 0"));
+        return OwnWork.inOwnStatement(dataSource, connection -> {
+            List<StartupFinding> findings = new ArrayList<>();
+            probes.forEach((privilege, probe) -> {
+                try {
+                    Jdbc.execute(connection, probe);
+                } catch (SQLException e) {
+                    // The other checks report a missing table or column, and a read-only server may become the primary.
+                    if (Failures.isDenied(e)) {
+                        findings.add(new StartupFinding.MissingPrivilege(table, privilege, String.valueOf(e.getMessage())));
+                    }
+                }
+            });
+            return findings;
+        });
+    }
+
+    /** Creates the table from the DDL in the runtime's jar. */
+    public void create(String table) throws SQLException {
+        OwnWork.inOwnStatement(dataSource, connection -> {
+            for (String statement : shippedDdl(connection).replaceAll("--.*", "").split(";", -1)) {
+                if (statement.contains("CREATE TABLE " + SHIPPED_NAME + " ")) {
+                    Jdbc.execute(connection, statement.replace(SHIPPED_NAME, "IF NOT EXISTS " + table));
+                } else if (statement.contains(" ON " + SHIPPED_NAME + " ")) {
+                    String index = table.substring(table.indexOf('.') + 1) + "_held";
+                    Jdbc.execute(connection, "CREATE INDEX " + index + " ON " + table + statement.substring(statement.indexOf(" (")));
+                }
+            }
+            return true;
+        });
+        LOGGER.log(Level.INFO, "Created " + table + " for the tests. In production, a migration must create it.");
+    }
+
+    /** A table that may not be read counts as present, so that the startup check names the privilege. */
+    private static boolean isPresent(Connection connection, String table) {
+        try {
+            Jdbc.execute(connection, "SELECT 1 FROM " + table + " WHERE 1 = 0");
+            return true;
+        } catch (SQLException e) {
+            return Failures.isDenied(e);
+        }
+    }
+
+    /** On MySQL a schema is a database, and any other than the migrations' may belong to another application. */
+    private static List<String> schemasWith(Connection connection, String table, List<String> migrationSchemas) throws SQLException {
+        DatabaseMetaData catalogue = connection.getMetaData();
+        boolean hasSchemas = !(Dialect.of(connection) instanceof MariaDb);
+        String stored = catalogue.storesUpperCaseIdentifiers() ? table.toUpperCase(Locale.ROOT) : catalogue.storesLowerCaseIdentifiers() ? table.toLowerCase(Locale.ROOT) : table;
+        List<String> schemas = new ArrayList<>();
+        try (ResultSet tables = catalogue.getTables(null, null, stored, null)) {
+            while (tables.next()) {
+                // The underscores in the name are wildcards.
+                if (tables.getString("TABLE_NAME").equalsIgnoreCase(table)) {
+                    schemas.add(Objects.requireNonNullElse(tables.getString("TABLE_SCHEM"), tables.getString("TABLE_CAT")));
+                }
+            }
+        }
+        for (String configured : migrationSchemas) {
+            Optional<String> match = schemas.stream().filter(configured::equals).findFirst().or(() -> schemas.stream().filter(configured::equalsIgnoreCase).findFirst());
+            if (match.isPresent()) {
+                return List.of(match.get());
+            }
+        }
+        return hasSchemas ? schemas : List.of();
+    }
+
+    private static String shippedDdl(Connection connection) throws SQLException {
+        Dialect dialect = Dialect.of(connection);
+        String name = dialect instanceof PostgreSql ? "postgresql" : "h2";
+        if (dialect instanceof MariaDb) {
+            name = connection.getMetaData().getDatabaseProductVersion().contains("MariaDB") ? "mariadb" : "mysql";
+        }
+        try (InputStream ddl = LeaseTableSetup.class.getResourceAsStream("/dev/fencing/runtime/schema/" + name + ".sql")) {
+            return new String(Objects.requireNonNull(ddl).readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package dev.fencing.runtime;
+
+import static dev.fencing.runtime.JobService.MINUTE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.jdbc.OwnWork;
+import dev.fencing.runtime.internal.startup.LeaseTableSetup;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The lease table is found or created at startup, with the schemas and URL options that projects use. */
+class LeaseTableSetupTest {
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "DATABASE_TO_UPPER=FALSE",
+        "DATABASE_TO_LOWER=TRUE",
+        "DATABASE_TO_UPPER=FALSE;CASE_INSENSITIVE_IDENTIFIERS=TRUE",
+        "MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE;DEFAULT_NULL_ORDERING=HIGH",
+        "MODE=PostgreSQL;DATABASE_TO_UPPER=FALSE",
+        "MODE=MySQL;DATABASE_TO_LOWER=TRUE",
+        "MODE=MySQL;DATABASE_TO_UPPER=FALSE;NON_KEYWORDS=USER,VALUE",
+        "MODE=MariaDB",
+        "MODE=Oracle",
+        "MODE=MSSQLServer",
+        "MODE=DB2",
+        "MODE=LEGACY",
+        "MODE=STRICT"
+    })
+    void h2RunsJobsWithTheseOptions(String options) throws Exception {
+        JdbcDataSource h2 = new JdbcDataSource();
+        h2.setURL("jdbc:h2:mem:" + TestDatabase.freshSchema() + ";DB_CLOSE_DELAY=-1;" + options);
+        LeaseTableSetup setup = new LeaseTableSetup(h2);
+        assertThat(setup.find("fencing_lease", List.of())).isEmpty();
+        setup.create("fencing_lease");
+
+        runJobs(h2, setup.find("fencing_lease", List.of()).orElseThrow());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void itIsFoundInTheSchemaOfTheMigrations(TestDatabase database) throws Exception {
+        JobService service = JobService.on(database);
+        String schema = "My-" + service.schema;
+        String quoted = database.isMariaDb() ? "`" + schema + "`" : '"' + schema + '"';
+        String table = "lease_" + service.schema;
+        service.execute("CREATE SCHEMA " + quoted);
+        LeaseTableSetup setup = new LeaseTableSetup(service.dataSource);
+        setup.create(quoted + "." + table);
+
+        assertThat(setup.find(table, List.of("none", schema))).hasValue(quoted + "." + table);
+        assertThat(setup.find(table, List.of()).isPresent()).isEqualTo(!database.isMariaDb());
+        runJobs(service.dataSource, quoted + "." + table);
+    }
+
+    @Test
+    void namesakesInSeveralOtherSchemasAreRefused() throws Exception {
+        JobService service = JobService.on(TestDatabase.H2);
+        LeaseTableSetup setup = new LeaseTableSetup(service.dataSource);
+        for (String schema : List.of("billing", "shop")) {
+            service.execute("CREATE SCHEMA " + schema);
+            setup.create(schema + ".fencing_lease");
+        }
+
+        assertThatThrownBy(() -> setup.find("fencing_lease", List.of())).hasMessageContaining("[BILLING, SHOP]");
+        assertThat(setup.find("fencing_lease", List.of("shop"))).hasValue("\"SHOP\".fencing_lease");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRESQL", "MYSQL_DRIVER"})
+    void aMissingPrivilegeIsReportedAsSuch(TestDatabase database) throws Exception {
+        JobService service = JobService.withShippedTables(database);
+        String user = "user_" + service.schema;
+        String grantee = database.isMariaDb() ? user + "@localhost" : user;
+        service.execute("CREATE USER " + grantee);
+        service.execute("GRANT SELECT ON inventory TO " + grantee);
+        if (!database.isMariaDb()) {
+            service.execute("GRANT USAGE ON SCHEMA " + service.schema + " TO " + grantee);
+        }
+        DataSource limited = database.open(service.schema, "&user=" + user);
+
+        assertThat(StartupCheck.run(limited, JobTable.of("fencing_lease"), List.of())).anyMatch(StartupFinding.MissingPrivilege.class::isInstance).noneMatch(StartupFinding.MissingTable.class::isInstance);
+        service.execute("GRANT SELECT, UPDATE ON fencing_lease TO " + grantee);
+        assertThat(new LeaseTableSetup(limited).checkWrites("fencing_lease")).singleElement().satisfies(finding -> assertThat(finding.message()).contains("for INSERT on fencing_lease"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRESQL", "MYSQL_DRIVER"})
+    void theTableOfAnEarlierReleaseWorksAndIsToldItsIndex(TestDatabase database) throws Exception {
+        JobService service = JobService.withShippedTables(database);
+        Jdbc.Work<Optional<String>> missing = connection -> Dialect.of(connection).missingLeaseIndex(connection, JobTable.of("fencing_lease").schema());
+        assertThat(OwnWork.inOwnStatement(service.dataSource, missing)).isEmpty();
+        service.execute("DROP INDEX fencing_lease_held" + (database.isMariaDb() ? " ON fencing_lease" : ""));
+
+        runJobs(service.dataSource, "fencing_lease");
+        service.execute(OwnWork.inOwnStatement(service.dataSource, missing).orElseThrow());
+        assertThat(OwnWork.inOwnStatement(service.dataSource, missing)).isEmpty();
+    }
+
+    /** Sends each kind of statement that a named lease needs. */
+    private static void runJobs(DataSource dataSource, String name) throws Exception {
+        JobTable table = JobTable.of(name);
+        assertThat(StartupCheck.run(dataSource, table, List.of())).allMatch(StartupFinding.ForgetfulCommits.class::isInstance);
+        assertThat(new LeaseTableSetup(dataSource).checkWrites(name)).isEmpty();
+        Arbiter arbiter = Arbiter.of(dataSource, table);
+        try (LeaseKeeper keeper = LeaseKeeper.of(arbiter)) {
+            NamedLeases leases = NamedLeases.of(keeper).withWait(MINUTE);
+            NamedLeases.Task task = execution -> {
+                arbiter.renew(execution.token(), MINUTE).orThrow();
+                execution.runInTransaction(dataSource, tx -> {});
+                execution.runInTransaction(dataSource, FencedTransaction::completeOnCommit);
+            };
+            assertThat(leases.tryAcquire("job", "dead", Duration.ofMillis(1))).isPresent();
+            assertThat(leases.runIfFree("job", "w", MINUTE, task)).isTrue();
+            assertThat(leases.runIfFree("job", "w", MINUTE, task)).isTrue();
+            assertThat(leases.withMinInterval(MINUTE).runIfFree("job", "w", MINUTE, task)).isTrue();
+            assertThat(leases.isDone("job")).isTrue();
+            assertThat(arbiter.rescue()).isZero();
+            assertThat(leases.purge(MINUTE)).isZero();
+        }
+    }
+}

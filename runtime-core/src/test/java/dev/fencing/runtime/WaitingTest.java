@@ -1,0 +1,90 @@
+package dev.fencing.runtime;
+
+import static dev.fencing.runtime.JobService.MINUTE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A call can wait or stand by for the holder of its name. */
+@Execution(ExecutionMode.CONCURRENT)
+class WaitingTest {
+
+    private final List<String> ranOn = new CopyOnWriteArrayList<>();
+    private final NamedLeases.Task task = execution -> ranOn.add(Thread.currentThread().getName());
+
+    @ParameterizedTest
+    @EnumSource
+    void oneOfThoseThatStandByRunsTheJobOfAWorkerThatHasDied(TestDatabase database) throws Exception {
+        JobService service = JobService.withShippedTables(database);
+        try (Instance first = new Instance(service, 3);
+                Instance second = new Instance(service, 3)) {
+            assertThat(first.leases.tryAcquire("bonus", "dead", MINUTE)).isPresent();
+            for (Instance instance : List.of(first, second, first)) {
+                assertThat(instance.leases.withStandby(MINUTE).runIfFree("bonus", "w", MINUTE, task)).isFalse();
+            }
+            service.execute("UPDATE fencing_lease SET lease_expires_at = '2021-01-01 00:00:00'");
+            Instance.await(() -> first.leases.isDone("bonus"));
+            Thread.sleep(700);
+        }
+        assertThat(ranOn).containsExactly("fencing-standby");
+        assertThat(service.number("SELECT lease_epoch FROM fencing_lease")).isEqualTo(2);
+    }
+
+    @Test
+    void aStandbyRunsOnlyIfTheHolderHasNeitherSucceededNorPostponedTheJob() throws Exception {
+        JobService service = JobService.withShippedTables(TestDatabase.POSTGRESQL);
+        try (Instance instance = new Instance(service, 4);
+                Instance closing = new Instance(service, 2)) {
+            Map<String, FencingToken> holders = new HashMap<>();
+            for (String name : List.of("succeeds", "postpones", "fails", "outlasts", "shutdown")) {
+                holders.put(name, instance.leases.tryAcquire(name, "holder", MINUTE).orElseThrow().token());
+                NamedLeases leases = (name.equals("shutdown") ? closing : instance).leases.withStandby(name.equals("outlasts") ? Duration.ofNanos(1) : MINUTE);
+                assertThat(leases.runIfFree(name, "w", MINUTE, execution -> ranOn.add(name))).isFalse();
+            }
+            closing.keeper.stopWaiting();
+            instance.arbiter.complete(holders.get("succeeds")).orThrow();
+            instance.arbiter.retryLater(holders.get("postpones"), MINUTE).orThrow();
+            for (String name : List.of("fails", "outlasts", "shutdown")) {
+                instance.arbiter.release(holders.get(name)).orThrow();
+            }
+            Instance.await(() -> !ranOn.isEmpty());
+            Thread.sleep(700);
+        }
+        assertThat(ranOn).containsExactly("fails");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aCallThatWaitsTakesOverOrDropsTheDuplicateOrGivesUp(TestDatabase database) throws Exception {
+        JobService service = JobService.withShippedTables(database);
+        try (Instance instance = new Instance(service, 4)) {
+            NamedLeases once = instance.leases.withMinInterval(Duration.ofDays(7)).declare("refund");
+            assertThat(instance.leases.tryAcquire("refund 1", "dead", Duration.ofMillis(500))).isPresent();
+            assertThat(once.withWait(MINUTE).runIfFree("refund 1", "w", MINUTE, task)).isTrue();
+
+            List<Future<Boolean>> duplicate = new ArrayList<>();
+            assertThat(once.runIfFree("refund 2", "w", MINUTE, execution -> {
+                duplicate.add(instance.threads.submit(() -> once.withWait(Duration.ofHours(1)).runIfFree("refund 2", "w", MINUTE, task)));
+                assertThat(once.withWait(Duration.ofMillis(200)).runIfFree("refund 2", "w", MINUTE, task)).isFalse();
+            })).isTrue();
+            assertThat(duplicate.get(0).get(1, TimeUnit.MINUTES)).isFalse();
+            assertThat(once.runIfFree("refund 3", "w", MINUTE, execution -> execution.fail())).isTrue();
+
+            assertThat(instance.runs).extracting(run -> run.job() + " " + run.outcome()).containsExactlyInAnyOrder(
+                    "refund SUCCEEDED", "refund SUCCEEDED", "refund SKIPPED", "refund SKIPPED", "refund FAILED");
+        }
+        assertThat(ranOn).containsExactly(Thread.currentThread().getName());
+    }
+}
