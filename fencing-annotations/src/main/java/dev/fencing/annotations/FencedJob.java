@@ -81,8 +81,8 @@ public @interface FencedJob {
         THROW,
 
         /**
-         * As {@link #WAIT}, but requires a {@link #minInterval}, and throws at once if the run that holds the name is
-         * in the same application instance.
+         * As {@link #WAIT}, but requires a {@link #minInterval}. Unless {@link #maxWait} is set, it throws at once if
+         * the run that holds the name is in the same application instance, or the lease is longer than a minute.
          */
         THROW_UNLESS_DONE,
 

@@ -48,8 +48,7 @@ final class JobInterceptor implements MethodInterceptor {
         }
         String name = job.name().evaluate(invocation.getArguments());
         FencedJobs jobs = runner(job);
-        // A run in this instance is known to be alive, so the caller can be told at once.
-        if (job.ifTaken() == JobMethod.IfTaken.THROW_UNLESS_DONE && job.maxWait().isEmpty() && jobs.isRunningHere(name)) {
+        if (job.throwsAtOnce(jobs, name)) {
             jobs = jobs.withWait(Duration.ZERO);
         }
         Call call = new Call(invocation);

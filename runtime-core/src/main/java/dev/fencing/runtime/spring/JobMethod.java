@@ -41,6 +41,7 @@ record JobMethod(
     /** What a takeover needs beyond the lease, with room for a busy machine. */
     private static final Duration WAIT_MARGIN = Duration.ofSeconds(5);
 
+    private static final Duration LONGEST_LEASE_TO_OUTLAST = Duration.ofMinutes(1);
     private static final Duration DEFAULT_STANDBY = Duration.ofDays(1);
 
     JobMethod {
@@ -123,6 +124,16 @@ record JobMethod(
             case THROW_UNLESS_DONE, WAIT -> jobs.withWait(maxWait.orElse(jobs.lease().multipliedBy(2).plus(WAIT_MARGIN)));
             case STAND_BY -> jobs.withStandby(maxWait.orElse(DEFAULT_STANDBY));
         };
+    }
+
+    /**
+     * Whether a call of {@code THROW_UNLESS_DONE} does not wait. It waits only to outlast a holder that has died, which
+     * a run in this instance has not, and which would take too long with a long lease.
+     */
+    boolean throwsAtOnce(FencedJobs jobs, String leaseName) {
+        return ifTaken == IfTaken.THROW_UNLESS_DONE
+                && maxWait.isEmpty()
+                && (jobs.lease().compareTo(LONGEST_LEASE_TO_OUTLAST) > 0 || jobs.isRunningHere(leaseName));
     }
 
     @Nullable
