@@ -45,8 +45,8 @@ public @interface FencedJob {
     IfTaken ifTaken() default IfTaken.SKIP;
 
     /**
-     * How long a call waits or stands by for a name that is taken. The default is twice the lease plus five seconds for a
-     * call that waits, and one day for {@link IfTaken#STAND_BY}. With {@code 0}, it does neither.
+     * How long a call waits or stands by for a name that is taken. The default is twice the lease plus five seconds for
+     * a call that waits, and one day for {@link IfTaken#STAND_BY}. With {@code 0}, it does neither.
      */
     String maxWait() default "";
 

@@ -63,7 +63,14 @@ public final class Arbiter {
     private final Claimer claimer;
     private final Fences fences;
 
-    private Arbiter(DataSource dataSource, JobTable jobs, Dialect dialect, Epochs epochs, FencingListener listener, Takeover takeover, JobFilter filter) {
+    private Arbiter(
+            DataSource dataSource,
+            JobTable jobs,
+            Dialect dialect,
+            Epochs epochs,
+            FencingListener listener,
+            Takeover takeover,
+            JobFilter filter) {
         this.dataSource = dataSource;
         this.jobs = jobs;
         this.dialect = dialect;
@@ -72,7 +79,8 @@ public final class Arbiter {
         this.listener = listener;
         this.takeover = takeover;
         this.acknowledger = new Acknowledger(dataSource, dialect, epochs.jobs(), statements, listener);
-        this.claimer = new Claimer(dataSource, dialect, epochs, takeover, acknowledger, listener, Claimer.Queue.of(filter));
+        this.claimer =
+                new Claimer(dataSource, dialect, epochs, takeover, acknowledger, listener, Claimer.Queue.of(filter));
         this.fences = new Fences(dialect, epochs, acknowledger, takeover);
     }
 
@@ -88,7 +96,8 @@ public final class Arbiter {
             Dialect dialect = Dialect.of(connection).forTable(connection, schema);
             FencingListener listener = Listeners.flightRecorder();
             Takeover takeover = new Takeover(dataSource, schema, dialect, listener, true);
-            return new Arbiter(dataSource, jobs, dialect, Epochs.in(connection, schema), listener, takeover, JobFilter.NONE);
+            return new Arbiter(
+                    dataSource, jobs, dialect, Epochs.in(connection, schema), listener, takeover, JobFilter.NONE);
         });
     }
 
@@ -108,7 +117,14 @@ public final class Arbiter {
 
     private Arbiter with(FencingListener newListener, boolean endsSessions) {
         Takeover newTakeover = new Takeover(dataSource, schema(), dialect, newListener, endsSessions);
-        return new Arbiter(dataSource, jobs, dialect, epochs, newListener, newTakeover, claimer.queue().filter());
+        return new Arbiter(
+                dataSource,
+                jobs,
+                dialect,
+                epochs,
+                newListener,
+                newTakeover,
+                claimer.queue().filter());
     }
 
     /**
@@ -138,7 +154,8 @@ public final class Arbiter {
      * @return the claim, or empty if the job is held, locked, finished, not yet due or missing
      */
     public Optional<Claim> claim(JobId job, String worker, Duration lease) throws SQLException {
-        return claimer.claimOne(ClaimRequest.ofJob(job, worker, ClaimRequest.micros(lease), Optional.empty()), lease).map(Claim::new);
+        return claimer.claimOne(ClaimRequest.ofJob(job, worker, ClaimRequest.micros(lease), Optional.empty()), lease)
+                .map(Claim::new);
     }
 
     /**
@@ -301,7 +318,8 @@ public final class Arbiter {
     @CanIgnoreReturnValue
     public <T extends @Nullable Object, X extends Exception> T inTransaction(
             DataSource pool, FencingToken token, FencedTransaction.Work<T, X> work) throws SQLException, X {
-        return Fences.<T, X>run(fences.newFence(token, Optional.empty()), pool, OptionalInt.empty(), FencedTransaction.asBody(work));
+        return Fences.<T, X>run(
+                fences.newFence(token, Optional.empty()), pool, OptionalInt.empty(), FencedTransaction.asBody(work));
     }
 
     /**
@@ -335,7 +353,8 @@ public final class Arbiter {
         return OwnWork.inOwnStatement(dataSource, connection -> statements.status(connection, job));
     }
 
-    // The other public classes get their internal parts from the following methods. Internal classes never see an arbiter.
+    // The other public classes get their internal parts from the following methods. Internal classes never see an
+    // arbiter.
 
     Claimer claimer() {
         return claimer;

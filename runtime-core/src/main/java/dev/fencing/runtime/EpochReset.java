@@ -169,7 +169,8 @@ public final class EpochReset {
         long newest = 0;
         for (FencedRows moved : rows) {
             newest = Math.max(
-                    newest, newest(connection, moved.target().lockingRead(), job).orElse(0L));
+                    newest,
+                    newest(connection, moved.target().lockingRead(), job).orElse(0L));
         }
         return newest;
     }

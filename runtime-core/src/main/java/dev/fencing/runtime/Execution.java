@@ -105,7 +105,8 @@ public final class Execution {
      */
     public <T extends @Nullable Object, X extends Exception> T inTransaction(
             DataSource dataSource, FencedTransaction.Work<T, X> work) throws SQLException, X {
-        return Fences.<T, X>run(newRunningJob().newFence(), dataSource, OptionalInt.empty(), FencedTransaction.asBody(work));
+        return Fences.<T, X>run(
+                newRunningJob().newFence(), dataSource, OptionalInt.empty(), FencedTransaction.asBody(work));
     }
 
     /**
@@ -120,7 +121,8 @@ public final class Execution {
             throw new IllegalArgumentException(
                     isolation + " is not an isolation level. Pass one such as Connection.TRANSACTION_SERIALIZABLE.");
         }
-        return Fences.<T, X>run(newRunningJob().newFence(), dataSource, OptionalInt.of(isolation), FencedTransaction.asBody(work));
+        return Fences.<T, X>run(
+                newRunningJob().newFence(), dataSource, OptionalInt.of(isolation), FencedTransaction.asBody(work));
     }
 
     /**
@@ -141,7 +143,8 @@ public final class Execution {
      *
      * @throws ExecutionCancelledException if the claim was lost
      * @throws IllegalStateException if the connection is in auto-commit mode
-     * @deprecated Use {@link FencingDataSource#runFenced}, which fences the transactions of any framework, or {@link #newFence}.
+     * @deprecated Use {@link FencingDataSource#runFenced}, which fences the transactions of any framework, or
+     *     {@link #newFence}.
      */
     @Deprecated(since = "0.3.0")
     public <T extends @Nullable Object, X extends Exception> T joinTransaction(
@@ -220,7 +223,10 @@ public final class Execution {
         throwIfCancelled();
         Optional<Claim> next = Optional.empty();
         try {
-            next = arbiter.claimer().after(claim.issued()).completeAndClaimNext(token(), worker, lease).map(Claim::new);
+            next = arbiter.claimer()
+                    .after(claim.issued())
+                    .completeAndClaimNext(token(), worker, lease)
+                    .map(Claim::new);
         } catch (FencedOutException refused) {
             cancellation.cancel(refused);
         }
@@ -256,7 +262,8 @@ public final class Execution {
      */
     public void retryLater(Connection connection, Duration delay) throws SQLException {
         throwIfCancelled();
-        cancelUnlessAccepted(arbiter.acknowledger().send(connection, JobStatements.RETRY_LATER, token(), Arbiter.delayMicros(delay)));
+        cancelUnlessAccepted(arbiter.acknowledger()
+                .send(connection, JobStatements.RETRY_LATER, token(), Arbiter.delayMicros(delay)));
     }
 
     /**

@@ -55,7 +55,10 @@ public final class FencedRows {
      * inserts has none to compare yet.
      */
     static FencedRows ofArbiter(JobTable jobs) {
-        return of(jobs.name()).epochColumn(jobs.schema().epochColumn()).reentrant().where(jobs.schema().idColumn() + " = :job");
+        return of(jobs.name())
+                .epochColumn(jobs.schema().epochColumn())
+                .reentrant()
+                .where(jobs.schema().idColumn() + " = :job");
     }
 
     /** Returns a copy with this epoch column. */

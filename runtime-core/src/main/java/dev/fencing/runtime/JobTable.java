@@ -48,8 +48,16 @@ public final class JobTable {
     }
 
     JobSchema schema() {
-        return new JobSchema(name(), names.id, names.status, names.epoch, names.lease, names.runAt, names.worker,
-                new JobSchema.Statuses(names.pending, names.claimed, names.done, names.failed), sharedCounter());
+        return new JobSchema(
+                name(),
+                names.id,
+                names.status,
+                names.epoch,
+                names.lease,
+                names.runAt,
+                names.worker,
+                new JobSchema.Statuses(names.pending, names.claimed, names.done, names.failed),
+                sharedCounter());
     }
 
     @Override

@@ -164,7 +164,13 @@ public final class LeaseKeeper implements AutoCloseable {
                 cancellation.throwIfCancelled();
             }
             if (state.phase() instanceof ClaimState.Uncommitted acknowledgement) {
-                new CommitCheck(arbiter.dataSource(), arbiter.schema(), arbiter.statements(), claim.issued(), connections).verify(acknowledgement);
+                new CommitCheck(
+                                arbiter.dataSource(),
+                                arbiter.schema(),
+                                arbiter.statements(),
+                                claim.issued(),
+                                connections)
+                        .verify(acknowledgement);
             } else if (!state.isAcknowledged()) {
                 execution.complete();
             }

@@ -36,7 +36,12 @@ public final class NamedLeases {
     private final IfHeld ifHeld;
     private final Optional<String> declaredJob;
 
-    private NamedLeases(LeaseKeeper keeper, Optional<Duration> maxRunTime, Duration minInterval, IfHeld ifHeld, Optional<String> declaredJob) {
+    private NamedLeases(
+            LeaseKeeper keeper,
+            Optional<Duration> maxRunTime,
+            Duration minInterval,
+            IfHeld ifHeld,
+            Optional<String> declaredJob) {
         this.keeper = keeper;
         this.arbiter = keeper.arbiter();
         this.maxRunTime = maxRunTime;
@@ -51,7 +56,8 @@ public final class NamedLeases {
      */
     public static NamedLeases of(LeaseKeeper keeper) {
         keeper.renewals().watchNames();
-        return new NamedLeases(keeper, Optional.empty(), Duration.ZERO, new IfHeld(Duration.ZERO, false), Optional.empty());
+        return new NamedLeases(
+                keeper, Optional.empty(), Duration.ZERO, new IfHeld(Duration.ZERO, false), Optional.empty());
     }
 
     /**
@@ -62,7 +68,8 @@ public final class NamedLeases {
      */
     @CheckReturnValue
     public NamedLeases withMaxRunTime(Duration limit) {
-        return new NamedLeases(keeper, Optional.of(LeaseKeeper.requireRunTime(limit)), minInterval, ifHeld, declaredJob);
+        return new NamedLeases(
+                keeper, Optional.of(LeaseKeeper.requireRunTime(limit)), minInterval, ifHeld, declaredJob);
     }
 
     /**
@@ -78,16 +85,17 @@ public final class NamedLeases {
     }
 
     /**
-     * Returns a copy whose {@link #runIfFree} waits for a name that is held. It runs its task when the name becomes free
-     * or the holder's lease expires. It returns false after this time, and as soon as the holder's success has started
-     * a minimum interval. This suits messages, which a broker redelivers only a few times. It replaces
+     * Returns a copy whose {@link #runIfFree} waits for a name that is held. It runs its task when the name becomes
+     * free or the holder's lease expires. It returns false after this time, and as soon as the holder's success has
+     * started a minimum interval. This suits messages, which a broker redelivers only a few times. It replaces
      * {@link #withStandby}.
      *
      * @throws IllegalArgumentException if the duration is negative
      */
     @CheckReturnValue
     public NamedLeases withWait(Duration limit) {
-        return new NamedLeases(keeper, maxRunTime, minInterval, new IfHeld(notNegative("maximum wait", limit), false), declaredJob);
+        return new NamedLeases(
+                keeper, maxRunTime, minInterval, new IfHeld(notNegative("maximum wait", limit), false), declaredJob);
     }
 
     /**
@@ -100,12 +108,13 @@ public final class NamedLeases {
      */
     @CheckReturnValue
     public NamedLeases withStandby(Duration limit) {
-        return new NamedLeases(keeper, maxRunTime, minInterval, new IfHeld(notNegative("maximum wait", limit), true), declaredJob);
+        return new NamedLeases(
+                keeper, maxRunTime, minInterval, new IfHeld(notNegative("maximum wait", limit), true), declaredJob);
     }
 
     /**
-     * Tells the listeners that a job exists, and returns a copy whose runs they receive under that job's name. Declare a
-     * job that uses many lease names, such as one for each message, so that its metrics are not split by name.
+     * Tells the listeners that a job exists, and returns a copy whose runs they receive under that job's name. Declare
+     * a job that uses many lease names, such as one for each message, so that its metrics are not split by name.
      */
     @CheckReturnValue
     public NamedLeases declare(String job) {
@@ -123,7 +132,10 @@ public final class NamedLeases {
      */
     @CheckReturnValue
     public Optional<Claim> tryAcquire(String name, String worker, Duration lease) throws SQLException {
-        return keeper.names().acquire(request(name, worker, lease, Duration.ZERO, false), lease).claim().map(Claim::new);
+        return keeper.names()
+                .acquire(request(name, worker, lease, Duration.ZERO, false), lease)
+                .claim()
+                .map(Claim::new);
     }
 
     /**
@@ -141,7 +153,12 @@ public final class NamedLeases {
             if (!ifHeld.standsBy()) {
                 claim = keeper.waits().await(request, lease, ifHeld.limit());
             } else if (attempt.state() == NameRows.State.HELD) {
-                keeper.waits().standBy(request(name, worker, lease, minInterval, true), lease, ifHeld.limit(), successor -> run(successor, task));
+                keeper.waits()
+                        .standBy(
+                                request(name, worker, lease, minInterval, true),
+                                lease,
+                                ifHeld.limit(),
+                                successor -> run(successor, task));
             }
         }
         if (claim.isEmpty()) {
@@ -214,8 +231,13 @@ public final class NamedLeases {
         }
     }
 
-    private static ClaimRequest request(String name, String worker, Duration lease, Duration interval, boolean unlessDone) {
-        return ClaimRequest.ofJob(JobId.of(name), worker, ClaimRequest.micros(lease), Optional.of(new ClaimRequest.NameTerms(interval, unlessDone)));
+    private static ClaimRequest request(
+            String name, String worker, Duration lease, Duration interval, boolean unlessDone) {
+        return ClaimRequest.ofJob(
+                JobId.of(name),
+                worker,
+                ClaimRequest.micros(lease),
+                Optional.of(new ClaimRequest.NameTerms(interval, unlessDone)));
     }
 
     private static Duration notNegative(String what, Duration duration) {

@@ -64,8 +64,7 @@ public final class PresentedEpoch implements AutoCloseable {
             return new PresentedEpoch(() -> Jdbc.execute(connection, locally.get(), ""));
         }
         Jdbc.execute(connection, dialect.presentEpoch(), token.epoch());
-        return new PresentedEpoch(
-                () -> Resets.orDiscard(connection, () -> withdrawFromSession(connection, dialect)));
+        return new PresentedEpoch(() -> Resets.orDiscard(connection, () -> withdrawFromSession(connection, dialect)));
     }
 
     /**

@@ -95,9 +95,13 @@ public final class StartupCheck {
         }
         if (findings.isEmpty()) {
             findings.addAll(checkKeys(connection, dialect, jobs));
-            dialect.missingLeaseIndex(connection, jobs).ifPresent(ddl -> LOGGER.log(Level.WARNING, jobs + " has no index on " + jobs.leaseColumn()
-                    + ". The search for paused workers reads the whole table, and finds them later as it grows."
-                    + " For the lease table, mvn fencing:migration writes the index. Otherwise run: " + ddl));
+            dialect.missingLeaseIndex(connection, jobs)
+                    .ifPresent(ddl -> LOGGER.log(
+                            Level.WARNING,
+                            jobs + " has no index on " + jobs.leaseColumn()
+                                    + ". The search for paused workers reads the whole table, and finds them later as it grows."
+                                    + " For the lease table, mvn fencing:migration writes the index. Otherwise run: "
+                                    + ddl));
         }
         findings.addAll(checkTriggers(connection, dialect, jobs.name()));
         return findings;
@@ -121,7 +125,10 @@ public final class StartupCheck {
             return Optional.empty();
         } catch (SQLException e) {
             String reason = String.valueOf(e.getMessage());
-            return Optional.of(Failures.isDenied(e) ? new StartupFinding.MissingPrivilege(table, "SELECT", reason) : new StartupFinding.MissingTable(table, reason));
+            return Optional.of(
+                    Failures.isDenied(e)
+                            ? new StartupFinding.MissingPrivilege(table, "SELECT", reason)
+                            : new StartupFinding.MissingTable(table, reason));
         }
     }
 

@@ -15,8 +15,8 @@ public sealed interface StartupFinding {
     record MissingPrivilege(String table, String privilege, String reason) implements StartupFinding {
         @Override
         public String message() {
-            return "the database user lacks a privilege for " + privilege + " on " + table + ": grant it, and the use of the"
-                    + " table's schema (" + reason + ")";
+            return "the database user lacks a privilege for " + privilege + " on " + table
+                    + ": grant it, and the use of the" + " table's schema (" + reason + ")";
         }
     }
 

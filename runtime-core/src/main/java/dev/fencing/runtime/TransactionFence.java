@@ -40,7 +40,8 @@ public final class TransactionFence {
      * @throws ExecutionCancelledException if the claim was lost
      * @throws IllegalStateException if the connection is in auto-commit mode, or this fence has been used
      */
-    public <T extends @Nullable Object, X extends Exception> T run(Connection transaction, FencedTransaction.Work<T, X> work) throws SQLException, X {
+    public <T extends @Nullable Object, X extends Exception> T run(
+            Connection transaction, FencedTransaction.Work<T, X> work) throws SQLException, X {
         fence.requireUnused(transaction);
         Optional<ConnectionFence> wrapper = ConnectionFence.of(transaction);
         wrapper.ifPresent(found -> found.adopt(fence));

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Renewals, completions, failures, retries and releases need the job's current epoch. Only a claim changes it. */
+@SuppressWarnings("deprecation") // Released methods stay tested.
 class AcknowledgementTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The runtime neither ends a caller's transaction nor misreports its outcome. */
+@SuppressWarnings("deprecation") // Released methods stay tested.
 class CallerTransactionTest {
 
     @ParameterizedTest

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** MySQL's driver runs no statement while a streaming result is open, so such a connection cannot be reset. */
+@SuppressWarnings("deprecation") // Released methods stay tested.
 class DiscardTest {
 
     @Test

@@ -117,7 +117,8 @@ class EpochResetTest {
         try (Connection reset = service.dataSource.getConnection();
                 Connection other = service.dataSource.getConnection()) {
             reset.setAutoCommit(false);
-            assertThat(Claims.of(Dialect.of(reset)).moveSharedCounter(reset, jobs.schema(), 50)).isEqualTo(50);
+            assertThat(Claims.of(Dialect.of(reset)).moveSharedCounter(reset, jobs.schema(), 50))
+                    .isEqualTo(50);
             Jdbc.execute(other, "SET lock_timeout = '200ms'");
 
             assertThatThrownBy(() -> Jdbc.execute(other, "SELECT nextval('job_epoch')"))

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** No other write can come between a fenced read and the write that is computed from its result. */
+@SuppressWarnings("deprecation") // Released methods stay tested.
 class FencedReadTest {
 
     private static final FencedRead LOCK = FencedRead.locking("quantity", JobService.STOCK);

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A fenced transaction commits if and only if its claim is current. */
+@SuppressWarnings("deprecation") // Released methods stay tested.
 class FencedTransactionTest {
 
     @ParameterizedTest

@@ -71,7 +71,8 @@ class HealthyJobTest {
         CountDownLatch finish = new CountDownLatch(1);
         try (Instance busy = new Instance(service, POOL_SIZE);
                 Instance rival = new Instance(service, 4)) {
-            assertThat(busy.leases.runIfFree("warm", "w", lease, execution -> {})).isTrue();
+            assertThat(busy.leases.runIfFree("warm", "w", lease, execution -> {}))
+                    .isTrue();
             // All claims come first, because the transactions then fill the pool.
             List<Claim> claims = new ArrayList<>();
             for (int i = 0; i < 3 * POOL_SIZE; i++) {
@@ -79,25 +80,30 @@ class HealthyJobTest {
             }
             List<Future<?>> jobs = new ArrayList<>();
             for (Claim claim : claims) {
-                jobs.add(busy.threads.submit(() -> busy.keeper.run(claim, execution ->
-                        execution.inTransaction(busy.pool, Connection.TRANSACTION_REPEATABLE_READ, tx -> {
+                jobs.add(busy.threads.submit(() -> busy.keeper.run(
+                        claim,
+                        execution -> execution.inTransaction(busy.pool, Connection.TRANSACTION_REPEATABLE_READ, tx -> {
                             tx.completeOnCommit();
                             return finish.await(1, TimeUnit.MINUTES);
                         }))));
             }
             Deadline end = Deadline.after(lease.plusSeconds(3));
             for (int call = 0; !end.hasPassed(); call++) {
-                assertThat(rival.leases.tryAcquire("export " + call % claims.size(), "rival", lease)).isEmpty();
+                assertThat(rival.leases.tryAcquire("export " + call % claims.size(), "rival", lease))
+                        .isEmpty();
                 Thread.sleep(20);
             }
-            assertThat(service.number("SELECT COUNT(*) FROM fencing_lease WHERE status = 'claimed' AND lease_expires_at < now()")).isPositive();
+            assertThat(service.number(
+                            "SELECT COUNT(*) FROM fencing_lease WHERE status = 'claimed' AND lease_expires_at < now()"))
+                    .isPositive();
             finish.countDown();
             for (Future<?> job : jobs) {
                 job.get(1, TimeUnit.MINUTES);
             }
             assertThat(rival.ended).isEmpty();
         }
-        assertThat(service.numbers("SELECT DISTINCT lease_epoch FROM fencing_lease")).containsExactly(1L);
+        assertThat(service.numbers("SELECT DISTINCT lease_epoch FROM fencing_lease"))
+                .containsExactly(1L);
     }
 
     /** The signals are dropped, as if the worker were in a pause that is shorter than its lease. */
@@ -113,16 +119,28 @@ class HealthyJobTest {
         });
         try (LeaseKeeper keeper = LeaseKeeper.of(Arbiter.of(silent, JobTable.of("fencing_lease")));
                 Instance rival = new Instance(service, 4)) {
-            assertThat(NamedLeases.of(keeper).runIfFree("long", "w", Duration.ofSeconds(3), execution -> execution.runInTransaction(service.dataSource, tx -> {
-                execution.confirm(tx.connection());
-                Instance.await(() -> execution.remaining().plusSeconds(2).isNegative());
-                assertThat(rival.leases.tryAcquire("long", "rival", LEASE)).isEmpty();
-                assertThat(rival.arbiter.rescue()).isZero();
-                tx.completeOnCommit();
-            }))).isTrue();
+            assertThat(NamedLeases.of(keeper)
+                            .runIfFree(
+                                    "long",
+                                    "w",
+                                    Duration.ofSeconds(3),
+                                    execution -> execution.runInTransaction(service.dataSource, tx -> {
+                                        execution.confirm(tx.connection());
+                                        Instance.await(() -> execution
+                                                .remaining()
+                                                .plusSeconds(2)
+                                                .isNegative());
+                                        assertThat(rival.leases.tryAcquire("long", "rival", LEASE))
+                                                .isEmpty();
+                                        assertThat(rival.arbiter.rescue()).isZero();
+                                        tx.completeOnCommit();
+                                    })))
+                    .isTrue();
             assertThat(rival.ended).isEmpty();
         }
-        assertThat(service.number("SELECT COUNT(*) FROM fencing_lease")).as("the second row is gone").isOne();
+        assertThat(service.number("SELECT COUNT(*) FROM fencing_lease"))
+                .as("the second row is gone")
+                .isOne();
     }
 
     @Test
@@ -131,11 +149,16 @@ class HealthyJobTest {
         HikariDataSource pool = service.pool(4);
         pool.setTransactionIsolation("TRANSACTION_SERIALIZABLE");
         try (Instance instance = new Instance(pool)) {
-            assertThat(instance.leases.runIfFree("long", "w", LEASE, execution -> execution.runInTransaction(pool, tx -> {
-                Jdbc.exists(tx.connection(), "SELECT COUNT(*) FROM fencing_lease");
-                Instance.await(() -> execution.remaining().isNegative());
-                tx.completeOnCommit();
-            }))).isTrue();
+            assertThat(instance.leases.runIfFree(
+                            "long",
+                            "w",
+                            LEASE,
+                            execution -> execution.runInTransaction(pool, tx -> {
+                                Jdbc.exists(tx.connection(), "SELECT COUNT(*) FROM fencing_lease");
+                                Instance.await(() -> execution.remaining().isNegative());
+                                tx.completeOnCommit();
+                            })))
+                    .isTrue();
         }
     }
 }

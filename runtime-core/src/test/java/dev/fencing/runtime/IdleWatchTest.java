@@ -23,22 +23,29 @@ class IdleWatchTest {
 
     @ParameterizedTest
     @CsvSource({"POSTGRESQL,false", "POSTGRESQL,true", "MYSQL_DRIVER,false", "MYSQL_DRIVER,true"})
-    void requestsThatFillThePoolAreFreedDespiteManyAbandonedNames(TestDatabase database, boolean isAtCommit) throws Exception {
+    void requestsThatFillThePoolAreFreedDespiteManyAbandonedNames(TestDatabase database, boolean isAtCommit)
+            throws Exception {
         JobService service = JobService.withShippedTables(database);
         service.stock("A", 0);
         service.execute("INSERT INTO fencing_lease (id, status, run_at, lease_epoch, lease_expires_at) VALUES "
-                + IntStream.range(0, 250).mapToObj(i -> "('dead " + i + "', 'claimed', '2021-01-01', 1, '2021-01-01')").collect(Collectors.joining(", ")));
+                + IntStream.range(0, 250)
+                        .mapToObj(i -> "('dead " + i + "', 'claimed', '2021-01-01', 1, '2021-01-01')")
+                        .collect(Collectors.joining(", ")));
         try (Instance idle = new Instance(service, 4)) {
-            Claim claim = idle.leases.tryAcquire("bonus", "paused", Duration.ofSeconds(5)).orElseThrow();
-            try (PausedWorker paused = PausedWorker.in(service, claim, "A", isAtCommit ? PausedWorker.AT_COMMIT : PausedWorker.IN_BODY)) {
+            Claim claim = idle.leases
+                    .tryAcquire("bonus", "paused", Duration.ofSeconds(5))
+                    .orElseThrow();
+            try (PausedWorker paused =
+                    PausedWorker.in(service, claim, "A", isAtCommit ? PausedWorker.AT_COMMIT : PausedWorker.IN_BODY)) {
                 // The watch has seen the claim, and has reserved its connection.
                 Instance.await(() -> isOneConnectionKept(idle.pool));
                 List<Future<Long>> requests = new ArrayList<>();
                 for (int i = 0; i < 12; i++) {
-                    requests.add(idle.threads.submit(() -> OwnWork.inOwnStatement(idle.pool, connection -> Jdbc.update(connection, CommitShape.ADD))));
+                    requests.add(idle.threads.submit(() ->
+                            OwnWork.inOwnStatement(idle.pool, connection -> Jdbc.update(connection, CommitShape.ADD))));
                 }
                 Instance.await(() -> idle.pool.getHikariPoolMXBean().getThreadsAwaitingConnection() > 4);
-                                for (Future<Long> request : requests) {
+                for (Future<Long> request : requests) {
                     assertThat(request.get(25, TimeUnit.SECONDS)).isOne();
                 }
                 assertThat(paused.finish()).isPresent();

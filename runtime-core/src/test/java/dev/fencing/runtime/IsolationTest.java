@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * At every isolation level, a stale write that waits for a newer one is either fenced out or aborted by the database.
  * It is never applied, and an abort is never reported as fenced out.
  */
+@SuppressWarnings("deprecation") // Released methods stay tested.
 class IsolationTest {
 
     private static final List<Integer> LEVELS = List.of(

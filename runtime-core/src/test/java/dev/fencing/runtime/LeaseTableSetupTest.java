@@ -22,21 +22,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LeaseTableSetupTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "DATABASE_TO_UPPER=FALSE",
-        "DATABASE_TO_LOWER=TRUE",
-        "DATABASE_TO_UPPER=FALSE;CASE_INSENSITIVE_IDENTIFIERS=TRUE",
-        "MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE;DEFAULT_NULL_ORDERING=HIGH",
-        "MODE=PostgreSQL;DATABASE_TO_UPPER=FALSE",
-        "MODE=MySQL;DATABASE_TO_LOWER=TRUE",
-        "MODE=MySQL;DATABASE_TO_UPPER=FALSE;NON_KEYWORDS=USER,VALUE",
-        "MODE=MariaDB",
-        "MODE=Oracle",
-        "MODE=MSSQLServer",
-        "MODE=DB2",
-        "MODE=LEGACY",
-        "MODE=STRICT"
-    })
+    @ValueSource(
+            strings = {
+                "DATABASE_TO_UPPER=FALSE",
+                "DATABASE_TO_LOWER=TRUE",
+                "DATABASE_TO_UPPER=FALSE;CASE_INSENSITIVE_IDENTIFIERS=TRUE",
+                "MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE;DEFAULT_NULL_ORDERING=HIGH",
+                "MODE=PostgreSQL;DATABASE_TO_UPPER=FALSE",
+                "MODE=MySQL;DATABASE_TO_LOWER=TRUE",
+                "MODE=MySQL;DATABASE_TO_UPPER=FALSE;NON_KEYWORDS=USER,VALUE",
+                "MODE=MariaDB",
+                "MODE=Oracle",
+                "MODE=MSSQLServer",
+                "MODE=DB2",
+                "MODE=LEGACY",
+                "MODE=STRICT"
+            })
     void h2RunsJobsWithTheseOptions(String options) throws Exception {
         JdbcDataSource h2 = new JdbcDataSource();
         h2.setURL("jdbc:h2:mem:" + TestDatabase.freshSchema() + ";DB_CLOSE_DELAY=-1;" + options);
@@ -89,16 +90,21 @@ class LeaseTableSetupTest {
         }
         DataSource limited = database.open(service.schema, "&user=" + user);
 
-        assertThat(StartupCheck.run(limited, JobTable.of("fencing_lease"), List.of())).anyMatch(StartupFinding.MissingPrivilege.class::isInstance).noneMatch(StartupFinding.MissingTable.class::isInstance);
+        assertThat(StartupCheck.run(limited, JobTable.of("fencing_lease"), List.of()))
+                .anyMatch(StartupFinding.MissingPrivilege.class::isInstance)
+                .noneMatch(StartupFinding.MissingTable.class::isInstance);
         service.execute("GRANT SELECT, UPDATE ON fencing_lease TO " + grantee);
-        assertThat(new LeaseTableSetup(limited).checkWrites("fencing_lease")).singleElement().satisfies(finding -> assertThat(finding.message()).contains("for INSERT on fencing_lease"));
+        assertThat(new LeaseTableSetup(limited).checkWrites("fencing_lease"))
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.message()).contains("for INSERT on fencing_lease"));
     }
 
     @ParameterizedTest
     @EnumSource(names = {"POSTGRESQL", "MYSQL_DRIVER"})
     void theTableOfAnEarlierReleaseWorksAndIsToldItsIndex(TestDatabase database) throws Exception {
         JobService service = JobService.withShippedTables(database);
-        Jdbc.Work<Optional<String>> missing = connection -> Dialect.of(connection).missingLeaseIndex(connection, JobTable.of("fencing_lease").schema());
+        Jdbc.Work<Optional<String>> missing = connection -> Dialect.of(connection)
+                .missingLeaseIndex(connection, JobTable.of("fencing_lease").schema());
         assertThat(OwnWork.inOwnStatement(service.dataSource, missing)).isEmpty();
         service.execute("DROP INDEX fencing_lease_held" + (database.isMariaDb() ? " ON fencing_lease" : ""));
 
@@ -110,7 +116,8 @@ class LeaseTableSetupTest {
     /** Sends each kind of statement that a named lease needs. */
     private static void runJobs(DataSource dataSource, String name) throws Exception {
         JobTable table = JobTable.of(name);
-        assertThat(StartupCheck.run(dataSource, table, List.of())).allMatch(StartupFinding.ForgetfulCommits.class::isInstance);
+        assertThat(StartupCheck.run(dataSource, table, List.of()))
+                .allMatch(StartupFinding.ForgetfulCommits.class::isInstance);
         assertThat(new LeaseTableSetup(dataSource).checkWrites(name)).isEmpty();
         Arbiter arbiter = Arbiter.of(dataSource, table);
         try (LeaseKeeper keeper = LeaseKeeper.of(arbiter)) {
@@ -123,7 +130,8 @@ class LeaseTableSetupTest {
             assertThat(leases.tryAcquire("job", "dead", Duration.ofMillis(1))).isPresent();
             assertThat(leases.runIfFree("job", "w", MINUTE, task)).isTrue();
             assertThat(leases.runIfFree("job", "w", MINUTE, task)).isTrue();
-            assertThat(leases.withMinInterval(MINUTE).runIfFree("job", "w", MINUTE, task)).isTrue();
+            assertThat(leases.withMinInterval(MINUTE).runIfFree("job", "w", MINUTE, task))
+                    .isTrue();
             assertThat(leases.isDone("job")).isTrue();
             assertThat(arbiter.rescue()).isZero();
             assertThat(leases.purge(MINUTE)).isZero();

@@ -129,7 +129,9 @@ class NamedLeasesTest {
             assertThat(leases.runIfFree("new", "w", MINUTE, execution -> {})).isTrue();
         }
         // Except on PostgreSQL, a read comes first.
-        assertThat(sent).filteredOn(sql -> sql.contains("fencing_lease")).hasSize(database == TestDatabase.POSTGRESQL ? 2 : 3);
+        assertThat(sent)
+                .filteredOn(sql -> sql.contains("fencing_lease"))
+                .hasSize(database == TestDatabase.POSTGRESQL ? 2 : 3);
     }
 
     @ParameterizedTest

@@ -53,10 +53,20 @@ class NamesTest {
         FencingToken token = new FencingToken(new EpochCounter.PerJob("db", "jobs", JobId.of(7)), JobId.of(7), 3);
         Duration second = Duration.ofSeconds(1);
 
-        assertThat(new Claim(new Lease(token, second, Deadline.of(System.nanoTime(), second), Claimer.Queue.of(JobFilter.NONE))).toString())
+        assertThat(new Claim(new Lease(
+                                token,
+                                second,
+                                Deadline.of(System.nanoTime(), second),
+                                Claimer.Queue.of(JobFilter.NONE)))
+                        .toString())
                 .startsWith(token + ", its lease of 1000 ms has ")
                 .endsWith(" ms left");
-        assertThat(new Claim(new Lease(token, second, Deadline.of(System.nanoTime() - 2_000_000_000L, second), Claimer.Queue.of(JobFilter.NONE))).toString())
+        assertThat(new Claim(new Lease(
+                                token,
+                                second,
+                                Deadline.of(System.nanoTime() - 2_000_000_000L, second),
+                                Claimer.Queue.of(JobFilter.NONE)))
+                        .toString())
                 .startsWith(token + ", its lease of 1000 ms ran out ")
                 .endsWith(" ms ago");
     }

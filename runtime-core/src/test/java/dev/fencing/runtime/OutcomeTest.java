@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whichever JDBC call the connection breaks at, the outcome that the caller gets matches what was committed. */
 @Timeout(300)
+@SuppressWarnings("deprecation") // Released methods stay tested.
 class OutcomeTest {
 
     enum Form {

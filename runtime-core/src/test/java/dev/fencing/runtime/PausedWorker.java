@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import javax.sql.DataSource;
 
 /** A worker without renewals that stops before a chosen JDBC call, and stays there until it is resumed. */
+@SuppressWarnings("deprecation") // Released methods stay tested.
 final class PausedWorker implements AutoCloseable {
 
     /** Pauses in the transaction's body, after it has locked the item's row. */

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A presented epoch never reaches the next borrower of a connection. */
+@SuppressWarnings("deprecation") // Released methods stay tested.
 class PresentedEpochTest {
 
     @ParameterizedTest

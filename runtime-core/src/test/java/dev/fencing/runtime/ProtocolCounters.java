@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The read-modify-write workload of the protocol model: the counters must add up to the accepted increments. */
+@SuppressWarnings("deprecation") // Released methods stay tested.
 final class ProtocolCounters {
 
     enum Step {

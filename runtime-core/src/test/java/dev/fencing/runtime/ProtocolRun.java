@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Runs one sequence of steps on a database and on the model, and compares the two after each step. */
+@SuppressWarnings("deprecation") // Released methods stay tested.
 final class ProtocolRun {
 
     private static final Duration LEASE = Duration.ofMinutes(10);

@@ -27,24 +27,39 @@ class PurgeTest {
         JobService service = JobService.withShippedTables(database);
         service.stock("A", 0);
         service.execute("INSERT INTO fencing_lease (id, status, run_at, lease_epoch) VALUES "
-                + IntStream.range(0, 1100).mapToObj(i -> "('old " + i + "', 'done', '2021-01-01 00:00:00', 1)").collect(Collectors.joining(", ")));
+                + IntStream.range(0, 1100)
+                        .mapToObj(i -> "('old " + i + "', 'done', '2021-01-01 00:00:00', 1)")
+                        .collect(Collectors.joining(", ")));
         try (Instance instance = new Instance(service, 4)) {
             NamedLeases leases = instance.leases;
-            Claim stale = leases.tryAcquire("refund", "paused", Duration.ofMillis(1)).orElseThrow();
-            assertThat(leases.withWait(MINUTE).runIfFree("refund", "w", MINUTE, execution -> {})).isTrue();
+            Claim stale =
+                    leases.tryAcquire("refund", "paused", Duration.ofMillis(1)).orElseThrow();
+            assertThat(leases.withWait(MINUTE).runIfFree("refund", "w", MINUTE, execution -> {}))
+                    .isTrue();
             assertThat(leases.runIfFree("recent", "w", MINUTE, execution -> {})).isTrue();
-            assertThat(leases.withMinInterval(Duration.ofDays(7)).runIfFree("in interval", "w", MINUTE, execution -> {})).isTrue();
+            assertThat(leases.withMinInterval(Duration.ofDays(7))
+                            .runIfFree("in interval", "w", MINUTE, execution -> {}))
+                    .isTrue();
             assertThat(leases.tryAcquire("held", "w", MINUTE)).isPresent();
             service.execute("UPDATE fencing_lease SET run_at = '2021-01-01 00:00:00' WHERE id IN ('refund', 'held')");
 
             assertThat(leases.purge(Duration.ofDays(1))).isEqualTo(1101);
             assertThat(leases.purge(Duration.ZERO)).isOne();
 
-            assertThat(service.number("SELECT COUNT(*) FROM fencing_lease")).as("two names and the floor").isEqualTo(3);
-            assertThat(leases.tryAcquire("refund", "w", MINUTE).orElseThrow().token().epoch()).isEqualTo(3);
-            assertThatThrownBy(() -> instance.keeper.run(stale, execution -> execution.inTransaction(instance.pool, tx -> JobService.increment(tx, "A"))))
+            assertThat(service.number("SELECT COUNT(*) FROM fencing_lease"))
+                    .as("two names and the floor")
+                    .isEqualTo(3);
+            assertThat(leases.tryAcquire("refund", "w", MINUTE)
+                            .orElseThrow()
+                            .token()
+                            .epoch())
+                    .isEqualTo(3);
+            assertThatThrownBy(() -> instance.keeper.run(
+                            stale,
+                            execution -> execution.inTransaction(instance.pool, tx -> JobService.increment(tx, "A"))))
                     .isInstanceOf(ExecutionCancelledException.class);
-            assertThatThrownBy(() -> leases.tryAcquire("!fencing:purged", "w", MINUTE)).hasMessageContaining("reserved");
+            assertThatThrownBy(() -> leases.tryAcquire("!fencing:purged", "w", MINUTE))
+                    .hasMessageContaining("reserved");
         }
         assertThat(service.quantity()).isZero();
     }
@@ -62,13 +77,19 @@ class PurgeTest {
                     if (worker == 5) {
                         purged.addAndGet(instance.leases.purge(Duration.ZERO));
                     } else {
-                        instance.leases.runIfFree("name " + worker % 2, "w", MINUTE, execution -> epochs.get(worker % 2).add(execution.token().epoch()));
+                        instance.leases.runIfFree(
+                                "name " + worker % 2,
+                                "w",
+                                MINUTE,
+                                execution -> epochs.get(worker % 2)
+                                        .add(execution.token().epoch()));
                         Thread.sleep(5);
                     }
                 }
             });
         }
         assertThat(purged).hasValueGreaterThanOrEqualTo(20);
-        assertThat(epochs.values()).allSatisfy(list -> assertThat(list).isNotEmpty().isSorted().doesNotHaveDuplicates());
+        assertThat(epochs.values())
+                .allSatisfy(list -> assertThat(list).isNotEmpty().isSorted().doesNotHaveDuplicates());
     }
 }

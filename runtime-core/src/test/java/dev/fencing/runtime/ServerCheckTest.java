@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.mariadb.jdbc.MariaDbDataSource;
 
 /** Servers, roles and driver options under which the fence or a takeover would not work. */
+@SuppressWarnings("deprecation") // Released methods stay tested.
 class ServerCheckTest {
 
     /** The version texts stand in for the engines, which are not run. */

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Timeout(120)
 @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
+@SuppressWarnings("deprecation") // Released methods stay tested.
 class SnapshotIsolationTest {
 
     private static final Duration LEASE = Duration.ofSeconds(3);

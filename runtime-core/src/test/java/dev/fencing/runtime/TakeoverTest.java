@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The worker that takes a job over (the successor) ends the paused holder's database session, and no other. */
 @Timeout(120)
+@SuppressWarnings("deprecation") // Released methods stay tested.
 class TakeoverTest {
 
     private static final Duration SHORT = Duration.ofMillis(500);

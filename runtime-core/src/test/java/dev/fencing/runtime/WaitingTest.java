@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class WaitingTest {
 
     private final List<String> ranOn = new CopyOnWriteArrayList<>();
-    private final NamedLeases.Task task = execution -> ranOn.add(Thread.currentThread().getName());
+    private final NamedLeases.Task task =
+            execution -> ranOn.add(Thread.currentThread().getName());
 
     @ParameterizedTest
     @EnumSource
@@ -32,7 +33,8 @@ class WaitingTest {
                 Instance second = new Instance(service, 3)) {
             assertThat(first.leases.tryAcquire("bonus", "dead", MINUTE)).isPresent();
             for (Instance instance : List.of(first, second, first)) {
-                assertThat(instance.leases.withStandby(MINUTE).runIfFree("bonus", "w", MINUTE, task)).isFalse();
+                assertThat(instance.leases.withStandby(MINUTE).runIfFree("bonus", "w", MINUTE, task))
+                        .isFalse();
             }
             service.execute("UPDATE fencing_lease SET lease_expires_at = '2021-01-01 00:00:00'");
             Instance.await(() -> first.leases.isDone("bonus"));
@@ -49,9 +51,16 @@ class WaitingTest {
                 Instance closing = new Instance(service, 2)) {
             Map<String, FencingToken> holders = new HashMap<>();
             for (String name : List.of("succeeds", "postpones", "fails", "outlasts", "shutdown")) {
-                holders.put(name, instance.leases.tryAcquire(name, "holder", MINUTE).orElseThrow().token());
-                NamedLeases leases = (name.equals("shutdown") ? closing : instance).leases.withStandby(name.equals("outlasts") ? Duration.ofNanos(1) : MINUTE);
-                assertThat(leases.runIfFree(name, "w", MINUTE, execution -> ranOn.add(name))).isFalse();
+                holders.put(
+                        name,
+                        instance.leases
+                                .tryAcquire(name, "holder", MINUTE)
+                                .orElseThrow()
+                                .token());
+                NamedLeases leases = (name.equals("shutdown") ? closing : instance)
+                        .leases.withStandby(name.equals("outlasts") ? Duration.ofNanos(1) : MINUTE);
+                assertThat(leases.runIfFree(name, "w", MINUTE, execution -> ranOn.add(name)))
+                        .isFalse();
             }
             closing.keeper.stopWaiting();
             instance.arbiter.complete(holders.get("succeeds")).orThrow();
@@ -70,20 +79,33 @@ class WaitingTest {
     void aCallThatWaitsTakesOverOrDropsTheDuplicateOrGivesUp(TestDatabase database) throws Exception {
         JobService service = JobService.withShippedTables(database);
         try (Instance instance = new Instance(service, 4)) {
-            NamedLeases once = instance.leases.withMinInterval(Duration.ofDays(7)).declare("refund");
-            assertThat(instance.leases.tryAcquire("refund 1", "dead", Duration.ofMillis(500))).isPresent();
-            assertThat(once.withWait(MINUTE).runIfFree("refund 1", "w", MINUTE, task)).isTrue();
+            NamedLeases once =
+                    instance.leases.withMinInterval(Duration.ofDays(7)).declare("refund");
+            assertThat(instance.leases.tryAcquire("refund 1", "dead", Duration.ofMillis(500)))
+                    .isPresent();
+            assertThat(once.withWait(MINUTE).runIfFree("refund 1", "w", MINUTE, task))
+                    .isTrue();
 
             List<Future<Boolean>> duplicate = new ArrayList<>();
             assertThat(once.runIfFree("refund 2", "w", MINUTE, execution -> {
-                duplicate.add(instance.threads.submit(() -> once.withWait(Duration.ofHours(1)).runIfFree("refund 2", "w", MINUTE, task)));
-                assertThat(once.withWait(Duration.ofMillis(200)).runIfFree("refund 2", "w", MINUTE, task)).isFalse();
-            })).isTrue();
+                        duplicate.add(instance.threads.submit(
+                                () -> once.withWait(Duration.ofHours(1)).runIfFree("refund 2", "w", MINUTE, task)));
+                        assertThat(once.withWait(Duration.ofMillis(200)).runIfFree("refund 2", "w", MINUTE, task))
+                                .isFalse();
+                    }))
+                    .isTrue();
             assertThat(duplicate.get(0).get(1, TimeUnit.MINUTES)).isFalse();
-            assertThat(once.runIfFree("refund 3", "w", MINUTE, execution -> execution.fail())).isTrue();
+            assertThat(once.runIfFree("refund 3", "w", MINUTE, execution -> execution.fail()))
+                    .isTrue();
 
-            assertThat(instance.runs).extracting(run -> run.job() + " " + run.outcome()).containsExactlyInAnyOrder(
-                    "refund SUCCEEDED", "refund SUCCEEDED", "refund SKIPPED", "refund SKIPPED", "refund FAILED");
+            assertThat(instance.runs)
+                    .extracting(run -> run.job() + " " + run.outcome())
+                    .containsExactlyInAnyOrder(
+                            "refund SUCCEEDED",
+                            "refund SUCCEEDED",
+                            "refund SKIPPED",
+                            "refund SKIPPED",
+                            "refund FAILED");
         }
         assertThat(ranOn).containsExactly(Thread.currentThread().getName());
     }

@@ -78,7 +78,14 @@ public final class FencingRuntime {
             .types("dev.fencing.runtime.MessageClaim.Claimed")
             .method(new Returns(CLAIM), "claim")
             .types("dev.fencing.runtime.NamedLeases")
-            .method(new Returns("dev.fencing.runtime.NamedLeases"), "of", "withMaxRunTime", "withMinInterval", "withWait", "withStandby", "declare")
+            .method(
+                    new Returns("dev.fencing.runtime.NamedLeases"),
+                    "of",
+                    "withMaxRunTime",
+                    "withMinInterval",
+                    "withWait",
+                    "withStandby",
+                    "declare")
             .method(new BeginsExecution(), "runIfFree")
             .method(new Passes(EXECUTION), "runIfFree")
             .types("dev.fencing.runtime.NonJobWrite")
@@ -90,7 +97,15 @@ public final class FencingRuntime {
             .types(DATA_SOURCE)
             .method(new Returns(DATA_SOURCE), "of")
             .types(JOBS)
-            .method(new Returns(JOBS), "withIsolation", "withLease", "withMaxRunTime", "withMinInterval", "withWait", "withStandby", "declare")
+            .method(
+                    new Returns(JOBS),
+                    "withIsolation",
+                    "withLease",
+                    "withMaxRunTime",
+                    "withMinInterval",
+                    "withWait",
+                    "withStandby",
+                    "declare")
             .method(new BeginsExecution(), "runIfFree", "executeIfFree", "executeFencedIfFree")
             .method(new Passes(TRANSACTION), "runIfFree")
             .method(new Passes(EXECUTION), "executeIfFree", "executeFencedIfFree")

@@ -60,7 +60,8 @@ import org.springframework.transaction.PlatformTransactionManager;
 public final class FencingAutoConfiguration {
 
     /** The properties that say in which schema migrations create their tables. */
-    private static final List<String> MIGRATION_SCHEMAS = List.of("spring.flyway.default-schema", "spring.flyway.schemas", "spring.liquibase.default-schema");
+    private static final List<String> MIGRATION_SCHEMAS =
+            List.of("spring.flyway.default-schema", "spring.flyway.schemas", "spring.liquibase.default-schema");
 
     FencingAutoConfiguration() {}
 
@@ -77,8 +78,7 @@ public final class FencingAutoConfiguration {
         boolean isTest = FencingInitializer.allowsFixtures(environment);
         JobTable table = leaseTable(pool(dataSource), properties, environment, isTest);
         check(pool(dataSource), table, properties, isTest);
-        Arbiter arbiter = Arbiter.of(pool(dataSource), table)
-                .withSessionTermination(properties.sessionTermination());
+        Arbiter arbiter = Arbiter.of(pool(dataSource), table).withSessionTermination(properties.sessionTermination());
         for (FencingListener listener : listeners.orderedStream().toList()) {
             arbiter = arbiter.withListener(listener);
         }
@@ -159,7 +159,9 @@ public final class FencingAutoConfiguration {
                 : dataSource;
     }
 
-    private static JobTable leaseTable(DataSource dataSource, FencingProperties properties, Environment environment, boolean isTest) throws SQLException {
+    private static JobTable leaseTable(
+            DataSource dataSource, FencingProperties properties, Environment environment, boolean isTest)
+            throws SQLException {
         // Validate the name before it is used in SQL.
         String name = properties.table(properties.leaseTable()).name();
         Binder binder = Binder.get(environment);
@@ -174,8 +176,11 @@ public final class FencingAutoConfiguration {
         return properties.table(found.orElse(name));
     }
 
-    private static void check(DataSource dataSource, JobTable table, FencingProperties properties, boolean isTest) throws SQLException {
-        String problems = Stream.concat(StartupCheck.run(dataSource, table, properties.rows()).stream(), new LeaseTableSetup(dataSource).checkWrites(table.name()).stream())
+    private static void check(DataSource dataSource, JobTable table, FencingProperties properties, boolean isTest)
+            throws SQLException {
+        String problems = Stream.concat(
+                        StartupCheck.run(dataSource, table, properties.rows()).stream(),
+                        new LeaseTableSetup(dataSource).checkWrites(table.name()).stream())
                 // Batch update counts matter only for tables with an epoch column. Named leases and fenced transactions
                 // do not use them.
                 .filter(finding -> !(finding instanceof StartupFinding.UnreportedBatchCounts

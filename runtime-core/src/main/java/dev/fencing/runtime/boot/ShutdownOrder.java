@@ -26,7 +26,8 @@ import org.springframework.scheduling.TaskScheduler;
  * <p>A scheduler may wait for running jobs when it is destroyed. Spring destroys beans in the reverse order of their
  * creation, so it would first close the lease keeper, which is created late, and that stops the renewals. This listener
  * declares that schedulers and jobs depend on the runtime, so that Spring destroys them first, together with the beans
- * that inject them. It also ends the calls that wait or stand by for a name. It waits for nothing itself: the scheduler's own timeout bounds the shutdown.
+ * that inject them. It also ends the calls that wait or stand by for a name. It waits for nothing itself: the
+ * scheduler's own timeout bounds the shutdown.
  */
 final class ShutdownOrder implements ApplicationListener<ContextClosedEvent> {
 

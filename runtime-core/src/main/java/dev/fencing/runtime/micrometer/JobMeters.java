@@ -30,17 +30,23 @@ final class JobMeters {
     void bindTo(MeterRegistry registry) {
         for (JobRun.Outcome outcome : JobRun.Outcome.values()) {
             if (outcome != JobRun.Outcome.SKIPPED) {
-                timers.add(new Durations(outcome, Timer.builder("fencing.job.runs")
-                        .description("Runs of a job, and their duration")
-                        .tags("job.name", job, "outcome", outcome.name().toLowerCase(Locale.ROOT))
-                        .register(registry)));
+                timers.add(new Durations(
+                        outcome,
+                        Timer.builder("fencing.job.runs")
+                                .description("Runs of a job, and their duration")
+                                .tags("job.name", job, "outcome", outcome.name().toLowerCase(Locale.ROOT))
+                                .register(registry)));
             }
         }
         FunctionCounter.builder("fencing.job.skips", skips, LongAdder::doubleValue)
                 .description("Calls that did not run a job, because its name was taken")
                 .tag("job.name", job)
                 .register(registry);
-        TimeGauge.builder("fencing.job.since.success", this, TimeUnit.NANOSECONDS, meters -> System.nanoTime() - meters.lastSuccess)
+        TimeGauge.builder(
+                        "fencing.job.since.success",
+                        this,
+                        TimeUnit.NANOSECONDS,
+                        meters -> System.nanoTime() - meters.lastSuccess)
                 .description("Time since a job last succeeded in this instance, or since startup")
                 .tag("job.name", job)
                 .register(registry);

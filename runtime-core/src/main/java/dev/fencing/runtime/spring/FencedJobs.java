@@ -169,7 +169,8 @@ public final class FencedJobs {
      * claim is checked on another connection. The test will roll the work back, so the minimum interval is not applied.
      */
     <X extends Exception> boolean joinTestTransaction(String name, Task<X> task) throws X {
-        return withMinInterval(Duration.ZERO).withWait(Duration.ZERO)
+        return withMinInterval(Duration.ZERO)
+                .withWait(Duration.ZERO)
                 .<X>underLease(name, execution -> transactions.<X>joinTestTransaction(execution, task));
     }
 

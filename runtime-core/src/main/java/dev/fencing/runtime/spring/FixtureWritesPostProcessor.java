@@ -23,8 +23,7 @@ import org.springframework.core.Ordered;
 public final class FixtureWritesPostProcessor implements BeanPostProcessor, Ordered {
 
     /** The classes through which the core calls job code. A thread is in a job if one of them is on its stack. */
-    private static final Set<String> JOB_RUNNERS =
-            Set.of(LeaseKeeper.class.getName(), Fences.class.getName());
+    private static final Set<String> JOB_RUNNERS = Set.of(LeaseKeeper.class.getName(), Fences.class.getName());
 
     private static final Advisor DECLARE =
             new DefaultPointcutAdvisor((MethodInterceptor) FixtureWritesPostProcessor::borrow);

@@ -108,7 +108,9 @@ final class JobInterceptor implements MethodInterceptor {
         void run() throws Exception {
             try {
                 // On a standby thread, aspects need the invocation to be exposed again.
-                result = Thread.currentThread() == caller ? invocation.proceed() : ExposeInvocationInterceptor.INSTANCE.invoke(invocation);
+                result = Thread.currentThread() == caller
+                        ? invocation.proceed()
+                        : ExposeInvocationInterceptor.INSTANCE.invoke(invocation);
             } catch (SQLException e) {
                 sqlFailure = e;
                 throw e;

@@ -56,7 +56,8 @@ record JobMethod(
                     "THROW_UNLESS_DONE needs a minInterval, for which a run counts as done.");
         }
         if (maxWait.isPresent() && (ifTaken == IfTaken.SKIP || ifTaken == IfTaken.THROW)) {
-            throw new IllegalArgumentException("maxWait has no effect with ifTaken = " + ifTaken + ". Use WAIT or STAND_BY.");
+            throw new IllegalArgumentException(
+                    "maxWait has no effect with ifTaken = " + ifTaken + ". Use WAIT or STAND_BY.");
         }
         Class<?> type = method.getReturnType();
         boolean maySkip = ifTaken == IfTaken.WAIT ? minInterval.isPresent() : ifTaken != IfTaken.THROW;
@@ -121,7 +122,8 @@ record JobMethod(
         jobs = maxRunTime.map(jobs::withMaxRunTime).orElse(jobs);
         return switch (ifTaken) {
             case SKIP, THROW -> jobs;
-            case THROW_UNLESS_DONE, WAIT -> jobs.withWait(maxWait.orElse(jobs.lease().multipliedBy(2).plus(WAIT_MARGIN)));
+            case THROW_UNLESS_DONE, WAIT ->
+                jobs.withWait(maxWait.orElse(jobs.lease().multipliedBy(2).plus(WAIT_MARGIN)));
             case STAND_BY -> jobs.withStandby(maxWait.orElse(DEFAULT_STANDBY));
         };
     }

@@ -24,7 +24,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 
 /** Sends acknowledgements, records them in the {@link ClaimState} and reports refusals to the listener. */
-public record Acknowledger(DataSource dataSource, Dialect dialect, JobSchema jobs, JobStatements statements, FencingListener listener) {
+public record Acknowledger(
+        DataSource dataSource, Dialect dialect, JobSchema jobs, JobStatements statements, FencingListener listener) {
 
     private static final String SERIALIZATION_FAILURE = "40001";
 
@@ -171,7 +172,8 @@ public record Acknowledger(DataSource dataSource, Dialect dialect, JobSchema job
         ClaimState.of(token).isCompletion(statement.equals(JobStatements.COMPLETE));
         Duration interval = ClaimState.of(token).minInterval();
         return statement.equals(JobStatements.COMPLETE) && !interval.isZero()
-                ? statements.acknowledge(connection, JobStatements.SUCCEED, token, TimeUnit.MICROSECONDS.convert(interval))
+                ? statements.acknowledge(
+                        connection, JobStatements.SUCCEED, token, TimeUnit.MICROSECONDS.convert(interval))
                 : statements.acknowledge(connection, statement, token, values);
     }
 

@@ -60,8 +60,8 @@ public final class ClaimState {
     private ClaimState() {}
 
     /**
-     * Returns the state of the claim that issued this token. Tokens are compared by identity, since only a claim creates
-     * one, and an equal token can be issued again after a table was emptied.
+     * Returns the state of the claim that issued this token. Tokens are compared by identity, since only a claim
+     * creates one, and an equal token can be issued again after a table was emptied.
      */
     public static ClaimState of(FencingToken token) {
         return OF_TOKEN.computeIfAbsent(token, ClaimState::new);

@@ -25,7 +25,14 @@ import java.util.Optional;
 import javax.sql.DataSource;
 
 /** Makes claims: scans the queue, takes over expired jobs and creates the tokens. */
-public record Claimer(DataSource dataSource, Dialect dialect, Epochs epochs, Takeover takeover, Acknowledger acknowledger, FencingListener listener, Queue queue) {
+public record Claimer(
+        DataSource dataSource,
+        Dialect dialect,
+        Epochs epochs,
+        Takeover takeover,
+        Acknowledger acknowledger,
+        FencingListener listener,
+        Queue queue) {
 
     /** The jobs among which a claim of the next due ones chooses, and where it starts to look. */
     public record Queue(JobFilter filter, ClaimScanCursor cursor) {
@@ -59,7 +66,9 @@ public record Claimer(DataSource dataSource, Dialect dialect, Epochs epochs, Tak
 
     /** Claims a name whose row does not exist yet. */
     Optional<Lease> create(ClaimRequest request, Duration lease) throws SQLException {
-        return issue(request, lease, true, connection -> Claims.of(dialect).create(connection, epochs.jobs(), request)).stream().findFirst();
+        return issue(request, lease, true, connection -> Claims.of(dialect).create(connection, epochs.jobs(), request))
+                .stream()
+                .findFirst();
     }
 
     public List<Lease> claimDue(int limit, String worker, Duration lease) throws SQLException {
@@ -75,7 +84,8 @@ public record Claimer(DataSource dataSource, Dialect dialect, Epochs epochs, Tak
 
     public Optional<Lease> completeAndClaimNext(FencingToken done, String worker, Duration lease) throws SQLException {
         epochs.requireOwn(done);
-        ClaimRequest request = ClaimRequest.ofDue(1, worker, ClaimRequest.micros(lease), sweepAndGetScanStart(), queue.filter());
+        ClaimRequest request =
+                ClaimRequest.ofDue(1, worker, ClaimRequest.micros(lease), sweepAndGetScanStart(), queue.filter());
         ClaimState.of(done).sending();
         List<Lease> claims = claim(request.completing(done), lease);
         if (claims.isEmpty()) {
@@ -93,7 +103,9 @@ public record Claimer(DataSource dataSource, Dialect dialect, Epochs epochs, Tak
      * starts to scan. The unlocking can take a second, so it comes first, where it does not use up the new leases.
      */
     private Optional<Instant> sweepAndGetScanStart() throws SQLException {
-        return queue.cursor().isSweepDue() && takeover.sweep(queue.filter()) ? Optional.empty() : queue.cursor().scanStart();
+        return queue.cursor().isSweepDue() && takeover.sweep(queue.filter())
+                ? Optional.empty()
+                : queue.cursor().scanStart();
     }
 
     /**
@@ -112,10 +124,16 @@ public record Claimer(DataSource dataSource, Dialect dialect, Epochs epochs, Tak
 
     private List<Lease> claim(ClaimRequest request, Duration lease) throws SQLException {
         Claims claims = Claims.of(dialect);
-        return issue(request, lease, claims.claimsInOneStatement(epochs.jobs(), request), connection -> claims.claim(connection, epochs.jobs(), request));
+        return issue(
+                request,
+                lease,
+                claims.claimsInOneStatement(epochs.jobs(), request),
+                connection -> claims.claim(connection, epochs.jobs(), request));
     }
 
-    private List<Lease> issue(ClaimRequest request, Duration lease, boolean isOneStatement, Jdbc.Work<List<ClaimedJob>> statement) throws SQLException {
+    private List<Lease> issue(
+            ClaimRequest request, Duration lease, boolean isOneStatement, Jdbc.Work<List<ClaimedJob>> statement)
+            throws SQLException {
         long sentAt = System.nanoTime();
         List<Route> route = new ArrayList<>(1);
         Jdbc.Work<List<ClaimedJob>> claiming = connection -> {

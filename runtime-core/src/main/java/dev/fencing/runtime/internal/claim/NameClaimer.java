@@ -24,7 +24,9 @@ public final class NameClaimer {
     private static final String VALUE_TOO_LONG = "22001";
     private static final int MAX_KNOWN = 4096;
 
-    /** Workers that ask for a name together can deadlock on MySQL, and conflict on a cluster or above READ COMMITTED. */
+    /**
+     * Workers that ask for a name together can deadlock on MySQL, and conflict on a cluster or above READ COMMITTED.
+     */
     private static final int ATTEMPTS = 8;
 
     private final Claimer claimer;
@@ -125,7 +127,8 @@ public final class NameClaimer {
     private void requireValid(JobId id) throws SQLException {
         String name = id.toString();
         if (name.startsWith(NameRows.RESERVED)) {
-            throw new IllegalArgumentException("The name " + id.printable() + " is reserved. Choose one that does not begin with " + NameRows.RESERVED);
+            throw new IllegalArgumentException("The name " + id.printable()
+                    + " is reserved. Choose one that does not begin with " + NameRows.RESERVED);
         }
         int length = name.codePointCount(0, name.length());
         if (length > maxLength) {

@@ -52,7 +52,8 @@ public final class Waits {
         Deadline end = Deadline.after(limit);
         for (int round = 0; !end.hasPassed() && pause(round); round++) {
             NameClaimer.Attempt attempt = names.acquireAgain(request, lease);
-            if (attempt.claim().isPresent() || (attempt.state() == NameRows.State.IN_INTERVAL && request.hasInterval())) {
+            if (attempt.claim().isPresent()
+                    || (attempt.state() == NameRows.State.IN_INTERVAL && request.hasInterval())) {
                 return attempt.claim();
             }
         }
@@ -128,6 +129,8 @@ public final class Waits {
     }
 
     private static void warn(Standby standby, String reason) {
-        LOGGER.log(Level.WARNING, "Not standing by for the job " + standby.name().printable() + ", because " + reason + ".");
+        LOGGER.log(
+                Level.WARNING,
+                "Not standing by for the job " + standby.name().printable() + ", because " + reason + ".");
     }
 }

@@ -28,8 +28,8 @@ final class ClaimLock {
 
     ClaimLock(Dialect dialect, Acknowledger acknowledger, FencingToken token) {
         this.dialect = dialect;
-this.acknowledger = acknowledger;
-this.statements = acknowledger.statements();
+        this.acknowledger = acknowledger;
+        this.statements = acknowledger.statements();
         this.token = token;
     }
 
@@ -69,14 +69,16 @@ this.statements = acknowledger.statements();
     }
 
     private void acquireWhileRunning(Connection transaction) throws SQLException {
-        // H2 and clusters have no shared row lock. A suspended transaction of this thread keeps its lock until this one has ended.
+        // H2 and clusters have no shared row lock. A suspended transaction of this thread keeps its lock until this one
+        // has ended.
         boolean isLockedAlready = !dialect.hasSharedRowLocks()
                 && ClaimState.of(token).rowLockers().entrySet().stream()
                         .anyMatch(
                                 locker -> !locker.getKey().equals(this) && locker.getValue() == Thread.currentThread());
         if (isLockedAlready && dialect.clusterStep().isPresent()) {
-            throw new IllegalStateException("On a cluster, this transaction cannot check " + token + " while a suspended one has"
-                    + " locked the job's row. Run the outer transaction at READ COMMITTED, or end it first.");
+            throw new IllegalStateException(
+                    "On a cluster, this transaction cannot check " + token + " while a suspended one has"
+                            + " locked the job's row. Run the outer transaction at READ COMMITTED, or end it first.");
         }
         if (isLockedAlready) {
             statements.read(transaction, token).orThrow();

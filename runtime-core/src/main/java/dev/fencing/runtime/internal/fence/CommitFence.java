@@ -71,7 +71,13 @@ public final class CommitFence {
     /** Why that check failed. The framework may have wrapped this exception on its way out of {@code commit()}. */
     private @Nullable Exception checkFailure;
 
-    public CommitFence(Dialect dialect, Acknowledger acknowledger, Takeover takeover, ClaimMark claim, FencingToken token, Optional<KeptClaim> execution) {
+    public CommitFence(
+            Dialect dialect,
+            Acknowledger acknowledger,
+            Takeover takeover,
+            ClaimMark claim,
+            FencingToken token,
+            Optional<KeptClaim> execution) {
         this.dialect = dialect;
         this.sessions = Sessions.of(dialect);
         this.acknowledger = acknowledger;
@@ -160,8 +166,7 @@ public final class CommitFence {
     /** Whether a statement of this kind may commit the transaction by itself, so that the check must come first. */
     public boolean mayCommit(StatementKind kind) {
         return kind == StatementKind.SCRIPT
-                || ((kind == StatementKind.OTHER || kind == StatementKind.BEGIN)
-                        && dialect.commitsImplicitly());
+                || ((kind == StatementKind.OTHER || kind == StatementKind.BEGIN) && dialect.commitsImplicitly());
     }
 
     public FencingToken token() {
@@ -261,7 +266,8 @@ public final class CommitFence {
         if (marked == null || failure instanceof ExecutionCancelledException || failure instanceof Error) {
             return false;
         }
-        LostSession lost = new LostSession(acknowledger.dataSource(), dialect, acknowledger.statements(), takeover, claim, token, marked, failure);
+        LostSession lost = new LostSession(
+                acknowledger.dataSource(), dialect, acknowledger.statements(), takeover, claim, token, marked, failure);
         if (hasSessionSurvived && (stage == Stage.OPEN || !Failures.mayHaveTakenEffect(failure))) {
             if (Failures.isLockTimeout(failure)) {
                 lost.reportLockTimeout();
@@ -328,7 +334,8 @@ public final class CommitFence {
     private void throwIfRefused(LostSession.Outcome outcome, Throwable failure) {
         if (outcome.refusal().isPresent()) {
             acknowledger.listener().refused(outcome.refusal().get());
-            FencedOutException refused = InternalAccess.fencedOut(outcome.refusal().get());
+            FencedOutException refused =
+                    InternalAccess.fencedOut(outcome.refusal().get());
             refused.addSuppressed(failure);
             throw cancel(refused);
         }

@@ -86,7 +86,8 @@ public final class ConnectionFence implements OwnConnection.Bypassable {
     }
 
     @Nullable
-    public Object execute(Supplier<StatementKind> kind, @Nullable Statement statement, JdbcCall call) throws SQLException {
+    public Object execute(Supplier<StatementKind> kind, @Nullable Statement statement, JdbcCall call)
+            throws SQLException {
         if (isBegunBySql || transaction.isOpen() || followsScope()) {
             return executeInScope(kind.get(), statement, call);
         }

@@ -85,5 +85,4 @@ public record Fences(Dialect dialect, Epochs epochs, Acknowledger acknowledger, 
             close.run();
         }
     }
-
 }

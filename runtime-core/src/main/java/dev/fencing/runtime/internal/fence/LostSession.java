@@ -25,7 +25,15 @@ import javax.sql.DataSource;
  * Uses another connection to find out whether a fenced transaction has committed, after its own connection broke or its
  * session was ended.
  */
-record LostSession(DataSource dataSource, Dialect dialect, JobStatements statements, Takeover takeover, ClaimMark claim, FencingToken token, Sessions.Marked marked, Throwable failure) {
+record LostSession(
+        DataSource dataSource,
+        Dialect dialect,
+        JobStatements statements,
+        Takeover takeover,
+        ClaimMark claim,
+        FencingToken token,
+        Sessions.Marked marked,
+        Throwable failure) {
 
     /**
      * How long to wait for the server to finish the transaction, and for the worker that has ended its session to claim
@@ -100,7 +108,8 @@ record LostSession(DataSource dataSource, Dialect dialect, JobStatements stateme
         // The job has this claim's epoch but is no longer claimed, so either the commit or a rescue changed its status.
         // A rescue needs an expired lease, and never makes a job done or failed.
         if (state instanceof Acknowledgement.NotHeld notHeld
-                && (claim.jobs().isEnded(notHeld.status()) || !ClaimState.of(token).mayHaveExpired())) {
+                && (claim.jobs().isEnded(notHeld.status())
+                        || !ClaimState.of(token).mayHaveExpired())) {
             return Optional.of(true);
         }
         boolean isRolledBack = ClaimState.of(token).isNamedLease()
@@ -113,14 +122,15 @@ record LostSession(DataSource dataSource, Dialect dialect, JobStatements stateme
         Deadline deadline = Deadline.after(TIMEOUT);
         while (true) {
             boolean isUnlocked = statements.isHeldAndUnlocked(connection, token);
-            boolean isExpired = takeover
-                    .expired()
-                    .claimable(connection, token.jobId())
-                    .isPresent();
+            boolean isExpired =
+                    takeover.expired().claimable(connection, token.jobId()).isPresent();
             Acknowledgement state = statements.read(connection, token);
             if (!state.isAccepted() || (isUnlocked && !isExpired) || deadline.hasPassed()) {
                 // On a cluster, the transaction may still be committing on another node, whose locks are not seen here.
-                return new Row(state, !state.isAccepted() || (isUnlocked && dialect.clusterStep().isEmpty()));
+                return new Row(
+                        state,
+                        !state.isAccepted()
+                                || (isUnlocked && dialect.clusterStep().isEmpty()));
             }
             LockSupport.parkNanos(PROBE_INTERVAL.toNanos());
         }

@@ -81,5 +81,4 @@ public final class NonJobFlag implements AutoCloseable {
             ownsFlag = false;
         }
     }
-
 }

@@ -85,9 +85,9 @@ public final class TransactionBody {
                 && acknowledger.statements().confirm(own, token) instanceof Acknowledgement.NotHeld) {
             return true;
         }
-        Acknowledgement answer = completesJob ? acknowledger.send(own, JobStatements.COMPLETE, token) : acknowledger.confirm(own, token);
+        Acknowledgement answer =
+                completesJob ? acknowledger.send(own, JobStatements.COMPLETE, token) : acknowledger.confirm(own, token);
         answer.orThrow();
         return completesJob;
     }
-
 }

@@ -204,8 +204,7 @@ public sealed interface Dialect permits PostgreSql, MariaDb, H2 {
     boolean hasOpenTransaction(Connection connection) throws SQLException;
 
     /** Inserts a row unless its key exists, and returns whether it did. */
-    default boolean insertIfAbsent(Connection connection, String insert, Object... parameters)
-            throws SQLException {
+    default boolean insertIfAbsent(Connection connection, String insert, Object... parameters) throws SQLException {
         try {
             return Jdbc.update(connection, insertIfAbsent(insert.strip()), parameters) > 0;
         } catch (SQLException e) {

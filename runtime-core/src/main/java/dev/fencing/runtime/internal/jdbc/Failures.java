@@ -42,9 +42,12 @@ public final class Failures {
         return sqlCauses(failure).anyMatch(cause -> "40001".equals(cause.getSQLState()));
     }
 
-    /** Whether the user lacks a privilege: 42501 on PostgreSQL, 1044, 1142 or 1143 on MySQL and MariaDB, 90096 on H2. */
+    /**
+     * Whether the user lacks a privilege: 42501 on PostgreSQL, 1044, 1142 or 1143 on MySQL and MariaDB, 90096 on H2.
+     */
     public static boolean isDenied(SQLException failure) {
-        return "42501".equals(failure.getSQLState()) || Set.of(1044, 1142, 1143, 90096).contains(failure.getErrorCode());
+        return "42501".equals(failure.getSQLState())
+                || Set.of(1044, 1142, 1143, 90096).contains(failure.getErrorCode());
     }
 
     /** Whether PostgreSQL has refused the statement because an earlier one failed. It will not commit either. */

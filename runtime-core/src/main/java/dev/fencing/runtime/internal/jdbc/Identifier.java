@@ -19,7 +19,8 @@ public final class Identifier {
             return column(name);
         }
         String schema = name.substring(0, dot);
-        return (QUOTED_SCHEMA.matcher(schema).matches() ? schema : column(schema)) + "." + column(name.substring(dot + 1));
+        return (QUOTED_SCHEMA.matcher(schema).matches() ? schema : column(schema)) + "."
+                + column(name.substring(dot + 1));
     }
 
     /** Returns a table's name without the quotes of its schema, as the catalogue has it. */

@@ -33,7 +33,8 @@ public final class Jdbc {
     }
 
     /** As {@link #update}, with a timeout in seconds. */
-    public static long updateWithin(Connection connection, int seconds, String sql, Object... parameters) throws SQLException {
+    public static long updateWithin(Connection connection, int seconds, String sql, Object... parameters)
+            throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             bind(statement, parameters);
             statement.setQueryTimeout(seconds);

@@ -8,8 +8,16 @@ import java.util.Set;
  *
  * @param sharedCounter the sequence or table from which all jobs draw their epochs, if any
  */
-public record JobSchema(String name, String idColumn, String statusColumn, String epochColumn, String leaseColumn,
-        String runAtColumn, String workerColumn, Statuses statuses, Optional<String> sharedCounter) {
+public record JobSchema(
+        String name,
+        String idColumn,
+        String statusColumn,
+        String epochColumn,
+        String leaseColumn,
+        String runAtColumn,
+        String workerColumn,
+        Statuses statuses,
+        Optional<String> sharedCounter) {
 
     /** The values of the status column. */
     public record Statuses(String pending, String claimed, String done, String failed) {}
@@ -55,7 +63,9 @@ public record JobSchema(String name, String idColumn, String statusColumn, Strin
                 .replace("{counter}", sharedCounter.orElse(""));
     }
 
-    /** As {@link #sql(String)}, and replaces {@code {limit}} with a literal, so that the planner knows the row count. */
+    /**
+     * As {@link #sql(String)}, and replaces {@code {limit}} with a literal, so that the planner knows the row count.
+     */
     public String sql(String statement, int limit) {
         return sql(statement).replace("{limit}", Integer.toString(limit));
     }

@@ -60,8 +60,8 @@ public final class MariaDb implements Dialect {
     }
 
     /**
-     * Looks up the column types and the server's settings. Statements run in UTC unless the lease or due time
-     * is a DATETIME column: those hold the session's local time, so UTC would shift every stored lease.
+     * Looks up the column types and the server's settings. Statements run in UTC unless the lease or due time is a
+     * DATETIME column: those hold the session's local time, so UTC would shift every stored lease.
      */
     @Override
     public Dialect forTable(Connection connection, JobSchema jobs) throws SQLException {
@@ -75,7 +75,8 @@ public final class MariaDb implements Dialect {
                         connection,
                         "SHOW VARIABLES WHERE Variable_name = 'innodb_snapshot_isolation' AND Value = 'ON'"),
                 Jdbc.exists(connection, IS_CLUSTER)
-                        ? OptionalLong.of(Jdbc.numbers(connection, TIME_STEP, schema, table, jobs.runAtColumn()).get(0))
+                        ? OptionalLong.of(Jdbc.numbers(connection, TIME_STEP, schema, table, jobs.runAtColumn())
+                                .get(0))
                         : OptionalLong.empty());
     }
 

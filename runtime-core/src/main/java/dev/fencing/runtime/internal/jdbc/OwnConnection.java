@@ -72,7 +72,9 @@ public final class OwnConnection implements AutoCloseable {
         Runnable endBypass = () -> {};
         try {
             if (bypasses) {
-                endBypass = Jdbc.unwrap(connection, Bypassable.class).map(Bypassable::bypass).orElse(endBypass);
+                endBypass = Jdbc.unwrap(connection, Bypassable.class)
+                        .map(Bypassable::bypass)
+                        .orElse(endBypass);
             }
             return new OwnConnection(connection, autoCommit, endBypass);
         } catch (SQLException | RuntimeException | Error failure) {

@@ -25,7 +25,8 @@ public final class OwnWork {
     }
 
     /** As {@link #inOwnTransaction(DataSource, Jdbc.Work)}, but rolls back unless the predicate accepts the result. */
-    public static <T> T inOwnTransaction(DataSource dataSource, Jdbc.Work<T> work, Predicate<T> shouldCommit) throws SQLException {
+    public static <T> T inOwnTransaction(DataSource dataSource, Jdbc.Work<T> work, Predicate<T> shouldCommit)
+            throws SQLException {
         try (OwnConnection own = OwnConnection.forTransaction(dataSource)) {
             T result = work.run(own.connection());
             if (shouldCommit.test(result)) {
@@ -38,11 +39,11 @@ public final class OwnWork {
     }
 
     /**
-     * As {@link #inOwnTransaction(DataSource, Jdbc.Work)}. The server rolls it back if it is idle for {@code idleLimit}, as
-     * when this process is paused.
+     * As {@link #inOwnTransaction(DataSource, Jdbc.Work)}. The server rolls it back if it is idle for
+     * {@code idleLimit}, as when this process is paused.
      */
-    public static <T> T inShortTransaction(DataSource dataSource, Dialect dialect, Duration idleLimit, Jdbc.Work<T> work)
-            throws SQLException {
+    public static <T> T inShortTransaction(
+            DataSource dataSource, Dialect dialect, Duration idleLimit, Jdbc.Work<T> work) throws SQLException {
         try (OwnConnection own = OwnConnection.forTransaction(dataSource)) {
             own.afterTransaction(dialect.limitIdleTime(own.connection(), NetworkTimeout.seconds(idleLimit)));
             T result = work.run(own.connection());
@@ -52,5 +53,4 @@ public final class OwnWork {
             throw RetryableFailure.of(e);
         }
     }
-
 }

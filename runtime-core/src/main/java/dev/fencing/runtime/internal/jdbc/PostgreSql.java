@@ -9,9 +9,9 @@ import java.util.Optional;
 /**
  * PostgreSQL, from version 12.
  *
- * <p>Only {@code clock_timestamp()} advances within a transaction (manual, 9.9.5 "Current Date/Time"). A comparison with a volatile function cannot use
- * an index (38.7 "Function Volatility Categories"), so {@code clock_timestamp()} is wrapped in a scalar subquery, which
- * is evaluated once.
+ * <p>Only {@code clock_timestamp()} advances within a transaction (manual, 9.9.5 "Current Date/Time"). A comparison
+ * with a volatile function cannot use an index (38.7 "Function Volatility Categories"), so {@code clock_timestamp()} is
+ * wrapped in a scalar subquery, which is evaluated once.
  */
 public final class PostgreSql implements Dialect {
 
@@ -241,6 +241,7 @@ public final class PostgreSql implements Dialect {
                 """;
         return Jdbc.exists(connection, query, jobs.name(), jobs.leaseColumn())
                 ? Optional.empty()
-                : Optional.of(jobs.sql("CREATE INDEX CONCURRENTLY " + jobs.leaseIndex() + " ON {jobs} ({lease}) WHERE {status} = {claimed}"));
+                : Optional.of(jobs.sql("CREATE INDEX CONCURRENTLY " + jobs.leaseIndex()
+                        + " ON {jobs} ({lease}) WHERE {status} = {claimed}"));
     }
 }

@@ -18,7 +18,8 @@ import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 
 /** Finds out, after a handler has returned, whether the transaction in which it ended its job was rolled back. */
-public record CommitCheck(DataSource dataSource, JobSchema jobs, JobStatements statements, Lease claim, RenewalConnections connections) {
+public record CommitCheck(
+        DataSource dataSource, JobSchema jobs, JobStatements statements, Lease claim, RenewalConnections connections) {
 
     /**
      * How long to wait for the job's row to be unlocked if the handler has closed its connection. The server rolls back

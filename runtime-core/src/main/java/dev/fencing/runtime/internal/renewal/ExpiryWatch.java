@@ -96,10 +96,16 @@ final class ExpiryWatch {
         List<ExpiredClaims.Held> held = use(connection -> query(connection, !isLeaseTable));
         // A claim that runs here is not paused, even if this whole process has just been.
         List<Renewal> own = running.get();
-        Set<ClaimMark> ownClaims = own.stream().filter(Renewal::isNeeded).map(Renewal::mark).collect(Collectors.toSet());
+        Set<ClaimMark> ownClaims =
+                own.stream().filter(Renewal::isNeeded).map(Renewal::mark).collect(Collectors.toSet());
         abandoned.values().removeIf(Deadline::hasPassed);
-        List<ExpiredClaims.Held> others = held.stream().filter(row -> !ownClaims.contains(row.claim()) && !abandoned.containsKey(row)).toList();
-        List<ExpiredClaims.Held> expired = others.stream().filter(ExpiredClaims.Held::isExpired).limit(BATCH).toList();
+        List<ExpiredClaims.Held> others = held.stream()
+                .filter(row -> !ownClaims.contains(row.claim()) && !abandoned.containsKey(row))
+                .toList();
+        List<ExpiredClaims.Held> expired = others.stream()
+                .filter(ExpiredClaims.Held::isExpired)
+                .limit(BATCH)
+                .toList();
 
         // Requests that wait for a paused worker's locks fill the pool, so the connection must be reserved beforehand.
         reserve(isLeaseTable && !others.isEmpty());
@@ -107,7 +113,8 @@ final class ExpiryWatch {
         Set<ClaimMark> seenBefore = lastSuspects;
         List<ClaimMark> suspects = expired.isEmpty()
                 ? List.of()
-                : use(connection -> isLeaseTable || isAnyWaiting(connection, own) ? withSessions(connection, expired) : List.of());
+                : use(connection ->
+                        isLeaseTable || isAnyWaiting(connection, own) ? withSessions(connection, expired) : List.of());
         lastSuspects = Set.copyOf(suspects);
         if (!suspects.isEmpty()) {
             // After a stall of the server, healthy workers need a moment to renew. They get until the next round.

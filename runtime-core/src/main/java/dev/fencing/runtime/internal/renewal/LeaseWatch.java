@@ -30,13 +30,14 @@ public final class LeaseWatch {
     private boolean hasEnded;
 
     public LeaseWatch(
-            Renewal renewal, Signals signals,
+            Renewal renewal,
+            Signals signals,
             FencingListener listener,
             ScheduledExecutorService timer,
             ExecutorService workers,
             BooleanSupplier isKeeperClosed) {
         this.renewal = renewal;
-this.signals = signals;
+        this.signals = signals;
         this.listener = listener;
         this.timer = timer;
         this.workers = workers;

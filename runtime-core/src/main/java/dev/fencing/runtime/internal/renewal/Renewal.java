@@ -45,7 +45,6 @@ public final class Renewal {
         FAILED
     }
 
-
     private final ClaimMark mark;
     private final JobStatements statements;
     private final SideRenewals aside;
@@ -68,14 +67,18 @@ public final class Renewal {
     private volatile @Nullable Exception lastFailure;
 
     public Renewal(
-            JobSchema jobs, JobStatements statements, SideRenewals aside, FencingListener listener, Lease claim,
+            JobSchema jobs,
+            JobStatements statements,
+            SideRenewals aside,
+            FencingListener listener,
+            Lease claim,
             Cancellation cancellation,
             RenewalConnections connections,
             ExecutorService workers) {
         this.mark = ClaimMark.of(jobs, claim.token());
-this.statements = statements;
-this.aside = aside;
-this.listener = listener;
+        this.statements = statements;
+        this.aside = aside;
+        this.listener = listener;
         this.token = claim.token();
         this.lease = claim.length();
         this.cancellation = cancellation;
@@ -255,7 +258,8 @@ this.listener = listener;
     }
 
     private Optional<Acknowledgement> send(Connection connection) throws SQLException {
-        return statements.renewUnlessLocked(connection, token, ClaimRequest.micros(lease), NetworkTimeout.seconds(interval()));
+        return statements.renewUnlessLocked(
+                connection, token, ClaimRequest.micros(lease), NetworkTimeout.seconds(interval()));
     }
 
     <T> T use(Jdbc.Work<T> work) throws SQLException {
@@ -263,8 +267,8 @@ this.listener = listener;
     }
 
     /**
-     * Runs the work on one of the keeper's threads, and waits for the result. On the handler's thread, a transaction-aware
-     * DataSource could return the connection of the handler's own transaction.
+     * Runs the work on one of the keeper's threads, and waits for the result. On the handler's thread, a
+     * transaction-aware DataSource could return the connection of the handler's own transaction.
      */
     private <T> T onWorker(Jdbc.Work<T> work) throws SQLException {
         try {

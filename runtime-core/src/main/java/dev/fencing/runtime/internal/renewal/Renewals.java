@@ -75,7 +75,15 @@ public final class Renewals {
         Cancellation cancellation = new Cancellation(acknowledger.listener(), Thread.currentThread());
         RenewalConnections connections = routes.of(claim);
         Shared shared = databases.computeIfAbsent(connections, this::newShared);
-        Renewal renewal = new Renewal(acknowledger.jobs(), acknowledger.statements(), new SideRenewals(dialect), acknowledger.listener(), claim, cancellation, connections, workers);
+        Renewal renewal = new Renewal(
+                acknowledger.jobs(),
+                acknowledger.statements(),
+                new SideRenewals(dialect),
+                acknowledger.listener(),
+                claim,
+                cancellation,
+                connections,
+                workers);
         LeaseWatch watch = new LeaseWatch(renewal, shared.signals(), acknowledger.listener(), timer, workers, isClosed);
         watch.begin();
         shared.running().add(renewal);
@@ -83,7 +91,9 @@ public final class Renewals {
     }
 
     public void end(Running run) {
-        Objects.requireNonNull(databases.get(run.connections())).running().remove(run.claim().renewal());
+        Objects.requireNonNull(databases.get(run.connections()))
+                .running()
+                .remove(run.claim().renewal());
         run.watch().end();
         ClaimState.of(run.claim().token()).set(ClaimState.Step.ENDED);
         run.claim().cancellation().handlerReturned();
@@ -109,7 +119,10 @@ public final class Renewals {
 
     private Shared newShared(RenewalConnections connections) {
         Sessions sessions = Sessions.of(dialect);
-        return new Shared(new Signals(sessions, workers, isClosed), new ExpiryWatch(takeover, sessions, connections), ConcurrentHashMap.newKeySet());
+        return new Shared(
+                new Signals(sessions, workers, isClosed),
+                new ExpiryWatch(takeover, sessions, connections),
+                ConcurrentHashMap.newKeySet());
     }
 
     /** A tenant's database can be reached only while one of its jobs is running. */
@@ -132,5 +145,4 @@ public final class Renewals {
             return thread;
         };
     }
-
 }

@@ -46,7 +46,7 @@ public record NamedSql(String text, List<String> names) {
             this.sql = sql;
         }
 
-        public NamedSql parse() {
+        NamedSql parse() {
             while (offset < sql.length()) {
                 char c = sql.charAt(offset);
                 switch (c) {

@@ -8,7 +8,13 @@ import dev.fencing.runtime.FencingToken;
  * @param sequenceColumn empty if writes are not numbered
  * @param condition empty for all rows
  */
-public record TargetRows(String table, String epochColumn, String sequenceColumn, boolean isReentrant, String condition, Writers writers) {
+public record TargetRows(
+        String table,
+        String epochColumn,
+        String sequenceColumn,
+        boolean isReentrant,
+        String condition,
+        Writers writers) {
 
     /** Rejects a token whose epoch may not be comparable with the epochs in these rows. */
     public void requireOrderOf(FencingToken token) {

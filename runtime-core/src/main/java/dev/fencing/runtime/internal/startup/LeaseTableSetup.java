@@ -50,12 +50,16 @@ public record LeaseTableSetup(DataSource dataSource) {
             }
             List<String> schemas = schemasWith(connection, table, migrationSchemas);
             if (schemas.size() > 1) {
-                throw new IllegalStateException("The connection's schema has no table " + table + ", and the schemas " + schemas
-                        + " each have one. Choose one, as in fencing.runtime.lease-table=" + schemas.get(0) + "." + table);
+                throw new IllegalStateException("The connection's schema has no table " + table + ", and the schemas "
+                        + schemas + " each have one. Choose one, as in fencing.runtime.lease-table=" + schemas.get(0)
+                        + "." + table);
             }
             String quote = connection.getMetaData().getIdentifierQuoteString();
             boolean foldsToUpper = connection.getMetaData().storesUpperCaseIdentifiers();
-            Optional<String> found = schemas.stream().findFirst().map(schema -> (foldsToUpper ? quote + schema + quote : Identifier.schema(schema, quote)) + "." + table);
+            Optional<String> found = schemas.stream()
+                    .findFirst()
+                    .map(schema ->
+                            (foldsToUpper ? quote + schema + quote : Identifier.schema(schema, quote)) + "." + table);
             found.ifPresent(name -> LOGGER.log(Level.INFO, "Using the lease table " + name + "."));
             return found;
         });
@@ -64,7 +68,9 @@ public record LeaseTableSetup(DataSource dataSource) {
     /** Returns a finding for each kind of write that the database user may not make. No row is changed. */
     public List<StartupFinding> checkWrites(String table) throws SQLException {
         Map<String, String> probes = new TreeMap<>(Map.of(
-                "INSERT", "INSERT INTO " + table + " (id, status, run_at) SELECT id, status, run_at FROM " + table + " WHERE 1 = 0",
+                "INSERT",
+                        "INSERT INTO " + table + " (id, status, run_at) SELECT id, status, run_at FROM " + table
+                                + " WHERE 1 = 0",
                 "UPDATE", "UPDATE " + table + " SET worker = worker WHERE 1 = 0"));
         return OwnWork.inOwnStatement(dataSource, connection -> {
             List<StartupFinding> findings = new ArrayList<>();
@@ -74,7 +80,8 @@ public record LeaseTableSetup(DataSource dataSource) {
                 } catch (SQLException e) {
                     // The other checks report a missing table or column, and a read-only server may become the primary.
                     if (Failures.isDenied(e)) {
-                        findings.add(new StartupFinding.MissingPrivilege(table, privilege, String.valueOf(e.getMessage())));
+                        findings.add(
+                                new StartupFinding.MissingPrivilege(table, privilege, String.valueOf(e.getMessage())));
                     }
                 }
             });
@@ -85,12 +92,15 @@ public record LeaseTableSetup(DataSource dataSource) {
     /** Creates the table from the DDL in the runtime's jar. */
     public void create(String table) throws SQLException {
         OwnWork.inOwnStatement(dataSource, connection -> {
-            for (String statement : shippedDdl(connection).replaceAll("--.*", "").split(";", -1)) {
+            for (String statement :
+                    shippedDdl(connection).replaceAll("--.*", "").split(";", -1)) {
                 if (statement.contains("CREATE TABLE " + SHIPPED_NAME + " ")) {
                     Jdbc.execute(connection, statement.replace(SHIPPED_NAME, "IF NOT EXISTS " + table));
                 } else if (statement.contains(" ON " + SHIPPED_NAME + " ")) {
                     String index = table.substring(table.indexOf('.') + 1) + "_held";
-                    Jdbc.execute(connection, "CREATE INDEX " + index + " ON " + table + statement.substring(statement.indexOf(" (")));
+                    Jdbc.execute(
+                            connection,
+                            "CREATE INDEX " + index + " ON " + table + statement.substring(statement.indexOf(" (")));
                 }
             }
             return true;
@@ -109,21 +119,30 @@ public record LeaseTableSetup(DataSource dataSource) {
     }
 
     /** On MySQL a schema is a database, and any other than the migrations' may belong to another application. */
-    private static List<String> schemasWith(Connection connection, String table, List<String> migrationSchemas) throws SQLException {
+    private static List<String> schemasWith(Connection connection, String table, List<String> migrationSchemas)
+            throws SQLException {
         DatabaseMetaData catalogue = connection.getMetaData();
         boolean hasSchemas = !(Dialect.of(connection) instanceof MariaDb);
-        String stored = catalogue.storesUpperCaseIdentifiers() ? table.toUpperCase(Locale.ROOT) : catalogue.storesLowerCaseIdentifiers() ? table.toLowerCase(Locale.ROOT) : table;
+        String stored = catalogue.storesUpperCaseIdentifiers()
+                ? table.toUpperCase(Locale.ROOT)
+                : catalogue.storesLowerCaseIdentifiers() ? table.toLowerCase(Locale.ROOT) : table;
         List<String> schemas = new ArrayList<>();
         try (ResultSet tables = catalogue.getTables(null, null, stored, null)) {
             while (tables.next()) {
                 // The underscores in the name are wildcards.
                 if (tables.getString("TABLE_NAME").equalsIgnoreCase(table)) {
-                    schemas.add(Objects.requireNonNullElse(tables.getString("TABLE_SCHEM"), tables.getString("TABLE_CAT")));
+                    schemas.add(
+                            Objects.requireNonNullElse(tables.getString("TABLE_SCHEM"), tables.getString("TABLE_CAT")));
                 }
             }
         }
         for (String configured : migrationSchemas) {
-            Optional<String> match = schemas.stream().filter(configured::equals).findFirst().or(() -> schemas.stream().filter(configured::equalsIgnoreCase).findFirst());
+            Optional<String> match = schemas.stream()
+                    .filter(configured::equals)
+                    .findFirst()
+                    .or(() -> schemas.stream()
+                            .filter(configured::equalsIgnoreCase)
+                            .findFirst());
             if (match.isPresent()) {
                 return List.of(match.get());
             }
@@ -137,7 +156,8 @@ public record LeaseTableSetup(DataSource dataSource) {
         if (dialect instanceof MariaDb) {
             name = connection.getMetaData().getDatabaseProductVersion().contains("MariaDB") ? "mariadb" : "mysql";
         }
-        try (InputStream ddl = LeaseTableSetup.class.getResourceAsStream("/dev/fencing/runtime/schema/" + name + ".sql")) {
+        try (InputStream ddl =
+                LeaseTableSetup.class.getResourceAsStream("/dev/fencing/runtime/schema/" + name + ".sql")) {
             return new String(Objects.requireNonNull(ddl).readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -42,11 +42,13 @@ public final class StorageEngines {
      * Returns a finding for each protected table that cannot roll back. A table is protected if it is in
      * {@code listed}, is declared on the class path, or has guards that this database user can see.
      */
-    public static List<StartupFinding> check(Connection connection, String query, List<String> listed) throws SQLException {
+    public static List<StartupFinding> check(Connection connection, String query, List<String> listed)
+            throws SQLException {
         Map<String, Set<String>> protectedBySchema = new TreeMap<>();
         String database = Objects.requireNonNullElse(connection.getCatalog(), "");
         protectedBySchema.put(database, new TreeSet<>(String.CASE_INSENSITIVE_ORDER));
-        List<String> names = new ArrayList<>(listed.stream().map(Identifier::unquoted).toList());
+        List<String> names =
+                new ArrayList<>(listed.stream().map(Identifier::unquoted).toList());
         names.addAll(declared());
         for (String name : names) {
             int dot = name.indexOf('.');

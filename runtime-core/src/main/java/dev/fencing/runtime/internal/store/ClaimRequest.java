@@ -66,8 +66,7 @@ public record ClaimRequest(
 
     /** Returns a copy that scans the queue from its beginning. */
     public ClaimRequest fromBeginning(int newLimit) {
-        return new ClaimRequest(
-                job, newLimit, worker, leaseMicros, Optional.empty(), done, filter, mayTakeOver, name);
+        return new ClaimRequest(job, newLimit, worker, leaseMicros, Optional.empty(), done, filter, mayTakeOver, name);
     }
 
     public ClaimRequest completing(FencingToken token) {
@@ -93,10 +92,12 @@ public record ClaimRequest(
      * assignments. A name, unlike a job, can be claimed again after it has ended.
      */
     public String applyTo(String statement) {
-        String unclaimed = name.map(terms -> terms.unlessDone() ? "IN ({pending}, {failed})" : "IN ({pending}, {done}, {failed})")
+        String unclaimed = name.map(
+                        terms -> terms.unlessDone() ? "IN ({pending}, {failed})" : "IN ({pending}, {done}, {failed})")
                 .orElse("= {pending}");
         // A takeover record is kept for as long as possible, because the old holder may stay paused for several runs.
-        String start = hasInterval() ? "{now}" : "CASE WHEN " + ExpiredClaims.HAS_RECORD + " THEN {run_at} ELSE {now} END";
+        String start =
+                hasInterval() ? "{now}" : "CASE WHEN " + ExpiredClaims.HAS_RECORD + " THEN {run_at} ELSE {now} END";
         return statement
                 .replace("{unclaimed}", unclaimed)
                 .replace("{start}", isNamedLease() ? ", {run_at} = " + start : "");

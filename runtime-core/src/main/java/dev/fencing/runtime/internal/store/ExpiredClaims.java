@@ -76,7 +76,8 @@ public record ExpiredClaims(Dialect dialect, JobSchema jobs) {
 
     /** Returns the job's last claim if the job is due or its lease has expired. */
     public Optional<ClaimMark> claimable(Connection connection, JobId job) throws SQLException {
-        List<Long> epoch = Jdbc.numbers(connection, dialect.withClock(jobs.sql(CLAIMABLE)), dialect.bindable(job.value()));
+        List<Long> epoch =
+                Jdbc.numbers(connection, dialect.withClock(jobs.sql(CLAIMABLE)), dialect.bindable(job.value()));
         if (epoch.isEmpty()) {
             return Optional.empty();
         }
@@ -95,7 +96,8 @@ public record ExpiredClaims(Dialect dialect, JobSchema jobs) {
     public List<ClaimMark> rescue(Connection connection, int limit) throws SQLException {
         List<ClaimMark> rescued = new ArrayList<>();
         for (ClaimMark claim : select(connection, JobFilter.NONE, limit, dialect.tryUpdateLock())) {
-            if (!isRenewedAside(connection, claim) && Jdbc.update(connection, jobs.sql(JobStatements.RELEASE), id(claim), claim.epoch()) == 1) {
+            if (!isRenewedAside(connection, claim)
+                    && Jdbc.update(connection, jobs.sql(JobStatements.RELEASE), id(claim), claim.epoch()) == 1) {
                 rescued.add(claim);
             }
         }

@@ -101,8 +101,8 @@ public final class JobStatements {
         return readState(connection, token, "", 0);
     }
 
-    public Acknowledgement acknowledge(Connection connection, String statement, FencingToken token, Object... leadingValues)
-            throws SQLException {
+    public Acknowledgement acknowledge(
+            Connection connection, String statement, FencingToken token, Object... leadingValues) throws SQLException {
         epochs.requireOwn(token);
         String sql = sql(statement);
         Object[] parameters = parameters(token, leadingValues);

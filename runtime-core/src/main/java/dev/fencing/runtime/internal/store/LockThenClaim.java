@@ -92,7 +92,8 @@ final class LockThenClaim {
                     dialect.bindable(request.job().get().value()));
         }
         Object[] filter = request.filter().parameters(dialect).toArray();
-        List<ClaimedJob> locked = new ArrayList<>(ClaimedJob.query(connection, sql(LOCK_EXPIRED, request.limit()), filter));
+        List<ClaimedJob> locked =
+                new ArrayList<>(ClaimedJob.query(connection, sql(LOCK_EXPIRED, request.limit()), filter));
         int left = request.limit() - locked.size();
         if (left > 0) {
             locked.addAll(ClaimedJob.query(connection, sql(LOCK_DUE, left), filter));

@@ -76,7 +76,8 @@ record MariaDbClaims(Dialect dialect) implements Claims {
         }
     }
 
-    private List<ClaimedJob> claimOne(Connection connection, JobSchema jobs, ClaimRequest request, String claim) throws SQLException {
+    private List<ClaimedJob> claimOne(Connection connection, JobSchema jobs, ClaimRequest request, String claim)
+            throws SQLException {
         JobId job = request.job().orElseThrow();
         String sql = dialect.withClock(jobs.sql(claim));
         try (PreparedStatement statement = connection.prepareStatement(sql, Statement.RETURN_GENERATED_KEYS)) {
@@ -110,5 +111,4 @@ record MariaDbClaims(Dialect dialect) implements Claims {
             return last.getLong(1);
         }
     }
-
 }

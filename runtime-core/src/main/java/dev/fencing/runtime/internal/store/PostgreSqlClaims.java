@@ -196,8 +196,8 @@ record PostgreSqlClaims(Dialect dialect) implements Claims {
                 .replace("{if completed}", request.done().isPresent() ? IF_COMPLETED : "");
         List<Object> parameters = new ArrayList<>();
         request.done()
-                .ifPresent(
-                        done -> parameters.addAll(List.of(dialect.bindable(done.jobId().value()), done.epoch())));
+                .ifPresent(done ->
+                        parameters.addAll(List.of(dialect.bindable(done.jobId().value()), done.epoch())));
         request.scanStart().map(dialect::bindable).ifPresent(parameters::add);
         List<Object> filter = request.filter().parameters(dialect);
         parameters.addAll(filter);
@@ -208,5 +208,4 @@ record PostgreSqlClaims(Dialect dialect) implements Claims {
         String sql = jobs.sql(withNextEpoch(request.filter().applyTo(statement), nextEpoch, free), request.limit());
         return ClaimedJob.query(connection, sql, parameters.toArray());
     }
-
 }

@@ -41,8 +41,8 @@ public record Purge(DataSource dataSource, Dialect dialect, JobSchema jobs) {
     private static final String UNUSED = """
             CONCAT({status}, '') <> {claimed} AND {run_at} <= {later} AND ({lease} IS NULL OR {lease} < {now})""";
 
-    private static final String NEXT = "SELECT {id}, {epoch} FROM {jobs} WHERE %s {id} <> " + FLOOR + " AND "
-            + UNUSED + " ORDER BY {id} LIMIT {limit}";
+    private static final String NEXT = "SELECT {id}, {epoch} FROM {jobs} WHERE %s {id} <> " + FLOOR + " AND " + UNUSED
+            + " ORDER BY {id} LIMIT {limit}";
 
     private static final String LOCK = "SELECT {id}, {epoch} FROM {jobs} WHERE {id} IN (%s) AND {epoch} <= ? AND "
             + UNUSED + " FOR UPDATE SKIP LOCKED";
@@ -50,7 +50,8 @@ public record Purge(DataSource dataSource, Dialect dialect, JobSchema jobs) {
     private static final String CREATE_FLOOR =
             "INSERT INTO {jobs} ({id}, {status}, {run_at}, {epoch}) VALUES (" + FLOOR + ", {done}, {now}, 0)";
 
-    private static final String RAISE_FLOOR = "UPDATE {jobs} SET {epoch} = ? WHERE {id} = " + FLOOR + " AND {epoch} < ?";
+    private static final String RAISE_FLOOR =
+            "UPDATE {jobs} SET {epoch} = ? WHERE {id} = " + FLOOR + " AND {epoch} < ?";
 
     private static final String READ_FLOOR = "SELECT {epoch} FROM {jobs} WHERE {id} = " + FLOOR;
 
@@ -60,7 +61,8 @@ public record Purge(DataSource dataSource, Dialect dialect, JobSchema jobs) {
         long deleted = 0;
         List<ClaimedJob> batch = next(Optional.empty(), before);
         while (!batch.isEmpty()) {
-            long floor = raiseFloor(batch.stream().mapToLong(ClaimedJob::epoch).max().orElseThrow());
+            long floor =
+                    raiseFloor(batch.stream().mapToLong(ClaimedJob::epoch).max().orElseThrow());
             deleted += delete(batch, floor, before);
             batch = next(Optional.of(batch.get(batch.size() - 1).job()), before);
         }
@@ -68,29 +70,42 @@ public record Purge(DataSource dataSource, Dialect dialect, JobSchema jobs) {
     }
 
     private List<ClaimedJob> next(Optional<JobId> after, long before) throws SQLException {
-        return OwnWork.inOwnStatement(dataSource, connection -> after.isEmpty()
- ? ClaimedJob.query(connection, sql(NEXT.formatted("")), before)
- : ClaimedJob.query(connection, sql(NEXT.formatted("{id} > ? AND")), after.get().value(), before));
+        return OwnWork.inOwnStatement(
+                dataSource,
+                connection -> after.isEmpty()
+                        ? ClaimedJob.query(connection, sql(NEXT.formatted("")), before)
+                        : ClaimedJob.query(
+                                connection,
+                                sql(NEXT.formatted("{id} > ? AND")),
+                                after.get().value(),
+                                before));
     }
 
     /** Returns the floor as the table has it afterwards, so that nothing is deleted above it. */
     private long raiseFloor(long epoch) throws SQLException {
-        if (OwnWork.inOwnStatement(dataSource, connection -> !Jdbc.exists(connection, sql(READ_FLOOR))
-                && dialect.insertIfAbsent(connection, sql(CREATE_FLOOR)))) {
+        if (OwnWork.inOwnStatement(
+                dataSource,
+                connection -> !Jdbc.exists(connection, sql(READ_FLOOR))
+                        && dialect.insertIfAbsent(connection, sql(CREATE_FLOOR)))) {
             Deadline delay = Deadline.after(FIRST_FLOOR_DELAY);
             while (!delay.hasPassed()) {
                 LockSupport.parkNanos(delay.remaining().toNanos());
             }
         }
-        return OwnWork.inOwnStatement(dataSource, connection -> NetworkTimeout.within(connection, TIMEOUT_SECONDS, own -> {
-            Jdbc.update(own, sql(RAISE_FLOOR), epoch, epoch);
-            return Jdbc.numbers(own, sql(READ_FLOOR)).stream().findFirst().orElse(-1L);
-        }));
+        return OwnWork.inOwnStatement(
+                dataSource,
+                connection -> NetworkTimeout.within(connection, TIMEOUT_SECONDS, own -> {
+                    Jdbc.update(own, sql(RAISE_FLOOR), epoch, epoch);
+                    return Jdbc.numbers(own, sql(READ_FLOOR)).stream()
+                            .findFirst()
+                            .orElse(-1L);
+                }));
     }
 
     private long delete(List<ClaimedJob> batch, long floor, long before) throws SQLException {
         return OwnWork.inShortTransaction(dataSource, dialect, IDLE_LIMIT, connection -> {
-            Object[] parameters = Stream.concat(ids(batch), Stream.of(floor, before)).toArray();
+            Object[] parameters =
+                    Stream.concat(ids(batch), Stream.of(floor, before)).toArray();
             List<ClaimedJob> locked = ClaimedJob.query(connection, sql(LOCK).formatted(marks(batch)), parameters);
             // One at a time, because MySQL may scan the table for a list, and would then wait for running jobs.
             try (PreparedStatement delete = connection.prepareStatement(sql("DELETE FROM {jobs} WHERE {id} = ?"))) {
@@ -100,7 +115,9 @@ public record Purge(DataSource dataSource, Dialect dialect, JobSchema jobs) {
                 }
                 delete.executeBatch();
             }
-            return locked.stream().filter(row -> !row.job().toString().startsWith(NameRows.RESERVED)).count();
+            return locked.stream()
+                    .filter(row -> !row.job().toString().startsWith(NameRows.RESERVED))
+                    .count();
         });
     }
 

@@ -159,7 +159,9 @@ record MariaDbSessions(Dialect dialect, boolean hasSnapshotIsolation) implements
 
     @Override
     public void signal(Connection connection, List<ClaimMark> claims) throws SQLException {
-        List<String> locks = claims.stream().map(claim -> lock(claim, claimName(claim) + "s")).toList();
+        List<String> locks = claims.stream()
+                .map(claim -> lock(claim, claimName(claim) + "s"))
+                .toList();
         String sql = "DO GET_LOCK(" + String.join(", 0), GET_LOCK(", locks) + ", 0), SLEEP(0.03), RELEASE_LOCK("
                 + String.join("), RELEASE_LOCK(", locks) + ")";
         Resets.orDiscard(connection, () -> Jdbc.execute(connection, sql));

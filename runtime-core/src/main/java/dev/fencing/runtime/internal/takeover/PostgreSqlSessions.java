@@ -156,7 +156,10 @@ final class PostgreSqlSessions implements Sessions {
     @Override
     public void signal(Connection connection, List<ClaimMark> claims) throws SQLException {
         String sql = "SELECT " + "pg_advisory_xact_lock({key}), ".repeat(claims.size()) + "pg_sleep(0.03)";
-        Jdbc.exists(connection, sql(sql, claims.get(0)), claims.stream().map(PostgreSqlSessions::signalKey).toArray());
+        Jdbc.exists(
+                connection,
+                sql(sql, claims.get(0)),
+                claims.stream().map(PostgreSqlSessions::signalKey).toArray());
     }
 
     @Override

@@ -10,10 +10,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Marks, finds and ends the database sessions of a claim. A fenced transaction
- * <em>marks</em> its session by taking advisory locks that name its claim. If its worker is paused, the worker that
- * takes the job over finds the session by those locks and ends it. The default methods suit a database without advisory
- * locks.
+ * Marks, finds and ends the database sessions of a claim. A fenced transaction <em>marks</em> its session by taking
+ * advisory locks that name its claim. If its worker is paused, the worker that takes the job over finds the session by
+ * those locks and ends it. The default methods suit a database without advisory locks.
  */
 public interface Sessions {
 
@@ -74,8 +73,8 @@ public interface Sessions {
     List<Long> blockingSessions(Connection connection, ClaimMark claim) throws SQLException;
 
     /**
-     * Holds an advisory lock for each claim for about 30 ms, to show other workers that this one is not paused. It is one
-     * statement in auto-commit mode, so the locks are released even if the worker is paused meanwhile.
+     * Holds an advisory lock for each claim for about 30 ms, to show other workers that this one is not paused. It is
+     * one statement in auto-commit mode, so the locks are released even if the worker is paused meanwhile.
      */
     default void signal(Connection connection, List<ClaimMark> claims) throws SQLException {}
 

@@ -58,7 +58,8 @@ public final class Takeover {
     private final ExpiredClaims expired;
     private final StaleSessions sessions;
 
-    public Takeover(DataSource dataSource, JobSchema jobs, Dialect dialect, FencingListener listener, boolean endsSessions) {
+    public Takeover(
+            DataSource dataSource, JobSchema jobs, Dialect dialect, FencingListener listener, boolean endsSessions) {
         this.dataSource = dataSource;
         this.jobs = jobs;
         this.dialect = dialect;
@@ -143,13 +144,18 @@ public final class Takeover {
      *
      * @param mayEndAtOnce whether a claim whose row is not locked has had the time to renew its lease
      */
-    public void endExpired(Connections connections, List<ClaimMark> claims, Predicate<ClaimMark> mayEndAtOnce) throws SQLException {
+    public void endExpired(Connections connections, List<ClaimMark> claims, Predicate<ClaimMark> mayEndAtOnce)
+            throws SQLException {
         List<ClaimMark> locked = connections.use(connection -> {
             List<ClaimMark> found = new ArrayList<>();
             for (ClaimMark claim : sessions.unreported(connection, claims)) {
                 if (expired.isBlocked(connection, claim)) {
                     found.add(claim);
-                } else if (mayEndAtOnce.test(claim) && !expired.isRenewedAside(connection, claim) && !Sessions.of(dialect).markedSessions(connection, claim).isEmpty()) {
+                } else if (mayEndAtOnce.test(claim)
+                        && !expired.isRenewedAside(connection, claim)
+                        && !Sessions.of(dialect)
+                                .markedSessions(connection, claim)
+                                .isEmpty()) {
                     endSessions(connection, claim);
                 }
             }
