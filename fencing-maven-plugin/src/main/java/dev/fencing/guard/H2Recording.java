@@ -8,6 +8,13 @@ package dev.fencing.guard;
  */
 final class H2Recording {
 
+    private static final String MERGE = "MERGE INTO %s." + ObservedWrites.TABLE
+            + " t USING (VALUES (CAST(?1 AS INT), CAST(?2 AS INT))) s (lane, writer_hash)"
+            + " ON t.lane = s.lane AND t.table_name = ?3 AND t.operation = ?4 AND t.writer_hash = s.writer_hash"
+            + " WHEN MATCHED THEN UPDATE"
+            + " SET shared = shared OR db_user <> ?5, db_user = ?5, writes = writes + 1, last_utc = ?6"
+            + " WHEN NOT MATCHED THEN INSERT VALUES (s.lane, ?3, ?4, s.writer_hash, ?5, ?7, FALSE, 1, ?6)";
+
     static final String SOURCE =
             """
             import java.sql.*;
@@ -35,12 +42,9 @@ final class H2Recording {
 
                     private void count(Connection session) throws SQLException {
                         try (Statement query = session.createStatement();
-                                ResultSet writer = query.executeQuery("SELECT SESSION_ID(), CURRENT_USER");
-                                PreparedStatement merge = session.prepareStatement("MERGE INTO \\"" + schemaName.replace("\\"", "\\"\\"")
-                                        + "\\".{records} t USING (VALUES (CAST(?1 AS INT), CAST(?2 AS INT))) s (lane, writer_hash)"
-                                        + " ON t.lane = s.lane AND t.table_name = ?3 AND t.operation = ?4 AND t.writer_hash = s.writer_hash"
-                                        + " WHEN MATCHED THEN UPDATE SET shared = shared OR db_user <> ?5, db_user = ?5, writes = writes + 1, last_utc = ?6"
-                                        + " WHEN NOT MATCHED THEN INSERT VALUES (s.lane, ?3, ?4, s.writer_hash, ?5, ?7, FALSE, 1, ?6)")) {
+                                ResultSet writer = query.executeQuery("{writer}");
+                                PreparedStatement merge = session.prepareStatement(
+                                        String.format("{merge}", query.enquoteIdentifier(schemaName, true)))) {
                             writer.next();
                             merge.setInt(1, lane(session, writer.getInt(1)));
                             merge.setInt(2, Math.floorMod(writer.getString(2).hashCode(), {writers}));
@@ -66,7 +70,8 @@ final class H2Recording {
                     }
                 };
             }
-            """.replace("{records}", ObservedWrites.TABLE).replace("{writers}", String.valueOf(ObservedWrites.WRITERS));
+            """.replace("{merge}", MERGE)
+            .replace("{writer}", "SELECT SESSION_ID(), CURRENT_USER").replace("{writers}", String.valueOf(ObservedWrites.WRITERS));
 
     private H2Recording() {}
 
