@@ -19,6 +19,9 @@ final class DeclaredNames {
     private static final Pattern BOOT = Pattern.compile("spring-boot-\\d.*\\.jar");
     private static final Pattern HIBERNATE_7 = Pattern.compile("hibernate-core-(?:[7-9]|\\d\\d)\\..*\\.jar");
 
+    private static final Pattern OWN_STRATEGY = Pattern.compile(
+            "\\b(?:extends|implements)\\s++[\\w.]{0,80}(?:PhysicalNamingStrategy|CamelCaseToUnderscoresNamingStrategy)");
+
     private final CheckConfig config;
     private final Inputs inputs;
 
@@ -49,8 +52,11 @@ final class DeclaredNames {
 
     /** Warns about the tables whose name depends on the project's own naming strategy, and that no SQL confirms. */
     List<String> warnings(Declarations declarations) {
-        return inputs.names().strategies().stream()
-                .filter(strategy -> !Naming.isKnown(strategy))
+        Stream<String> inCode = inputs.sources().stream()
+                .filter(file -> file.text().contains("NamingStrategy")
+                        && OWN_STRATEGY.matcher(file.text()).find())
+                .map(file -> "in " + file.path());
+        return Stream.concat(inputs.names().strategies().stream().filter(strategy -> !Naming.isKnown(strategy)), inCode)
                 .limit(1)
                 .flatMap(
                         strategy -> declarations.names().stream()

@@ -56,6 +56,10 @@ final class DeclaringPlaces {
             if (own || !session.getProjects().contains(module)) {
                 DependencyResolutionResult result = complete ? dependencies(module, modules) : resolve(module);
                 unresolved.addAll(missing(result.getUnresolvedDependencies(), modules));
+                if (!result.getCollectionErrors().isEmpty()) {
+                    // If one POM cannot be read, Maven resolves no jar at all.
+                    unresolved.add("the dependencies of " + module.getArtifactId());
+                }
                 result.getResolvedDependencies().stream()
                         .filter(each -> own || isTransitive(each))
                         .map(Dependency::getArtifact)

@@ -85,6 +85,18 @@ final class RealNamesTest {
     }
 
     @Test
+    void anOwnStrategyGetsAWarningUnlessTheMigrationsConfirmTheName() throws IOException {
+        TemporaryProject project = new TemporaryProject(folder)
+                .withEntity("Wallet", "@Entity")
+                .with("src/main/java/Prefixing.java", "class Prefixing extends PhysicalNamingStrategyStandardImpl {}")
+                .with("~/db/migration/V1__init.sql", "CREATE TABLE t_wallet (id INT);");
+        assertThat(CheckRun.of(project.config()).coverage().notes()).anyMatch(note -> note.contains("Prefixing.java"));
+
+        project.with("~/db/migration/V1__init.sql", "CREATE TABLE wallet (id INT);");
+        assertThat(CheckRun.of(project.config()).coverage().notes()).isEmpty();
+    }
+
+    @Test
     void onlyTheConfiguredDatabaseNeedsTheEpochColumn() throws IOException {
         String create = "CREATE TABLE inventory (id INT);";
         CheckConfig config = new TemporaryProject(folder)
