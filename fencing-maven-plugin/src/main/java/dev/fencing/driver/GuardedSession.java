@@ -1,6 +1,7 @@
 package dev.fencing.driver;
 
 import dev.fencing.driver.Refused.Runner;
+import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.GuardState;
 import dev.fencing.guard.GuardedTable;
 import dev.fencing.guard.ScriptedGuard;
@@ -123,7 +124,7 @@ final class GuardedSession {
                                 Refusal.UNMARKED,
                                 Runner.JAVA,
                                 guard.function().isPresent(),
-                                observes(guard))));
+                                observes(table))));
             }
         }
     }
@@ -150,7 +151,7 @@ final class GuardedSession {
                                 refusal,
                                 runner,
                                 postgreSql,
-                                observes(guard))));
+                                observes(table))));
             });
         }
     }
@@ -165,8 +166,8 @@ final class GuardedSession {
                 .filter(any -> own.stream().allMatch(guard -> guard.disabledBy().isEmpty()));
     }
 
-    private boolean observes(ScriptedGuard guard) {
-        return guards.functionDefinition(guard).orElse(guard.definition()).contains("fencing_observed_write");
+    private boolean observes(GuardedTable table) {
+        return guards.mode(table.name()).equals(Optional.of(GuardMode.OBSERVE));
     }
 
     private static int source(Tokens at) {

@@ -73,7 +73,7 @@ final class RealNamesTest {
     }
 
     @Test
-    void profilesThatDisagreeOnTheSchemaAreAmbiguous() throws IOException {
+    void aPlaceholderIsKeptBecauseADeploymentMayOverrideIt() throws IOException {
         assertThat(new TemporaryProject(folder)
                         .withEntity("Wallet", "@Entity")
                         .with("~/application.properties", "spring.flyway.placeholders.s=dev")
@@ -81,7 +81,9 @@ final class RealNamesTest {
                         .with("~/db/migration/V1__init.sql", "CREATE TABLE ${s}.wallet (id INT);")
                         .resolve("postgresql"))
                 .singleElement()
-                .isInstanceOf(Resolution.Ambiguous.class);
+                .isInstanceOfSatisfying(
+                        Resolution.Found.class,
+                        found -> assertThat(found.name().sql()).isEqualTo("${s}.wallet"));
     }
 
     @Test

@@ -135,6 +135,23 @@ final class RefusedWritesTest {
         assertThat(refused(project)).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"postgresql", "mysql", "h2"})
+    void underObservingGuardsOnlyWhatRunsAgainIsReported(String dialect) throws IOException {
+        TemporaryProject project = new TemporaryProject(folder)
+                .with("~/db/migration/V1__init.sql", SCHEMA)
+                .with(
+                        "~/db/migration/V2__observe.sql",
+                        GuardDialect.named(dialect).asScript(guards(dialect, GuardVersion.OBSERVING)))
+                .with("~/db/migration/V3__once.sql", ALLOW + WRITE)
+                .with("~/db/migration/R__seed.sql", ALLOW + WRITE);
+
+        assertThat(refused(project)).singleElement().satisfies(finding -> {
+            assertThat(finding.path()).endsWith("R__seed.sql");
+            assertThat(finding.message()).endsWith("once they enforce.");
+        });
+    }
+
     @Test
     void reportsAJavaMigration() throws IOException {
         TemporaryProject project = flyway(folder, "postgresql").with("src/main/java/db/migration/V3__Clear.java", """
@@ -302,8 +319,12 @@ final class RefusedWritesTest {
     }
 
     private static String guards(String dialect) {
+        return guards(dialect, GuardVersion.CURRENT);
+    }
+
+    private static String guards(String dialect, GuardVersion version) {
         return GuardedTable.of(TableOptions.parse(TABLES, "")).stream()
-                .map(table -> GuardDialect.named(dialect).install(table, GuardVersion.CURRENT))
+                .map(table -> GuardDialect.named(dialect).install(table, version))
                 .collect(Collectors.joining());
     }
 }

@@ -34,6 +34,8 @@ final class CreatedNames {
     private static final Pattern USE =
             Pattern.compile("(?s)/\\*.*?\\*/|(?:--|#)[^\\n]*+|\\b(?i:USE)\\s++(`[^`]++`|[^\\s;]++)");
 
+    private static final Pattern WITH_PLACEHOLDER = Pattern.compile("(?:[\\w-]*+\\$\\{[\\w.-]++})++[\\w-]*+");
+
     private static final String FLYWAY_DEFAULT = "${flyway:defaultSchema}";
 
     /** A table, and the file that gave it its name. */
@@ -107,22 +109,27 @@ final class CreatedNames {
     private void apply(SchemaChange change, String path, Step migration) {
         Tokens at = change.at();
         if (change instanceof SchemaChange.CreateTable create) {
-            RealName name = written(at, create.table(), false, migration);
+            RealName name = written(at, create.table(), false, migration, path);
             if (tables.stream().noneMatch(table -> isSame(table.name(), name))) {
                 tables.add(new Created(name, path));
             }
         } else if (change instanceof SchemaChange.DropTable drop) {
-            existing(written(at, drop.table(), false, migration)).ifPresent(tables::remove);
+            existing(written(at, drop.table(), false, migration, path)).ifPresent(tables::remove);
         } else if (change instanceof SchemaChange.RenameTable rename) {
-            existing(written(at, rename.from(), false, migration)).ifPresent(old -> {
-                RealName to = written(at, rename.to(), true, migration);
+            existing(written(at, rename.from(), false, migration, path)).ifPresent(old -> {
+                RealName to = written(at, rename.to(), true, migration, path);
                 Optional<Identifier> schema =
                         rename.to().schema().equals(rename.from().schema())
                                 ? old.name().schema()
                                 : rename.to().schema().map(each -> identifier(at, each, last(at, each)));
                 tables.remove(old);
                 tables.add(new Created(
-                        new RealName(dialect, schema, to.table(), old.name().defaultSchema()), path));
+                        new RealName(
+                                dialect,
+                                schema,
+                                to.table(),
+                                schema.equals(old.name().schema()) ? old.name().defaultSchema() : Optional.empty()),
+                        path));
             });
         }
     }
@@ -156,7 +163,7 @@ final class CreatedNames {
     }
 
     /** Returns the spelling of the first or the last mention of a table in a statement. */
-    private RealName written(Tokens at, TableName table, boolean lastMention, Step migration) {
+    private RealName written(Tokens at, TableName table, boolean lastMention, Step migration, String path) {
         int index = lastMention ? last(at, table.name()) : first(at, table.name());
         Optional<Identifier> qualifier = index >= 2 && at.is(index - 1, ".")
                 ? Optional.of(qualifier(at, index - 2))
@@ -176,11 +183,33 @@ final class CreatedNames {
                 .map(each -> generated && dialect.equals("h2")
                         ? new Identifier(each.text().toUpperCase(Locale.ROOT), each.quoted())
                         : each);
+        Optional<Identifier> placeholder = index >= 2 && at.is(index - 1, ".") && !liquibase
+                ? placeholder(at, index - 2, path)
+                        .filter(any -> schema.filter(value -> !RealName.isPlaceholder(value))
+                                .isPresent())
+                : Optional.empty();
+        if (placeholder.or(() -> schema).filter(RealName::isPlaceholder).isPresent()) {
+            return new RealName(
+                    dialect,
+                    placeholder.or(() -> schema),
+                    identifier(at, table.name(), index),
+                    schema.filter(value -> !RealName.isPlaceholder(value)));
+        }
         return new RealName(
                 dialect,
                 schema,
                 identifier(at, table.name(), index),
                 toolSchema.or(() -> settings.applicationSchema().map(each -> new Identifier(each, needsQuotes(each)))));
+    }
+
+    /** Returns a qualifier as the file has it, if that is a placeholder. A deployment may give it another value. */
+    private Optional<Identifier> placeholder(Tokens at, int qualifier, String path) {
+        int from = at.text().sourceOffset(at.get(qualifier).start());
+        int to = at.text().sourceOffset(at.get(qualifier + 1).start());
+        return Optional.ofNullable(settings.originals().get(path))
+                .filter(text -> from < to && to <= text.length())
+                .map(text -> Identifier.parse(text.substring(from, to)))
+                .filter(name -> WITH_PLACEHOLDER.matcher(name.text()).matches());
     }
 
     private boolean needsQuotes(String schema) {

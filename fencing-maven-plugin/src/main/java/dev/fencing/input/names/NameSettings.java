@@ -3,6 +3,7 @@ package dev.fencing.input.names;
 import dev.fencing.input.config.ConfigSources;
 import dev.fencing.input.config.Setting;
 import dev.fencing.input.file.InputLedger;
+import dev.fencing.sql.Chars;
 import dev.fencing.table.Identifier;
 import dev.fencing.table.Naming;
 import java.nio.file.Files;
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
  * @param liquibaseSchema the schema of unqualified names in Liquibase's changes
  * @param applicationSchema the current schema of the application's connections
  * @param unreadable the configuration files that cannot be parsed, each as {@code path:line: reason}
+ * @param originals the text of each file by its path, before placeholders were replaced
  */
 public record NameSettings(
         List<String> strategies,
@@ -38,7 +40,8 @@ public record NameSettings(
         Optional<String> flywaySchema,
         Optional<String> liquibaseSchema,
         Optional<String> applicationSchema,
-        List<String> unreadable) {
+        List<String> unreadable,
+        Map<String, Chars> originals) {
 
     public static final NameSettings NONE = new NameSettings(
             List.of(),
@@ -49,7 +52,8 @@ public record NameSettings(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            List.of());
+            List.of(),
+            Map.of());
 
     /** Hibernate's settings in {@code persistence.xml}, {@code hibernate.cfg.xml} and {@code hibernate.properties}. */
     private static final Pattern HIBERNATE = Pattern.compile(
@@ -86,7 +90,8 @@ public record NameSettings(
                                 .map(CURRENT_SCHEMA::matcher)
                                 .filter(Matcher::find)
                                 .map(url -> url.group(1)))),
-                config.unreadable());
+                config.unreadable(),
+                ledger.texts());
     }
 
     /**

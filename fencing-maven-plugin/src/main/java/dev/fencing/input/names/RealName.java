@@ -9,7 +9,8 @@ import java.util.Optional;
  * The name of a table on one database, in its exact spelling.
  *
  * @param schema the qualifier that a migration must write
- * @param defaultSchema the schema that an unqualified name is in, if the configuration names it
+ * @param defaultSchema the schema that an unqualified name is in, or the value of a placeholder, if the configuration
+ *     names it
  */
 public record RealName(
         String dialect, Optional<Identifier> schema, Identifier table, Optional<Identifier> defaultSchema) {
@@ -19,9 +20,16 @@ public record RealName(
         return new TableName(schema.map(Identifier::text), table.text());
     }
 
-    /** Returns the name for SQL that does not run inside the migration tool, and so lacks its default schema. */
+    /**
+     * Returns the name for SQL that does not run inside the migration tool, and so lacks its default schema and its
+     * placeholders.
+     */
     public RealName qualified() {
-        return new RealName(dialect, schema.or(() -> defaultSchema), table, defaultSchema);
+        return new RealName(
+                dialect,
+                hasPlaceholder() ? defaultSchema.or(() -> schema) : schema.or(() -> defaultSchema),
+                table,
+                defaultSchema);
     }
 
     /** Replaces the schema and the table in a declaration's spelling with their exact case, where that matters. */

@@ -175,9 +175,11 @@ public final class RealNames {
         return name.spelling(Spelling.UNQUOTED).table().orElse(name.table().lowerCase());
     }
 
-    /** Histories may write one name in different ways. */
+    /** Histories may write one name in different ways, and give one placeholder different values. */
     private static String key(Created table) {
-        Optional<String> schema = table.name().qualified().schema().map(Identifier::lowerCase);
+        RealName name =
+                table.name().hasPlaceholder() ? table.name() : table.name().qualified();
+        Optional<String> schema = name.schema().map(Identifier::lowerCase);
         return schema.filter(each -> !USUAL_SCHEMAS.contains(each)).orElse("") + "." + exact(table.name());
     }
 
