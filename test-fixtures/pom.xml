@@ -648,7 +648,7 @@
                                 <configuration>
                                     <executable>${java.home}/bin/java</executable>
                                     <classpathScope>test</classpathScope>
-                                    <commandlineArgs>-classpath %classpath dev.fencing.fixtures.bench.Benchmarks ${bench}</commandlineArgs>
+                                    <commandlineArgs>"-Dfencing.applications=${fencing.applications}" -classpath %classpath dev.fencing.fixtures.bench.Benchmarks ${bench}</commandlineArgs>
                                 </configuration>
                             </execution>
                         </executions>
@@ -658,6 +658,7 @@
             <properties>
                 <!-- The names in docs/benchmarks.md. Without one, the benchmarks that need nothing installed run. -->
                 <bench/>
+                <fencing.applications/>
             </properties>
         </profile>
         <profile>

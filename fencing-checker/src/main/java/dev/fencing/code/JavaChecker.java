@@ -9,6 +9,7 @@ import dev.fencing.code.checks.FileFindings;
 import dev.fencing.code.checks.FileWrites;
 import dev.fencing.code.checks.JobStartCheck;
 import dev.fencing.code.checks.MemberChecker;
+import dev.fencing.code.checks.OrmRules;
 import dev.fencing.code.checks.PathCheck;
 import dev.fencing.code.checks.Suppressions;
 import dev.fencing.code.entity.OrmAnalysis;
@@ -46,6 +47,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks Java source files in the context of their module. */
 public final class JavaChecker {
@@ -125,7 +127,7 @@ public final class JavaChecker {
         this.declaredWrites = new DeclaredWrites(orm, surroundings.statements(), queries);
         this.followsPaths = orm.isNeeded()
                 || module.files().stream().anyMatch(file -> file.text().contains("NonJobWriter"));
-        Paths paths = new Paths(orm, this::writesOf, this::allows);
+        Paths paths = new Paths(orm, new OrmRules(orm), this::writesOf, this::writing, this::allows);
         this.pathCheck = new PathCheck(orm, paths);
         this.jobStarts = new JobStartCheck(orm, paths);
         this.claimEntities = new ClaimEntityCheck(module, declarations);
@@ -204,6 +206,25 @@ public final class JavaChecker {
                 Optional.ofNullable(writes.get(file))
                         .map(each -> each.in(member))
                         .orElse(List.of()));
+    }
+
+    private Stream<Member> writing() {
+
+        return Stream.concat(
+                module.files().stream().flatMap(this::writing),
+                declaredWrites
+                        .compiledCandidates()
+                        .filter(each -> !writesOf(each).isEmpty()));
+    }
+
+    private Stream<Member> writing(SourceFile file) {
+        List<Member> members = orm.graph().members(file);
+        try {
+            return members.stream().filter(each -> !writesOf(each).isEmpty()).toList().stream();
+        } catch (RuntimeException | StackOverflowError e) {
+            // It fails again when this file and its callers are checked, and must not cost the others their check.
+            return members.stream();
+        }
     }
 
     private boolean allows(Member member, FencedTable table) {

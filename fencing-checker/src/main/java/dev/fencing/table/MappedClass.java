@@ -4,6 +4,7 @@ import dev.fencing.sql.SqlText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * An entity defined in an ORM mapping file.
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param readOnly whether the entity is immutable
  * @param update its custom UPDATE statement, if any
  * @param relations its cascading associations
+ * @param properties the names of all its properties, if the file stores only those that it lists
  */
 public record MappedClass(
         String type,
@@ -23,12 +25,25 @@ public record MappedClass(
         Map<String, String> attributes,
         boolean readOnly,
         Optional<SqlText> update,
-        List<MappedRelation> relations) {
+        List<MappedRelation> relations,
+        Optional<Set<String>> properties) {
 
     public MappedClass {
         tables = List.copyOf(tables);
         attributes = Map.copyOf(attributes);
         relations = List.copyOf(relations);
+    }
+
+    /** Creates a mapping that stores every field. */
+    public MappedClass(
+            String type,
+            String name,
+            List<TableName> tables,
+            Map<String, String> attributes,
+            boolean readOnly,
+            Optional<SqlText> update,
+            List<MappedRelation> relations) {
+        this(type, name, tables, attributes, readOnly, update, relations, Optional.empty());
     }
 
     /** Creates a mapping that uses the provider's generated SQL. */

@@ -1,10 +1,11 @@
 package dev.fencing.code.calls;
 
+import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.resolve.CallIndex;
 import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
@@ -21,6 +22,8 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the members of the application, their callees and their callers. Everything is computed on demand. */
@@ -32,7 +35,10 @@ public final class CallGraph {
     private static final int DOMAIN_LENGTH = 3;
 
     private final ProgramIndex module;
-    private final Set<String> roots = new HashSet<>();
+    private final Set<String> roots = new TreeSet<>();
+    private final CompiledCode compiled;
+    private final Map<String, List<Member>> dispatched = new HashMap<>();
+    private final IdentityHashMap<SourceFile, List<Member>> members = new IdentityHashMap<>();
     private final Map<String, Boolean> application = new HashMap<>();
     private final IdentityHashMap<Method, TypedBody> bodies = new IdentityHashMap<>();
     private final Map<String, List<Member>> declared = new HashMap<>();
@@ -45,6 +51,7 @@ public final class CallGraph {
         Entities.of(module)
                 .all()
                 .forEach(entity -> roots.add(root(entity.in().type().qualifiedName())));
+        this.compiled = new CompiledCode(this, roots);
     }
 
     public static CallGraph of(ProgramIndex module) {
@@ -71,15 +78,53 @@ public final class CallGraph {
                                         .isPresent()));
     }
 
+    /** Whether a value of a type may be an object of an entity class. A library's type rules out little. */
+    public boolean mayBe(String type, String entity) {
+        return isApplication(type)
+                ? module.withSupertypes(entity).contains(type)
+                        || module.withSupertypes(type).contains(entity)
+                : !Containers.isValue(type);
+    }
+
+    public CompiledCode compiled() {
+        return compiled;
+    }
+
     public TypedBody body(Member member) {
         return bodies.computeIfAbsent(member.method(), key -> new TypedBody(this, member));
     }
 
     /** Returns the members of a file. Each initializer counts as a constructor. */
     public List<Member> members(SourceFile file) {
-        return module.mentions().members(file).stream()
-                .filter(each -> !isGenerated(each))
-                .toList();
+        return members.computeIfAbsent(
+                file,
+                key -> module.mentions().members(file).stream()
+                        .filter(each -> !isGenerated(each))
+                        .toList());
+    }
+
+    /** Returns the members of all sources. */
+    public Stream<Member> members() {
+        return module.files().stream().flatMap(file -> members(file).stream());
+    }
+
+    /** Returns the members of the sources that may call a method, or create an object of a class, with this name. */
+    public Stream<Member> calling(String name) {
+        return CallIndex.of(module).calling(name).stream().filter(each -> !isGenerated(each));
+    }
+
+    public Stream<Member> calling(Predicate<String> names) {
+        return CallIndex.of(module).calling(names).filter(each -> !isGenerated(each));
+    }
+
+    /** Whether searches of the sources see a member as it is. javac may have added types to its file since. */
+    @SuppressWarnings("ReferenceEquality")
+    public boolean isIndexed(Member member) {
+        return member.isCompiled()
+                ? !compiled.isInOtherRoot(member.className())
+                : module.type(member.className())
+                        .filter(in -> in.file() == member.in().file())
+                        .isPresent();
     }
 
     /** Returns the methods of this name that a type of the application declares itself. */
@@ -93,6 +138,19 @@ public final class CallGraph {
                                         : module.outside().code(type, name).stream())
                                 .map(method -> new Member(in, method)))
                         .toList());
+    }
+
+    /** Returns the methods of this name that a type declares or inherits, nearest first. */
+    List<Member> inherited(String type, String name) {
+        String key = type + "#" + name;
+        List<Member> known = dispatched.get(key);
+        if (known == null) {
+            known = module.withSupertypes(type).stream()
+                    .flatMap(each -> declared(each, name).stream())
+                    .toList();
+            dispatched.put(key, known);
+        }
+        return known;
     }
 
     /** Returns the methods of the application that a method overrides. */
@@ -109,7 +167,7 @@ public final class CallGraph {
     public Stream<Member> compiledImplementations(Member member) {
         return !member.isCompiled() || member.method().body().isPresent()
                 ? Stream.empty()
-                : module.outside().subtypes(member.className(), root(member.className())).stream()
+                : compiled.subtypes(member.className(), member.className()).stream()
                         .flatMap(type -> declared(type, member.method().name()).stream())
                         .filter(each -> each.method().parameters().size()
                                 == member.method().parameters().size());
@@ -117,18 +175,7 @@ public final class CallGraph {
 
     /** Returns the compiled classes that share the root package of a type. This searches the class path. */
     public List<String> compiledBeside(String type) {
-        return module.outside().subtypes(Names.OBJECT, root(type));
-    }
-
-    /** Returns the compiled methods that may call a compiled method. This searches the class path. */
-    public Stream<Member> compiledCallers(Member member) {
-        return module.outside().callers(member.method().name(), root(member.className())).stream()
-                .filter(type -> module.type(type).isEmpty())
-                .flatMap(type -> module.signature(type).stream()
-                        .flatMap(in -> in.type().methods().stream())
-                        .map(Method::name)
-                        .distinct()
-                        .flatMap(name -> declared(type, name).stream()));
+        return compiled.subtypes(Names.OBJECT, type);
     }
 
     /** Returns the known subtypes of a type of the application. */
@@ -148,10 +195,7 @@ public final class CallGraph {
     public List<Site> callers(Member member) {
         String name = member.method().name();
         String word = name.equals(BodySyntax.CONSTRUCTOR) ? member.in().type().name() : name;
-        Stream<Member> candidates =
-                searched.add(word) ? module.mentions().find(word).map(NameIndex.Mention::member) : Stream.empty();
-        for (Member caller :
-                candidates.distinct().filter(each -> !isGenerated(each)).toList()) {
+        for (Member caller : searched.add(word) ? calling(word).toList() : List.<Member>of()) {
             TypedBody body = body(caller);
             body.syntax().calls().stream()
                     .filter(call -> call.name().equals(name))
@@ -190,7 +234,7 @@ public final class CallGraph {
     }
 
     /** Lombok's methods exist only under javac and have no source. Both front ends go by their names instead. */
-    private static boolean isGenerated(Member member) {
+    static boolean isGenerated(Member member) {
         Method method = member.method();
         return member.field().isEmpty()
                 && !member.in()
@@ -209,7 +253,7 @@ public final class CallGraph {
     }
 
     /** Returns {@code com.example} for {@code com.example.shop.Product}, and {@code shop} for {@code shop.web.Form}. */
-    private static String root(String type) {
+    static String root(String type) {
         int first = type.indexOf('.');
         return type.substring(
                 0, Math.max(0, first > DOMAIN_LENGTH ? first : Math.max(first, type.indexOf('.', first + 1))));

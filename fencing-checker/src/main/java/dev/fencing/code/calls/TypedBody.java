@@ -13,6 +13,7 @@ import dev.fencing.code.tree.Facts;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.types.BodyTypes;
 import dev.fencing.code.types.Repositories;
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -107,6 +108,20 @@ public final class TypedBody {
                 : types.property(call, owners.flatMap(type -> Stream.concat(Stream.of(type), graph.subtypes(type))));
     }
 
+    /** Returns the operand that a call such as {@code save(row)} or {@code row.persist()} writes. */
+    public Optional<Expression> savedObject(Expression.Call call) {
+        int position = operations(call).stream()
+                .flatMap(each ->
+                        each instanceof Operation.WritesEntity writes ? Stream.of(writes.entity()) : Stream.empty())
+                .filter(each -> each < call.arguments().size()
+                        && !Names.isTextType(type(call.arguments().get(each)).name()))
+                .findFirst()
+                .orElse(0);
+        return call.arguments().isEmpty()
+                ? operands(call, RECEIVER, false).stream().findFirst()
+                : Optional.of(call.arguments().get(position));
+    }
+
     /** Returns the entity type of a repository. */
     public Optional<StaticType> stored(StaticType repository) {
         return new Repositories(module).entity(repository);
@@ -159,13 +174,15 @@ public final class TypedBody {
     }
 
     private List<Member> nearest(String owner, Expression.Call call) {
-        return module.withSupertypes(owner).stream()
-                .map(type -> graph.declared(type, call.name()).stream()
-                        .filter(each -> accepts(each, call))
-                        .toList())
-                .filter(found -> !found.isEmpty())
-                .findFirst()
-                .orElse(List.of());
+        List<Member> found = new ArrayList<>();
+        for (Member each : graph.inherited(owner, call.name())) {
+            if (!found.isEmpty() && !each.className().equals(found.get(0).className())) {
+                break;
+            } else if (accepts(each, call)) {
+                found.add(each);
+            }
+        }
+        return found;
     }
 
     /** Rules out an overload only if the type of an argument is known not to fit. */

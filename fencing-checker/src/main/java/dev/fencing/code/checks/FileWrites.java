@@ -58,8 +58,8 @@ public final class FileWrites {
                         .map(member -> new Mention(member, innermost(member, span))));
     }
 
-    /** Returns how the member of a write sees it. {@code generic} is whether its table is one of several. */
-    Reach reach(Mention write, FencedTable table, boolean generic) {
+    /** Returns how the member of a write sees it. */
+    Reach reach(Mention write, FencedTable table) {
         Member member = write.member();
         boolean managed = member.method().body().isEmpty()
                 ? orm.isRepository(member.className())
@@ -68,12 +68,7 @@ public final class FileWrites {
                         .chain(write.at())
                         .anyMatch(each ->
                                 each instanceof Expression.Call call && orm.isManaged(graph.body(member), call));
-        return new Reach(
-                table,
-                Reach.Cover.NONE,
-                Pools.of(graph).isOfJob(member, write.at()),
-                managed,
-                generic && member.isGeneric());
+        return new Reach(table, Pools.of(graph).isOfJob(member, write.at()), managed);
     }
 
     /** Adds a write, unless another value of the same string has. */

@@ -61,6 +61,9 @@ public final class JobStartCheck {
                             findings.put(unproxied(member, annotation).in(file)));
             new MergedTransactionsCheck(graph).check(member).ifPresent(problem -> findings.put(problem.in(file)));
             lostUpdates.check(member, findings);
+            if (graph.isIndexed(member) && !starts.mayStart(member)) {
+                continue;
+            }
             TypedBody body = graph.body(member);
             for (Expression.Call call : body.syntax().calls()) {
                 checkProxy(body, call, findings);

@@ -124,21 +124,20 @@ public final class MemberChecker {
 
     /** A fenced transaction throws when the claim is lost, so only an epoch predicate makes a result significant. */
     private boolean isFencedByTransaction(CallSite call, Span at) {
-        return (transactions.covers(at) || orm.reliesOnJob(at))
-                && call.callee()
-                        .filter(Callee::isFencedWrite)
-                        .filter(callee -> {
-                            List<String> named = callee.fencedTables().orElseThrow();
-                            List<FencedTable> tables = named.isEmpty()
-                                    ? declarations.fenced()
-                                    : named.stream()
-                                            .flatMap(name -> declarations.fenced(Names.table(name)).stream())
-                                            .toList();
-                            return tables.stream().noneMatch(FencedTable::hasEpochColumn)
-                                    || (!FencingRuntime.ANSWERS.contains(callee.result())
-                                            && !summaries.mayWrite(callee));
-                        })
-                        .isPresent();
+        return call.callee()
+                .filter(Callee::isFencedWrite)
+                .filter(any -> transactions.covers(at) || orm.reliesOnJob(at))
+                .filter(callee -> {
+                    List<String> named = callee.fencedTables().orElseThrow();
+                    List<FencedTable> tables = named.isEmpty()
+                            ? declarations.fenced()
+                            : named.stream()
+                                    .flatMap(name -> declarations.fenced(Names.table(name)).stream())
+                                    .toList();
+                    return tables.stream().noneMatch(FencedTable::hasEpochColumn)
+                            || (!FencingRuntime.ANSWERS.contains(callee.result()) && !summaries.mayWrite(callee));
+                })
+                .isPresent();
     }
 
     public void check(MethodState body) {

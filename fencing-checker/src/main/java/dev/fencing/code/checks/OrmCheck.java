@@ -3,20 +3,22 @@ package dev.fencing.code.checks;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.OrmRules.Fault;
 import dev.fencing.code.entity.Change;
-import dev.fencing.code.entity.Change.Source;
 import dev.fencing.code.entity.EntityChanges;
 import dev.fencing.code.entity.JobCode;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.entity.Roles;
 import dev.fencing.code.entity.Start;
-import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.models.mapping.Cascade;
+import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.FencedEntities;
 import dev.fencing.code.models.orm.ImplicitWrites;
 import dev.fencing.code.models.orm.RestExports;
+import dev.fencing.code.paths.OpenType;
 import dev.fencing.code.paths.Pools;
 import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.Write;
+import dev.fencing.code.paths.WrittenObjects;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
@@ -32,6 +34,7 @@ import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -46,6 +49,7 @@ final class OrmCheck {
     private final FencedEntities entities;
     private final Roles roles;
     private final OrmRules rules;
+    private final WrittenObjects objects;
     private final FileFindings findings;
     private final FileWrites writes;
 
@@ -53,7 +57,8 @@ final class OrmCheck {
         this.orm = orm;
         this.entities = orm.entities();
         this.roles = new Roles(orm.graph().module());
-        this.rules = new OrmRules(orm, entities, roles);
+        this.rules = new OrmRules(orm);
+        this.objects = new WrittenObjects(orm.graph());
         this.findings = findings;
         this.writes = writes;
     }
@@ -117,18 +122,12 @@ final class OrmCheck {
         Mention at = place.get();
         List<FencedTable> own = entities.fenced(named(use));
         boolean known = ImplicitWrites.table(use).isPresent();
-        boolean accepted = own.stream().allMatch(table -> fault(use, at, table).isEmpty());
-        boolean deletes = use.generated().filter(ManagedEntities::deletes).isPresent();
+        // The rules are applied at the call that tells the entity, where a remedy exists.
+        boolean deferred = !known && rules.leavesToCallers(at, objects.saved(at.member(), at.at(), List.of()));
+        boolean accepted =
+                deferred || own.stream().allMatch(table -> fault(use, at, table).isEmpty());
         if (accepted || !findings.allowances(at.member()).isEmpty()) {
-            saved(use).stream()
-                    .flatMap(entity -> entities.cascaded(entity, deletes).stream())
-                    .distinct()
-                    .forEach(table -> record(
-                            at,
-                            use.at(),
-                            writes.reach(at, table, false),
-                            new Wording("CASCADE", Rule.IndirectWrite, "A cascade or owning collection writes"),
-                            rules.fault(at, table, false)));
+            recordCascades(use, at, known, deferred);
         }
         if (!accepted || own.isEmpty() || (known && own.stream().noneMatch(FencedTable::hasEpochColumn))) {
             return false;
@@ -137,8 +136,52 @@ final class OrmCheck {
                 use.generated().orElseThrow(),
                 known ? Rule.UnfencedWrite : Rule.UnverifiableWrite,
                 known ? "This call writes" : "This call may write");
-        own.forEach(table -> record(at, use.at(), writes.reach(at, table, !known), wording, Optional.empty()));
+        for (FencedTable table : own) {
+            List<Entity> writers = Entities.of(orm.graph().module()).all().stream()
+                    .filter(entity -> entities.fenced(entity.tables()).contains(table))
+                    .toList();
+            Optional<OpenType> open = known || writers.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(objects.saved(at.member(), at.at(), writers).unchecked(deferred));
+            record(at, use.at(), writes.reach(at, table).of(open), wording, Optional.empty());
+        }
         return true;
+    }
+
+    private void recordCascades(SqlUse use, Mention at, boolean known, boolean deferred) {
+        String method = use.generated().orElseThrow();
+        Optional<Expression> object = at.at() instanceof Expression.Call call
+                ? orm.graph().body(at.member()).savedObject(call)
+                : Optional.empty();
+        OrmAnalysis.byTable(saved(use), entity -> entities.cascaded(entity, Cascade.of(method)).stream())
+                .forEach((table, parents) -> {
+                    boolean ofChildren = parents.stream()
+                            .noneMatch(each -> entities.cascaded(each, Cascade.withoutNewChildren(method))
+                                    .contains(table));
+                    if (known
+                            && ofChildren
+                            && object.isPresent()
+                            && parents.stream()
+                                    .noneMatch(each -> orm.children()
+                                            .mayHave(
+                                                    at.member(),
+                                                    object.get(),
+                                                    each.in().type().qualifiedName(),
+                                                    table))) {
+                        return;
+                    }
+                    Optional<OpenType> open = known
+                            ? Optional.empty()
+                            : Optional.of(objects.saved(at.member(), at.at(), parents)
+                                    .ofChildren(ofChildren)
+                                    .unchecked(deferred));
+                    record(
+                            at,
+                            use.at(),
+                            writes.reach(at, table).of(open),
+                            new Wording("CASCADE", Rule.IndirectWrite, "A cascade or owning collection writes"),
+                            deferred ? Optional.empty() : rules.fault(at, table, false));
+                });
     }
 
     /** Rewords the finding for a call or a repository method that was not accepted. */
@@ -166,9 +209,11 @@ final class OrmCheck {
     private void check(Member member, EntityChanges.Site site) {
         Change change = site.origin().change();
         Mention at = new Mention(member, site.at());
-        for (Entity entity : orm.changes().affected(change)) {
-            String name = entity.in().type().name();
-            for (FencedTable table : entities.changed(entity, change.attribute())) {
+        for (Map.Entry<FencedTable, List<Entity>> written :
+                orm.changed(member, site).entrySet()) {
+            FencedTable table = written.getKey();
+            for (Entity entity : written.getValue()) {
+                String name = entity.in().type().name();
                 boolean own = entities.fenced(entity.rows()).contains(table);
                 if (own && !entity.tracked()) {
                     findings.add(
@@ -187,20 +232,14 @@ final class OrmCheck {
                 record(
                         at,
                         site.at().span(),
-                        new Reach(
-                                table,
-                                Reach.Cover.NONE,
-                                true,
-                                true,
-                                member.isGeneric()
-                                        && orm.changes().affected(change).size() > 1),
+                        new Reach(table, true, true).of(objects.changed(member, site, written.getValue())),
                         new Wording(
                                 "DIRTY CHECK",
                                 Rule.UnfencedWrite,
                                 "This changes a managed " + name + ", so dirty checking writes"),
                         epoch
                                 ? Optional.of(new Fault("with an epoch that is set by hand", OrmMessages.KEEP_EPOCH))
-                                : rules.fault(at, table, own && isLocked(site.origin())));
+                                : rules.fault(at, table, own && OrmRules.isLocked(site.origin())));
             }
         }
     }
@@ -251,7 +290,7 @@ final class OrmCheck {
                         || (call.name().startsWith("save")
                                 && saved(use).stream().allMatch(entities::isInsertedWhenNew))
                 : origins.stream()
-                        .allMatch(origin -> isLocked(origin)
+                        .allMatch(origin -> OrmRules.isLocked(origin)
                                 || orm.changes().isLeftToCallers(at.member(), new EntityChanges.Site(call, origin)));
     }
 
@@ -262,7 +301,7 @@ final class OrmCheck {
         return ImplicitWrites.table(use)
                 .map(List::of)
                 .orElseGet(() -> use.among().isEmpty()
-                        ? entities.all().stream()
+                        ? Entities.of(orm.graph().module()).all().stream()
                                 .flatMap(entity -> entity.tables().stream())
                                 .toList()
                         : use.among());
@@ -277,11 +316,7 @@ final class OrmCheck {
                         .toList();
     }
 
-    private static boolean isLocked(Change.Origin origin) {
-        return origin.source() == Source.LOCKED || origin.source() == Source.SAVED;
-    }
-
-    private static String message(String subject, FencedTable table, Fault fault) {
+    static String message(String subject, FencedTable table, Fault fault) {
         return subject + " the fenced table " + table.name() + " " + fault.problem() + ".";
     }
 }

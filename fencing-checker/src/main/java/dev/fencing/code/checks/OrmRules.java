@@ -1,6 +1,8 @@
 package dev.fencing.code.checks;
 
+import dev.fencing.code.entity.Change;
 import dev.fencing.code.entity.Contexts.Context;
+import dev.fencing.code.entity.EntryPoints;
 import dev.fencing.code.entity.JobCode;
 import dev.fencing.code.entity.JobMethods;
 import dev.fencing.code.entity.OrmAnalysis;
@@ -9,9 +11,13 @@ import dev.fencing.code.entity.Roles;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.FencedEntities;
 import dev.fencing.code.models.mapping.FencedEntities.EpochMapping;
+import dev.fencing.code.paths.CallRules;
+import dev.fencing.code.paths.OpenType;
+import dev.fencing.code.paths.Reach;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.state.Permissions;
+import dev.fencing.code.tree.Expression;
 import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.table.FencedTable;
 import java.util.List;
@@ -19,7 +25,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Finds what is wrong with the write of an entity wherever it is called from, and chooses the fix. */
-record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) {
+public record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) implements CallRules {
+    public OrmRules(OrmAnalysis orm) {
+        this(orm, orm.entities(), new Roles(orm.graph().module()));
+    }
 
     record Fault(String problem, String fix) {}
 
@@ -41,6 +50,54 @@ record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) {
             }
         }
         return byJob ? forbidden(write.member(), table) : Optional.empty();
+    }
+
+    /** Whether the callers of a write tell its entity, and nothing about its own method affects the rules. */
+    @Override
+    public boolean leavesToCallers(Mention write, OpenType type) {
+        Member member = write.member();
+        return !type.isUnknown()
+                && EntryPoints.of(orm.graph()).of(member).isEmpty()
+                && roles.nonJobTables(member).isEmpty()
+                && !roles.isJob(member)
+                && orm.graph().annotations(member).stream().noneMatch(each -> each.is("UnfencedWriteAllowed"))
+                && JobCode.of(orm.graph().module())
+                        .at(orm.graph().body(member), write.at())
+                        .isEmpty()
+                && Placements.of(orm.graph()).of(member, write.at()).equals(Set.of(Placements.Placement.INLINE));
+    }
+
+    @Override
+    public boolean rejects(Mention call, Reach reach) {
+        return fault(call, reach).isPresent();
+    }
+
+    /** Applies the rules to a call of generic code that has left them to its callers. */
+    Optional<Fault> fault(Mention call, Reach reach) {
+        FencedTable table = reach.table();
+        if (table.hasEpochColumn()
+                && entities.all().stream()
+                        .noneMatch(entity -> entities.fenced(entity.tables()).contains(table))) {
+            return Optional.of(new Fault(
+                    "with generated SQL, which has no epoch predicate",
+                    "Use an explicit statement with the epoch predicate in a @FencedWrite method."));
+        }
+        Set<Change.Origin> origins = table.hasEpochColumn()
+                        && reach.managed()
+                        && reach.open()
+                                .filter(open -> open.parameter().isPresent()
+                                        && entities.of(open.entities().get(0)).stream()
+                                                .allMatch(each -> entities.fenced(each.rows())
+                                                        .contains(table)))
+                                .isPresent()
+                        && call.at() instanceof Expression.Call each
+                ? orm.changes().saved(orm.graph().body(call.member()), each)
+                : Set.of();
+        return fault(call, table, !origins.isEmpty() && origins.stream().allMatch(OrmRules::isLocked));
+    }
+
+    static boolean isLocked(Change.Origin origin) {
+        return origin.source() == Change.Source.LOCKED || origin.source() == Change.Source.SAVED;
     }
 
     /** Whether the code is in a non-job writer for the table, or in a private method that only such writers call. */

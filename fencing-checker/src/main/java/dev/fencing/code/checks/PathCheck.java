@@ -1,6 +1,7 @@
 package dev.fencing.code.checks;
 
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.checks.OrmRules.Fault;
 import dev.fencing.code.entity.Contexts;
 import dev.fencing.code.entity.Contexts.Context;
 import dev.fencing.code.entity.Links;
@@ -12,6 +13,7 @@ import dev.fencing.code.paths.Reach.Verdict;
 import dev.fencing.code.paths.Step;
 import dev.fencing.code.paths.Write;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.state.Allowance;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.SourceFile;
@@ -37,12 +39,14 @@ public final class PathCheck {
     private final CallGraph graph;
     private final Contexts contexts;
     private final Paths paths;
+    private final OrmRules rules;
     private final PathMessages messages;
 
     public PathCheck(OrmAnalysis orm, Paths paths) {
         this.graph = orm.graph();
         this.contexts = orm.scopes();
         this.paths = paths;
+        this.rules = new OrmRules(orm);
         this.messages = new PathMessages(graph, contexts);
     }
 
@@ -130,8 +134,15 @@ public final class PathCheck {
             return ofStatement.get();
         }
         Rule rule = path.verdict() == Verdict.UNKNOWN ? Rule.UnknownEntryPoint : rule(step);
-        String message = messages.message(path, chain, own.map(Write::subject).orElse("This call writes"));
-        String fix = messages.fix(path, chain);
+        String subject = own.map(Write::subject)
+                .orElse(step.reach().open().isPresent() ? "This call may write" : "This call writes");
+        Optional<Fault> fault = step.next() instanceof Step.Refused refused
+                ? rules.fault(new Mention(step.member(), step.at()), refused.reach())
+                : Optional.empty();
+        String message = fault.map(
+                        each -> OrmCheck.message(subject, step.reach().table(), each))
+                .orElseGet(() -> messages.message(path, chain, subject));
+        String fix = fault.map(Fault::fix).orElseGet(() -> messages.fix(path, chain));
         return ofStatement
                 .map(each -> each.as(rule).withoutEdits().saying(message, fix))
                 .orElseGet(() -> new Problem(
@@ -191,7 +202,9 @@ public final class PathCheck {
     }
 
     private static Rule rule(Step step) {
-        return ownWrite(step).map(Write::rule).orElse(Rule.UnfencedWrite);
+        return ownWrite(step)
+                .map(Write::rule)
+                .orElse(step.reach().open().isPresent() ? Rule.UnverifiableWrite : Rule.UnfencedWrite);
     }
 
     private static Optional<Write> ownWrite(Step step) {

@@ -118,7 +118,7 @@ final class StaleInputCheck {
     private boolean takesLease(Callee callee) {
         return summaries.isJob(callee)
                 || (module.type(callee.owner())
-                                .filter(in -> in.file().text().contains("dev.fencing.runtime"))
+                                .filter(in -> module.mentions().contains(in.file(), "dev.fencing.runtime"))
                                 .isPresent()
                         && summaries.bodies(callee).stream()
                                 .anyMatch(body -> !leased(body).isEmpty()));

@@ -71,7 +71,7 @@ record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, FileWrite
                                 at.member(),
                                 new Write(
                                         at.at(),
-                                        writes.reach(at, table, false).covered(),
+                                        writes.reach(at, table).covered(),
                                         Rule.UnfencedWrite,
                                         subject(use, site),
                                         Optional.empty(),
@@ -85,7 +85,7 @@ record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, FileWrite
                         at.member(),
                         new Write(
                                 at.at(),
-                                writes.reach(at, table, false),
+                                writes.reach(at, table),
                                 alone.map(Finding::rule).orElse(Rule.UnfencedWrite),
                                 subject(use, site),
                                 Optional.of(site),

@@ -8,6 +8,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -15,9 +18,16 @@ import java.util.stream.Stream;
 /** The constant pool and method code of a class file, as in chapter 4 of the JVM specification. */
 final class Bytecode {
 
+    private static final int TEXT = 1;
+    private static final int CLASS = 7;
     private static final int STRING = 8;
-    private static final int METHOD = 10;
+    private static final int FIELD = 9;
+
     private static final int INTERFACE_METHOD = 11;
+    private static final int METHOD_HANDLE = 15;
+    private static final int FIRST_ACCESS = 178;
+    private static final int LAST_ACCESS = 185;
+    private static final Pattern LAMBDA = Pattern.compile("lambda\\$(?!new\\$|static\\$|null\\$)([^$]+)\\$\\d+");
 
     private static final Pattern TYPE = Pattern.compile("\\[*(?:L[^;]+;|[A-Z])");
 
@@ -28,10 +38,13 @@ final class Bytecode {
 
     private final ByteBuffer bytes;
     private final int[] constants;
+    private final int header;
+    private final int body;
     private final String owner;
     private final List<Integer> parents = new ArrayList<>();
     private final List<Integer> bootstraps = new ArrayList<>();
     private final Map<String, List<Code>> methods = new HashMap<>();
+    private boolean isRead;
 
     Bytecode(byte[] content) {
         bytes = ByteBuffer.wrap(content).position(8);
@@ -49,12 +62,23 @@ final class Bytecode {
                     });
             i += tag == 5 || tag == 6 ? 2 : 1;
         }
+        header = bytes.position();
         skip(2);
         owner = className(bytes.getChar());
         parents.add((int) bytes.getChar());
         for (int count = bytes.getChar(); count > 0; count--) {
             parents.add((int) bytes.getChar());
         }
+        body = bytes.position();
+    }
+
+    /** Most classes are only searched for their constants, so the rest is read on first use. */
+    private void readBody() {
+        if (isRead) {
+            return;
+        }
+        isRead = true;
+        bytes.position(body);
         // Fields and methods have the same layout.
         readMembers(owner);
         readMembers(owner);
@@ -81,15 +105,90 @@ final class Bytecode {
 
     /** Returns the methods of this name, without bridge methods. */
     List<Code> methods(String name) {
+        readBody();
         return methods.getOrDefault(name, List.of());
     }
 
-    /** Returns the names of the methods that the class calls or refers to. */
-    Stream<String> calledMethods() {
-        return IntStream.range(1, constants.length)
-                .filter(i -> tag(i) == METHOD || tag(i) == INTERFACE_METHOD)
-                .mapToObj(i -> text(operand(operand(i, 2), 0)))
-                .distinct();
+    String binaryName() {
+        return text(operand(bytes.getChar(header + 2), 0)).replace('/', '.');
+    }
+
+    boolean isInterface() {
+        return (bytes.getChar(header) & 0x200) != 0;
+    }
+
+    /** Returns the binary names of the classes that the code refers to. */
+    Stream<String> namedClasses() {
+        return tagged(CLASS, CLASS).mapToObj(i -> text(operand(i, 0)).replace('/', '.'));
+    }
+
+    /** Whether the constants contain some ASCII text. */
+    boolean contains(String text) {
+        return new String(bytes.array(), 0, header, StandardCharsets.ISO_8859_1).contains(text);
+    }
+
+    /** Returns the strings, names and descriptors that contain an ASCII character. */
+    Stream<String> textsWith(char wanted) {
+        return tagged(TEXT, TEXT).filter(i -> has(i, wanted)).mapToObj(this::text);
+    }
+
+    private boolean has(int text, char wanted) {
+        byte[] content = bytes.array();
+        for (int at = constants[text] + 2, end = at + operand(text, 0); at < end; at++) {
+            if (content[at] == wanted) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the constants for the fields and methods that the class uses. */
+    IntStream members() {
+        return tagged(FIELD, INTERFACE_METHOD);
+    }
+
+    String memberName(int constant) {
+        return text(operand(operand(constant, 2), 0));
+    }
+
+    String memberOwner(int constant) {
+        return className(operand(constant, 0));
+    }
+
+    /**
+     * Returns the names of the methods that may use a field or method, themselves or in a lambda; none if that is not
+     * known. It searches their bytes without decoding the instructions.
+     */
+    Set<String> methodsUsing(int constant) {
+        if (tagged(METHOD_HANDLE, METHOD_HANDLE).anyMatch(i -> operand(i, 1) == constant)) {
+            return Set.of();
+        }
+        readBody();
+        Set<String> names = new TreeSet<>();
+        for (Map.Entry<String, List<Code>> each : methods.entrySet()) {
+            if (each.getValue().stream().anyMatch(code -> mayUse(code.instructions(), constant))) {
+                Matcher lambda = LAMBDA.matcher(each.getKey());
+                if (!lambda.matches() && each.getKey().contains("$")) {
+                    return Set.of();
+                }
+                names.add(lambda.matches() ? lambda.group(1) : each.getKey());
+            }
+        }
+        return names;
+    }
+
+    private static boolean mayUse(ByteBuffer code, int constant) {
+        for (int at = 0; at + 2 < code.limit(); at++) {
+            int opcode = code.get(at) & 0xFF;
+            if (opcode >= FIRST_ACCESS && opcode <= LAST_ACCESS && code.getChar(at + 1) == constant) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private IntStream tagged(int first, int last) {
+        return IntStream.range(1, constants.length).filter(i -> tag(i) >= first && tag(i) <= last);
     }
 
     /** Returns the value of a constant, if it is a string. */
@@ -99,6 +198,7 @@ final class Bytecode {
 
     /** Returns the constant parts of a dynamic call that concatenates strings, with U+0001 for each other part. */
     Optional<String> recipe(int constant) {
+        readBody();
         int bootstrap = bootstraps.get(operand(constant, 0));
         return bytes.getChar(bootstrap + 2) > 0 ? string(bytes.getChar(bootstrap + 4)) : Optional.empty();
     }
@@ -118,6 +218,7 @@ final class Bytecode {
 
     /** Returns the method that implements a dynamic call, if the call creates a lambda or method reference. */
     Optional<Symbol> implementation(int constant) {
+        readBody();
         int bootstrap = bootstraps.get(operand(constant, 0));
         return member(operand(bytes.getChar(bootstrap), 1)).owner().equals("java.lang.invoke.LambdaMetafactory")
                 ? Optional.of(member(operand(bytes.getChar(bootstrap + 6), 1)))
@@ -175,9 +276,7 @@ final class Bytecode {
     }
 
     private String text(int constant) {
-        return StandardCharsets.UTF_8
-                .decode(bytes.slice(constants[constant] + 2, operand(constant, 0)))
-                .toString();
+        return new String(bytes.array(), constants[constant] + 2, operand(constant, 0), StandardCharsets.UTF_8);
     }
 
     /** The slot after a long or double has no constant. */

@@ -2,6 +2,7 @@ package dev.fencing.code.classpath;
 
 import dev.fencing.code.Outside;
 import dev.fencing.code.library.FencingRuntime;
+import dev.fencing.code.resolve.CompiledPackage;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
@@ -41,7 +42,8 @@ public final class ClassPath implements Outside {
     private final Elements elements;
     private final Optional<ModuleElement> module;
     private final Types types;
-    private final CompiledSubtypes subtypes;
+    private final Function<String, List<byte[]>> classesBelow;
+    private final Map<String, CompiledClasses> packages = new HashMap<>();
     private final List<String> entities;
     private final boolean hasClaimStatements;
     private final Predicate<String> mayUseFencing;
@@ -65,7 +67,7 @@ public final class ClassPath implements Outside {
             Predicate<String> mayUseFencing,
             Function<String, Optional<byte[]>> classFiles,
             Function<String, List<byte[]>> classesBelow) {
-        this.subtypes = new CompiledSubtypes(classesBelow);
+        this.classesBelow = classesBelow;
         this.classFiles = classFiles;
         this.elements = elements;
         this.module = module;
@@ -198,13 +200,9 @@ public final class ClassPath implements Outside {
     }
 
     @Override
-    public List<String> subtypes(String type, String rootPackage) {
-        return subtypes.of(type, rootPackage);
-    }
-
-    @Override
-    public List<String> callers(String method, String rootPackage) {
-        return subtypes.callers(method, rootPackage);
+    public Optional<CompiledPackage> classesBelow(String rootPackage) {
+        return Optional.of(
+                packages.computeIfAbsent(rootPackage, key -> new CompiledClasses(classesBelow.apply(key), classFiles)));
     }
 
     @Override

@@ -9,11 +9,21 @@ import java.util.Optional;
  * @param entity the type of the entity that is changed; empty while only a collection or embeddable is known
  * @param attribute the attribute that is changed, if known
  * @param depth where the changed object is, relative to the expression that is being traced
- * @param onlyOrder whether only the order of a list changes
+ * @param kind what changes in the object
  */
-public record Change(String entity, Optional<Attribute> attribute, Depth depth, boolean onlyOrder) {
+public record Change(String entity, Optional<Attribute> attribute, Depth depth, Kind kind) {
 
-    static final Change ANY = new Change("", Optional.empty(), Depth.SELF, false);
+    static final Change ANY = new Change("", Optional.empty(), Depth.SELF, Kind.FIELDS);
+    static final Change CONTENTS = new Change("", Optional.empty(), Depth.SELF, Kind.CONTENTS);
+    static final Change ORDER = new Change("", Optional.empty(), Depth.SELF, Kind.ORDER);
+
+    /** A collection, array or date is no entity itself, so a change to one counts only where an attribute holds it. */
+    public enum Kind {
+        FIELDS,
+        CONTENTS,
+        /** Only the order of a list changes. */
+        ORDER
+    }
 
     /** Each depth includes those before it. */
     public enum Depth {
@@ -39,7 +49,7 @@ public record Change(String entity, Optional<Attribute> attribute, Depth depth, 
     public record Origin(Change change, Source source, int parameter) {}
 
     Change at(Depth other) {
-        return new Change(entity, attribute, other, onlyOrder);
+        return new Change(entity, attribute, other, kind);
     }
 
     Change inElement() {
@@ -47,7 +57,7 @@ public record Change(String entity, Optional<Attribute> attribute, Depth depth, 
     }
 
     Change of(String type) {
-        return new Change(type, attribute, depth, onlyOrder);
+        return new Change(type, attribute, depth, kind);
     }
 
     /**
@@ -55,7 +65,10 @@ public record Change(String entity, Optional<Attribute> attribute, Depth depth, 
      */
     Change in(Attribute holder) {
         return new Change(
-                entity, attribute.filter(Attribute::isCollection).or(() -> Optional.of(holder)), Depth.SELF, false);
+                entity,
+                attribute.filter(Attribute::isCollection).or(() -> Optional.of(holder)),
+                Depth.SELF,
+                Kind.FIELDS);
     }
 
     Origin from(Source source) {

@@ -9,15 +9,17 @@ import dev.fencing.code.entity.Placements.Placement;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.FencedEntities;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.resolve.TypeScope;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Trees;
@@ -72,7 +74,7 @@ public final class EntityChanges {
                 OriginTrace trace = trace(body);
                 body.field(target).ifPresent(field -> trace.followField(target, field, Change.ANY));
                 if (target instanceof Expression.Element element) {
-                    trace.follow(element.array(), Change.ANY);
+                    trace.follow(element.array(), Change.CONTENTS);
                 }
                 trace.origins().forEach(origin -> sites.add(new Site(each, origin)));
             });
@@ -81,6 +83,36 @@ public final class EntityChanges {
                 .calls()
                 .forEach(call -> changedBy(body, call).forEach(origin -> sites.add(new Site(call, origin))));
         return sites;
+    }
+
+    /**
+     * Whether a member leaves a change of a fenced entity to its callers, or gives them a collection that one stores.
+     */
+    boolean concernsCallers(Member member) {
+        Method method = member.method();
+        return summaries.get(member).stream().anyMatch(this::mayBeFenced)
+                || (!method.isVoid()
+                        && mayHaveContents(new TypeScope(graph.module(), member).resolve(method.result()))
+                        && returned(member, Change.CONTENTS.inElement()).stream()
+                                .anyMatch(this::mayBeFenced));
+    }
+
+    private boolean mayBeFenced(Origin origin) {
+        Change change = origin.change();
+        return change.kind() == Change.Kind.FIELDS
+                && (change.entity().isEmpty()
+                        ? change.attribute()
+                                .map(each -> entities.isStored(each.owner()))
+                                .orElse(true)
+                        : !entities.writing(change.entity()).isEmpty());
+    }
+
+    /** Whether a value of a type may be a collection, array or date, which changes without an assignment to a field. */
+    boolean mayHaveContents(StaticType type) {
+        return type.isVariable()
+                || type.isAny()
+                || graph.module().withSupertypes(type.name()).stream()
+                        .anyMatch(each -> Containers.isContainer(each) || Containers.isMutableValue(each));
     }
 
     /** Returns the entities that a change may affect. */
@@ -165,10 +197,7 @@ public final class EntityChanges {
 
     /** Whether a call is one of a library's methods that save or delete entities. */
     public boolean saves(TypedBody body, Expression.Call call) {
-        return body.targets(call).stream().allMatch(Member::isCompiled)
-                && body.operations(call).stream()
-                        .anyMatch(
-                                each -> each instanceof Operation.WritesOwn || each instanceof Operation.WritesEntity);
+        return body.targets(call).stream().allMatch(Member::isCompiled) && SavingCalls.saves(body.operations(call));
     }
 
     /** Whether an argument is saved, by the call or by a method that it reaches. */
@@ -237,6 +266,21 @@ public final class EntityChanges {
                         });
     }
 
+    /** Whether an expression of a type may be, or hold, the changed entity, if that is one of a fenced table. */
+    boolean mayBeChanged(StaticType type, Change change) {
+        StaticType content = type.content();
+        boolean isObject = change.depth() == Change.Depth.SELF
+                || (change.depth() == Change.Depth.ELEMENT
+                        && isMapped(content.name())
+                        && graph.module().withSupertypes(content.name()).stream()
+                                .noneMatch(Containers::isContainer));
+        if (!isObject || content.guessed()) {
+            return true;
+        }
+        List<String> fenced = entities.writing(change.entity());
+        return fenced.isEmpty() || fenced.stream().anyMatch(entity -> graph.mayBe(content.name(), entity));
+    }
+
     boolean mayHoldEntity(String type) {
         return !VALUE_TYPE.matcher(type).matches()
                 && !Containers.isValue(type)
@@ -303,7 +347,7 @@ public final class EntityChanges {
                         && !new Roles(graph.module()).nonJobTables(member).isEmpty());
     }
 
-    private static List<Origin> mappingTargets(Member member) {
+    static List<Origin> mappingTargets(Member member) {
         List<Parameter> parameters = member.method().parameters();
         return IntStream.range(0, parameters.size())
                 .filter(i -> has(parameters.get(i).annotations(), ManagedEntities.MAPPING_TARGET))
@@ -328,7 +372,7 @@ public final class EntityChanges {
             boolean isStatic = body.types().isStatic(call);
             trace.follow(
                     body.operands(call, isStatic ? 0 : TypedBody.RECEIVER, false),
-                    new Change("", Optional.empty(), Change.Depth.SELF, Containers.reorders(call.name())));
+                    Containers.reorders(call.name()) ? Change.ORDER : Change.CONTENTS);
         }
         graph.module().withSupertypes(owner).stream()
                 .flatMap(type -> ManagedEntities.copiesInto(type, call.name()).stream())

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the calls that start a job while a transaction is open, which the runtime refuses. */
 public final class JobStarts {
@@ -38,6 +39,7 @@ public final class JobStarts {
     private final Placements placements;
     private final DeclaredTransactions declared;
     private final StepTransactions steps;
+    private @Nullable Set<Member> starting;
     private final Fixpoint<Member, Start> started = new Fixpoint<>(this::inCallersTransaction);
 
     public JobStarts(CallGraph graph) {
@@ -46,6 +48,25 @@ public final class JobStarts {
         this.placements = Placements.of(graph);
         this.declared = new DeclaredTransactions(graph);
         this.steps = new StepTransactions(graph);
+    }
+
+    /** Whether a member may start a job, itself or through its callees. The search starts at the jobs. */
+    public boolean mayStart(Member member) {
+        if (starting == null) {
+            Links links = Links.of(graph);
+            starting = links.above(Stream.of(
+                            Stream.concat(graph.members(), graph.compiled().annotated().stream())
+                                    .filter(each -> jobs.annotation(each).isPresent())
+                                    .flatMap(job -> Stream.concat(Stream.of(job), links.holding(job))),
+                            graph.calling(ThreadTransactions::mayNeedNoTransaction),
+                            graph.compiled()
+                                    .calling(
+                                            ThreadTransactions::mayNeedNoTransaction,
+                                            ThreadTransactions::needsNoTransaction),
+                            graph.compiled().callersOfOtherRoots().stream())
+                    .flatMap(members -> members));
+        }
+        return starting.contains(member);
     }
 
     /** Returns what opens a transaction around a call in the same member. */

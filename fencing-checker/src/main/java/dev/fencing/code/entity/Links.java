@@ -17,15 +17,19 @@ import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Trees;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The edges along which one member makes another run: calls, events, tasks and the launch of a batch job. The callers
@@ -49,8 +53,9 @@ public final class Links {
     private final List<Member> members;
     private final Map<String, List<Member>> byName;
     private final IdentityHashMap<Method, List<Link>> outgoing = new IdentityHashMap<>();
-    private final Map<Member, List<Link>> fromCompiled = new HashMap<>();
-    private @Nullable Map<Member, List<Link>> incoming;
+    private final Map<String, Map<Member, List<Link>>> byCalledName = new HashMap<>();
+    private final Map<Member, List<Link>> incoming = new HashMap<>();
+    private final TaskHolders holders;
 
     private Links(CallGraph graph) {
         this.graph = graph;
@@ -58,9 +63,8 @@ public final class Links {
         this.placements = Placements.of(graph);
         this.frameworks = FrameworkCalls.of(graph);
         this.batch = new BatchParts(graph);
-        this.members = module.files().stream()
-                .flatMap(file -> graph.members(file).stream())
-                .toList();
+        this.holders = new TaskHolders(graph);
+        this.members = graph.members().toList();
         this.byName = members.stream()
                 .collect(Collectors.groupingBy(each -> each.method().name()));
     }
@@ -79,23 +83,96 @@ public final class Links {
         });
     }
 
-    /** Returns the edges that end in a member, including those from the compiled code of other modules. */
+    /**
+     * Returns the edges that end in a member, including those from the compiled code of other modules. It resolves only
+     * the calls whose names can lead there.
+     */
     public List<Link> to(Member member) {
-        if (incoming == null) {
-            incoming =
-                    members.stream().flatMap(each -> from(each).stream()).collect(Collectors.groupingBy(Link::callee));
-        }
-        List<Link> all = new ArrayList<>(incoming.getOrDefault(member, List.of()));
-        all.addAll(fromCompiled.computeIfAbsent(
+        return incoming.computeIfAbsent(
                 member,
-                key -> Stream.concat(Stream.of(member), graph.overridden(member))
-                        .filter(Member::isCompiled)
-                        .flatMap(graph::compiledCallers)
-                        .distinct()
-                        .flatMap(caller -> from(caller).stream())
-                        .filter(link -> link.callee().equals(member))
-                        .toList()));
-        return all;
+                key -> Stream.of(byName(member), ofTask(member), fromCompiled(member))
+                        .flatMap(links -> links)
+                        .toList());
+    }
+
+    /** Returns some members, and all from which edges lead to them. */
+    public Set<Member> above(Stream<Member> members) {
+        return above(members, member -> true);
+    }
+
+    /** The same, but goes no further than a member that does not pass a test. */
+    Set<Member> above(Stream<Member> members, Predicate<Member> continues) {
+        Set<Member> found = new HashSet<>();
+        Deque<Member> pending = members.filter(found::add).collect(Collectors.toCollection(ArrayDeque::new));
+        while (!pending.isEmpty()) {
+            Member next = pending.pop();
+            if (continues.test(next)) {
+                to(next).stream().map(Link::caller).filter(found::add).forEach(pending::add);
+            }
+        }
+        return found;
+    }
+
+    /** Returns the members of the sources that may hand the object of a method to a library, which then calls it. */
+    public Stream<Member> holding(Member member) {
+        return overridesLibrary(member) && !member.isCompiled()
+                ? holders.of(member.className()).stream()
+                : Stream.empty();
+    }
+
+    private Stream<Link> byName(Member member) {
+        String name = member.method().name();
+        List<String> names = new ArrayList<>(
+                name.equals(BodySyntax.CONSTRUCTOR)
+                        ? List.of(member.in().type().name(), "this", "super")
+                        : List.of(name));
+        SqlProviders.of(module)
+                .usersOf(member.in(), member.method())
+                .forEach(mapper -> names.add(mapper.method().name()));
+        if (frameworks.isListener(member)) {
+            names.addAll(ThreadTransactions.eventMethods());
+        }
+        if (batch.isPart(member)) {
+            names.addAll(BatchSteps.launchMethods());
+        }
+        return names.stream()
+                .distinct()
+                .flatMap(each ->
+                        byCalledName.computeIfAbsent(each, this::ofCalls).getOrDefault(member, List.of()).stream());
+    }
+
+    private Map<Member, List<Link>> ofCalls(String name) {
+        return graph.calling(name)
+                .map(graph::body)
+                .flatMap(body -> body.syntax().calls().stream()
+                        .filter(call -> name.equals(
+                                call.name().equals(BodySyntax.CONSTRUCTOR)
+                                        ? Names.simple(Trees.nameOf(body.receiver(call)))
+                                        : call.name()))
+                        .flatMap(call -> called(body, call)))
+                .collect(Collectors.groupingBy(Link::callee));
+    }
+
+    private Stream<Link> ofTask(Member member) {
+        return holding(member)
+                .map(graph::body)
+                .flatMap(body -> body.syntax().calls().stream().flatMap(call -> tasks(body, call)))
+                .filter(link -> link.callee().equals(member));
+    }
+
+    private Stream<Link> fromCompiled(Member member) {
+        String name = member.method().name();
+        return Stream.concat(Stream.of(member), graph.overridden(member))
+                .filter(Member::isCompiled)
+                .flatMap(each -> graph.compiled().users(each.className(), name))
+                .distinct()
+                .map(graph::body)
+                .flatMap(body -> body.syntax().calls().stream()
+                        .filter(call -> call.name().equals(name)
+                                || (name.equals(BodySyntax.CONSTRUCTOR)
+                                        && Set.of("this", "super").contains(call.name())))
+                        .flatMap(call -> called(body, call)))
+                .filter(link -> link.callee().equals(member));
     }
 
     /** Whether a method is that of a task or function, such as {@code Runnable.run}. */

@@ -87,11 +87,12 @@ final class OriginTrace {
         if (change.entity().isEmpty()) {
             boolean stored = isEntity
                     ? entities.of(attribute.owner()).stream()
-                            .anyMatch(each -> !entities.changed(
-                                            each, change.in(attribute).attribute())
-                                    .isEmpty())
+                            .anyMatch(each -> entities.maps(each, attribute)
+                                    && !entities.changed(
+                                                    each, change.in(attribute).attribute())
+                                            .isEmpty())
                     : entities.isPart(attribute.owner());
-            if (stored && attribute.isPersistent() && (!change.onlyOrder() || attribute.isOrdered())) {
+            if (stored && attribute.isPersistent() && (change.kind() != Change.Kind.ORDER || attribute.isOrdered())) {
                 follow(holders, change.in(attribute).of(isEntity ? attribute.owner() : ""));
             }
         } else if (isEntity || entities.isEmbeddable(attribute.owner())) {
@@ -111,8 +112,10 @@ final class OriginTrace {
             if (change.entity().isEmpty()) {
                 boolean found = !body.type(step.value()).isContainer()
                         && !entities.of(type).isEmpty();
-                visit(step.value(), found ? change.of(type) : change);
-            } else if (analysis.mayHoldEntity(type)
+                if (!found || change.kind() == Change.Kind.FIELDS) {
+                    visit(step.value(), found ? change.of(type) : change);
+                }
+            } else if ((analysis.mayHoldEntity(type) && analysis.mayBeChanged(body.type(step.value()), change))
                     || body.type(step.value()).arguments().size() > 1) {
                 boolean narrower = change.depth() != Depth.REACHABLE
                         && module.withSupertypes(type).contains(change.entity());
@@ -215,7 +218,8 @@ final class OriginTrace {
                         ? Containers.mutates(call.name())
                         : change.depth() == Depth.REACHABLE) {
                     // Only an entity is changed while it is the key of a map.
-                    follow(change.entity().isEmpty() ? lastArgument(call) : storable(call), change);
+                    List<Expression> added = change.entity().isEmpty() ? lastArgument(call) : storable(call);
+                    follow(call.name().endsWith("All") ? copied(added, change) : added, change);
                 }
             }
             operand = parent.get();
@@ -235,8 +239,17 @@ final class OriginTrace {
 
     private void created(Expression value, List<Expression> parts, Change change) {
         if (includesContents(value, change)) {
-            follow(parts, change);
+            follow(Containers.copiesElements(body.type(value).name()) ? copied(parts, change) : parts, change);
         }
+    }
+
+    /** Changing a copy of a collection of entities does not change the original. */
+    private List<Expression> copied(List<Expression> originals, Change change) {
+        return originals.stream()
+                .filter(each -> change.kind() == Change.Kind.FIELDS
+                        || !body.type(each).isContainer()
+                        || entities.of(body.type(each).element().name()).isEmpty())
+                .toList();
     }
 
     private void call(Expression.Call call, Change change) {
@@ -288,7 +301,11 @@ final class OriginTrace {
             follow(Containers.hasFallback(call.name()) ? lastArgument(call) : List.of(), change);
         } else if (change.depth() != Depth.SELF || Containers.returnsView(call.name())) {
             Callbacks.Flow flow = Callbacks.flow(call.name());
-            follow(flow == Callbacks.Flow.MAP ? List.of() : receiver, change);
+            follow(
+                    flow == Callbacks.Flow.MAP
+                            ? List.of()
+                            : Containers.returnsView(call.name()) ? receiver : copied(receiver, change),
+                    change);
             follow(flow == Callbacks.Flow.FILTER || flow == Callbacks.Flow.PEEK ? List.of() : call.arguments(), change);
         }
     }

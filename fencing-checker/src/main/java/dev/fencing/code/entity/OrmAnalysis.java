@@ -4,6 +4,7 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.models.mapping.Cascade;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.FencedEntities;
@@ -13,10 +14,15 @@ import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The analyses of one module that concern entities, and the contexts in which its code runs. */
 public final class OrmAnalysis {
@@ -26,7 +32,9 @@ public final class OrmAnalysis {
     private final FencedEntities entities;
     private final Contexts scopes;
     private final EntityChanges changes;
+    private final NewChildren children;
     private final boolean hasEntities;
+    private @Nullable Set<Member> users;
 
     public OrmAnalysis(ProgramIndex module, Declarations declarations) {
         this(module, declarations, Set.of());
@@ -39,6 +47,7 @@ public final class OrmAnalysis {
         this.entities = new FencedEntities(module, declarations);
         this.scopes = new Contexts(graph, otherFiles);
         this.changes = new EntityChanges(graph, entities, scopes);
+        this.children = new NewChildren(graph, entities, changes);
         this.hasEntities = entities.all().stream()
                 .anyMatch(entity -> !entities.fenced(entity.tables()).isEmpty()
                         || !entities.changed(entity, Optional.empty()).isEmpty());
@@ -73,44 +82,79 @@ public final class OrmAnalysis {
         return scopes;
     }
 
+    public NewChildren children() {
+        return children;
+    }
+
     public EntityChanges changes() {
         return changes;
     }
 
+    /** Returns the members, of the sources or compiled, that may change a fenced entity. */
+    public Set<Member> users() {
+        if (users == null) {
+            boolean hasEpoch = entities.all().stream()
+                    .flatMap(entity -> entities.fenced(entity.rows()).stream())
+                    .anyMatch(FencedTable::hasEpochColumn);
+            users = hasEntities ? new EntityUsers(graph, entities, changes).find(hasEpoch) : Set.of();
+        }
+        return users;
+    }
+
     /** Returns the changes to fenced tables for which a member is responsible, rather than its callers. */
     public List<EntityChanges.Site> changesIn(Member member) {
-        return !hasEntities
+        return !hasEntities || (graph.isIndexed(member) && !users().contains(member))
                 ? List.of()
                 : changes.in(member).stream()
-                        .filter(site -> tables(site).findAny().isPresent() && !changes.isLeftToCallers(member, site))
+                        .filter(site -> !changed(member, site).isEmpty() && !changes.isLeftToCallers(member, site))
                         .toList();
     }
 
-    /** Returns the fenced tables that a change may write. */
-    public Stream<FencedTable> tables(EntityChanges.Site site) {
+    /** Returns the fenced tables that a change may write, each with the entities for which it does. */
+    public Map<FencedTable, List<Entity>> changed(Member member, EntityChanges.Site site) {
         Change change = site.origin().change();
-        return changes.affected(change).stream()
-                .flatMap(entity -> entities.changed(entity, change.attribute()).stream());
+        return byTable(
+                changes.affected(change),
+                entity -> entities.changed(entity, change.attribute(), () -> children.mayAdd(member, site)).stream());
     }
 
-    /** Returns the fenced tables that a call of {@code save()} or a similar method may write. */
-    public Stream<FencedTable> saved(TypedBody body, Expression.Call call) {
+    /**
+     * Returns the fenced tables that a call such as {@code save()} may write, each with the entities for which it does.
+     */
+    public Map<FencedTable, List<Entity>> saved(TypedBody body, Expression.Call call) {
         if (!changes.saves(body, call)) {
-            return Stream.empty();
+            return Map.of();
         }
-        String type = body.stored(body.type(body.receiver(call)))
+        String type = savedType(body, call);
+        List<Entity> candidates = entities.of(type).isEmpty()
+                ? Entities.of(graph.module()).ofRows(type).map(List::of).orElseGet(entities::all)
+                : entities.of(type);
+        return byTable(
+                candidates,
+                entity -> Stream.concat(
+                        entities.fenced(entity.tables()).stream(),
+                        entities.cascaded(entity, Cascade.of(call.name())).stream()));
+    }
+
+    /** Returns the declared type of what a call such as {@code save()} writes. */
+    public String savedType(TypedBody body, Expression.Call call) {
+        return body.stored(body.type(body.receiver(call)))
                 .or(() -> call.arguments().stream()
                         .map(each -> body.type(each).content())
                         .findFirst())
                 .orElse(StaticType.ANY)
                 .name();
-        List<Entity> candidates = entities.of(type).isEmpty()
-                ? Entities.of(graph.module()).ofRows(type).map(List::of).orElseGet(entities::all)
-                : entities.of(type);
-        return candidates.stream()
-                .flatMap(entity -> Stream.concat(
-                        entities.fenced(entity.tables()).stream(),
-                        entities.cascaded(entity, ManagedEntities.deletes(call.name())).stream()));
+    }
+
+    /** Groups entities by the tables that they write. */
+    public static Map<FencedTable, List<Entity>> byTable(
+            List<Entity> entities, Function<Entity, Stream<FencedTable>> written) {
+        Map<FencedTable, List<Entity>> writers = new LinkedHashMap<>();
+        entities.forEach(entity -> written.apply(entity)
+                .distinct()
+                .forEach(table ->
+                        writers.computeIfAbsent(table, key -> new ArrayList<>()).add(entity)));
+        return writers;
     }
 
     /** Whether a call is made on a Spring Data repository or an entity manager, whose transactions Spring manages. */

@@ -1,5 +1,6 @@
 package dev.fencing.code.library;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -33,6 +34,11 @@ public final class BatchSteps {
 
     public static boolean launches(String type, String method) {
         return (type.endsWith("JobLauncher") || type.endsWith("JobOperator")) && LAUNCHES.contains(method);
+    }
+
+    /** Returns the names of the methods that launch a job. */
+    public static List<String> launchMethods() {
+        return LAUNCHES.stream().sorted().toList();
     }
 
     /** Whether a step calls this method of a type. */

@@ -1,6 +1,8 @@
 package dev.fencing.code.library;
 
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -29,6 +31,9 @@ public final class Containers {
                     + "|(?:java\\.(?:lang|util)\\.)?(?:String|Boolean|Short|Integer|Long|Float|Double|Math|UUID|Date|Locale|Currency)"
                     + "|BigDecimal|BigInteger|Clock|Instant|Duration|(?:Local|Offset|Zoned)(?:Date|Time|DateTime)");
 
+    /** The type of every expression is tested, and the patterns are slow. */
+    private static final Map<String, Boolean> KNOWN = new ConcurrentHashMap<>();
+
     private Containers() {}
 
     /** Whether a type is a number, time, string or the like, which neither holds nor returns other objects. */
@@ -38,13 +43,21 @@ public final class Containers {
 
     public static boolean isContainer(String type) {
         return type.endsWith("[]")
-                || isSynchronous(type)
-                || DEFERRED.matcher(type).matches();
+                || (!type.isEmpty()
+                        && KNOWN.computeIfAbsent(
+                                type,
+                                key -> isSynchronous(key)
+                                        || DEFERRED.matcher(key).matches()));
     }
 
     /** Whether the methods of the type run their callbacks on the calling thread, unless a stream is parallel. */
     public static boolean isSynchronous(String type) {
         return SYNCHRONOUS.matcher(type).matches();
+    }
+
+    /** Whether the constructor of a type takes the elements of a collection, rather than keeping the collection. */
+    public static boolean copiesElements(String type) {
+        return isContainer(type) && Stream.of("List", "Set", "Map", "Deque").anyMatch(type::endsWith);
     }
 
     public static boolean returnsElement(String method, int arguments) {

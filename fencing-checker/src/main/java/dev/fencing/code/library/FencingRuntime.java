@@ -49,7 +49,7 @@ public final class FencingRuntime {
     private static final String BOUND = "dev.fencing.runtime.BoundStatement";
     private static final String BATCH = "dev.fencing.runtime.FencedBatch";
 
-    private static final String TRANSACTIONS = "dev.fencing.runtime.spring.FencedTransactions";
+    static final String TRANSACTIONS = "dev.fencing.runtime.spring.FencedTransactions";
 
     static final Library LIBRARY = Library.named("Fencing")
             .types(STATEMENT)

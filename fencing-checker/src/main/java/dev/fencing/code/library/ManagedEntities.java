@@ -53,6 +53,11 @@ public final class ManagedEntities {
         return CONVERTERS.contains(type);
     }
 
+    /** Returns the qualified names of the methods that set properties by reflection. */
+    public static Set<String> copiers() {
+        return COPIERS.keySet();
+    }
+
     /** Returns the argument whose properties the method sets by reflection. */
     public static Optional<Integer> copiesInto(String type, String method) {
         return Optional.ofNullable(COPIERS.get(type + "." + method));

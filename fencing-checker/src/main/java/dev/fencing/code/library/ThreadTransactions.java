@@ -3,6 +3,7 @@ package dev.fencing.code.library;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Which calls open, join or leave a fenced Spring transaction. Annotations are given by their simple names. */
 public final class ThreadTransactions {
@@ -95,6 +96,18 @@ public final class ThreadTransactions {
 
     public static boolean publishesEvent(String method) {
         return method.equals(PUBLISH_EVENT);
+    }
+
+    /** Returns the names of the methods that publish an event, at once or when an aggregate is saved. */
+    public static List<String> eventMethods() {
+        return Stream.concat(Stream.of(PUBLISH_EVENT), DEFERRED_EVENTS.stream().sorted())
+                .toList();
+    }
+
+    /** Whether {@link #needsNoTransaction} holds for a method of this name in some type. */
+    public static boolean mayNeedNoTransaction(String method) {
+        return needsNoTransaction(FencingRuntime.JOBS, method)
+                || needsNoTransaction(FencingRuntime.TRANSACTIONS, method);
     }
 
     /** Whether source code may deliver events on other threads. */

@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,10 +22,13 @@ final class CompiledCallees {
 
     private final CallGraph graph;
     private final Roles roles;
+    private final Predicate<Member> mayReach;
     private final boolean followsAll;
     private @Nullable Set<Member> belowJobCode;
 
-    CompiledCallees(OrmAnalysis orm) {
+    /** {@code mayReach} is whether a write may be reached from a member. */
+    CompiledCallees(OrmAnalysis orm, Predicate<Member> mayReach) {
+        this.mayReach = mayReach;
         this.graph = orm.graph();
         this.roles = new Roles(graph.module());
         this.followsAll = orm.hasTransactionFence();
@@ -50,8 +54,8 @@ final class CompiledCallees {
         Links links = Links.of(graph);
         JobCode code = JobCode.of(graph.module());
         Deque<Link> pending = new ArrayDeque<>();
-        graph.module().files().stream()
-                .flatMap(file -> graph.members(file).stream())
+        graph.members()
+                .filter(mayReach)
                 .flatMap(member -> links.from(member).stream())
                 .filter(link -> code.of(link.caller()).isPresent()
                         || code.at(graph.body(link.caller()), link.call()).isPresent())
@@ -59,7 +63,7 @@ final class CompiledCallees {
         Set<Member> found = new HashSet<>();
         while (!pending.isEmpty()) {
             Member callee = pending.pop().callee();
-            if (found.add(callee) && !callee.isCompiled()) {
+            if (mayReach.test(callee) && found.add(callee) && !callee.isCompiled()) {
                 pending.addAll(links.from(callee));
             }
         }

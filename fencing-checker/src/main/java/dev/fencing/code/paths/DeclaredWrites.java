@@ -1,17 +1,19 @@
 package dev.fencing.code.paths;
 
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.CompiledCode;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.entity.EntityChanges;
 import dev.fencing.code.entity.JobCode;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.entity.Roles;
+import dev.fencing.code.entity.SavingCalls;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.QueryResults;
 import dev.fencing.code.library.SqlAnnotations;
 import dev.fencing.code.library.Transactions;
 import dev.fencing.code.models.orm.EntityQueries;
-import dev.fencing.code.paths.Reach.Cover;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.StaticType;
@@ -28,6 +30,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -37,6 +41,8 @@ import java.util.stream.Stream;
  * @param statements the tables that each statement of a mapper file writes without a claim check, by the statement's id
  */
 public record DeclaredWrites(OrmAnalysis orm, Map<String, List<TableName>> statements, EntityQueries queries) {
+
+    private record StatementRunners(Set<Member> members) {}
 
     /** Returns all writes of a member, given those that its evaluation has found. */
     public List<Write> in(Member member, List<Write> evaluated) {
@@ -51,6 +57,33 @@ public record DeclaredWrites(OrmAnalysis orm, Map<String, List<TableName>> state
                     .forEach(table -> all.add(write(whole(member), table, orm.isRepository(member.className()))));
         }
         return all;
+    }
+
+    /** Returns the compiled methods for which {@link #in} may find a write, by the constants of their classes. */
+    public Stream<Member> compiledCandidates() {
+        CompiledCode compiled = orm.graph().compiled();
+        List<String> names = Stream.concat(
+                        orm.declarations().fenced().stream(), queries.declarations().fenced().stream())
+                .map(table -> table.name().name().toLowerCase(Locale.ROOT))
+                .toList();
+        return Stream.of(
+                        compiled.annotated().stream(),
+                        orm.users().stream().filter(Member::isCompiled),
+                        SavingCalls.inCompiledCode(orm.graph()),
+                        compiled.ofRepositories(),
+                        compiled.withString(text -> mayWrite(text.toLowerCase(Locale.ROOT), names)),
+                        statements.keySet().stream()
+                                .flatMap(id -> orm.graph().declared(Names.parent(id), Names.simple(id)).stream())
+                                .filter(Member::isCompiled),
+                        compiled.calling(
+                                name -> !statements.isEmpty() && LibraryTypes.runsMappedStatement("SqlSession", name),
+                                LibraryTypes::runsMappedStatement))
+                .flatMap(members -> members)
+                .distinct();
+    }
+
+    private static boolean mayWrite(String text, List<String> tables) {
+        return tables.stream().anyMatch(text::contains) && SqlShapes.mayContainWrite(text);
     }
 
     private List<Write> ofMapperFiles(Member member) {
@@ -71,6 +104,9 @@ public record DeclaredWrites(OrmAnalysis orm, Map<String, List<TableName>> state
             found.add(new Write(
                     write.at(), write.reach(), write.rule(), write.subject(), Optional.of(site), Optional.empty()));
         }
+        if (!member.isCompiled() && !mayRunStatement(member)) {
+            return found;
+        }
         TypedBody body = orm.graph().body(member);
         for (Expression.Call call : body.syntax().calls()) {
             if (!call.arguments().isEmpty() && LibraryTypes.runsMappedStatement(body.owner(call), call.name())) {
@@ -87,18 +123,42 @@ public record DeclaredWrites(OrmAnalysis orm, Map<String, List<TableName>> state
         return found;
     }
 
+    private boolean mayRunStatement(Member member) {
+        return orm.graph()
+                .module()
+                .shared(
+                        StatementRunners.class,
+                        "",
+                        () -> new StatementRunners(orm.graph()
+                                .calling(name -> LibraryTypes.runsMappedStatement("SqlSession", name))
+                                .collect(Collectors.toSet())))
+                .members()
+                .contains(member);
+    }
+
     private List<Write> ofBytecode(Member member) {
         TypedBody body = orm.graph().body(member);
         List<Write> found = new ArrayList<>();
         // Bytecode does not show that the field of an entity's builder holds a new object.
         boolean inEntity = !orm.entities().of(Names.parent(member.className())).isEmpty();
-        orm.changesIn(member).stream()
-                .filter(any -> !inEntity)
-                .forEach(site -> orm.tables(site).forEach(table -> found.add(write(site.at(), table, true))));
+        // Bytecode often loses a type that the source had, so a write of an unknown class counts as a plain one.
+        WrittenObjects objects = new WrittenObjects(orm.graph());
+        for (EntityChanges.Site site : inEntity ? List.<EntityChanges.Site>of() : orm.changesIn(member)) {
+            orm.changed(member, site)
+                    .forEach((table, writers) -> found.add(new Write(
+                            site.at(),
+                            new Reach(table, true, true)
+                                    .of(objects.changed(member, site, writers).filter(open -> !open.isUnknown())))));
+        }
         for (Expression.Call call : body.syntax().calls()) {
             orm.saved(body, call)
-                    .forEach(table ->
-                            found.add(new Write(call, new Reach(table, Cover.NONE, true, true, member.isGeneric()))));
+                    .forEach((table, writers) -> found.add(new Write(
+                            call,
+                            new Reach(table, true, true)
+                                    .of(Optional.of(objects.saved(member, call, writers))
+                                            .filter(open -> !open.isUnknown()
+                                                    && !objects.isOneOf(
+                                                            orm.savedType(body, call), open.entities()))))));
         }
         // Other methods may not write a table with an epoch column, which was checked when their module was built.
         if (!member.method().isPrivate()
@@ -141,9 +201,10 @@ public record DeclaredWrites(OrmAnalysis orm, Map<String, List<TableName>> state
     /** Whether a method is abstract, or compiled, and may run SQL that is not among its strings. */
     private boolean hasUnseenWrite(Member member) {
         CallGraph graph = orm.graph();
-        TypedBody body = graph.body(member);
         if (member.method().body().isPresent()) {
-            return member.isCompiled() && body.syntax().calls().stream().anyMatch(call -> executesWrite(body, call));
+            return member.isCompiled()
+                    && graph.body(member).syntax().calls().stream()
+                            .anyMatch(call -> executesWrite(graph.body(member), call));
         }
         boolean declared = new Roles(graph.module()).fencedWrite(member).isPresent()
                 || (!nonJobTables(member).isEmpty()
@@ -203,7 +264,7 @@ public record DeclaredWrites(OrmAnalysis orm, Map<String, List<TableName>> state
     }
 
     private static Write write(Expression at, FencedTable table, boolean managed) {
-        return new Write(at, new Reach(table, Cover.NONE, true, managed, false));
+        return new Write(at, new Reach(table, true, managed));
     }
 
     /** Returns a stand-in for a write that has no place of its own in a member. */

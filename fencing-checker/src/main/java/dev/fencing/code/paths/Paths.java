@@ -14,6 +14,7 @@ import dev.fencing.code.entity.Start;
 import dev.fencing.code.paths.Reach.Cover;
 import dev.fencing.code.paths.Reach.Verdict;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.table.FencedTable;
 import java.util.ArrayDeque;
@@ -28,7 +29,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Carries each write up the call graph to where its paths begin, because that is where the user must act. A path that
@@ -41,10 +45,14 @@ public final class Paths {
             .thenComparing(Reach::cover)
             .thenComparing(Reach::onJobConnection)
             .thenComparing(Reach::managed)
-            .thenComparing(Reach::generic);
+            .thenComparing(Reach::receiver)
+            .thenComparing(each -> each.open().map(OpenType::toString).orElse(""));
 
     private final CallGraph graph;
     private final Contexts contexts;
+    private final CallRules rules;
+    private final Supplier<Stream<Member>> writing;
+    private @Nullable Set<Member> above;
     private final Writers writers;
     private final TypeArguments types;
     private final CompiledCallees compiled;
@@ -57,21 +65,38 @@ public final class Paths {
      * Creates the analysis.
      *
      * @param writes the writes of each member itself
+     * @param writing the members that have such writes, except for compiled ones in other root packages
      * @param allows whether a member has an allowance for a table, or suppresses the finding
      */
-    public Paths(OrmAnalysis orm, Function<Member, List<Write>> writes, BiPredicate<Member, FencedTable> allows) {
+    public Paths(
+            OrmAnalysis orm,
+            CallRules rules,
+            Function<Member, List<Write>> writes,
+            Supplier<Stream<Member>> writing,
+            BiPredicate<Member, FencedTable> allows) {
         this.graph = orm.graph();
         this.contexts = orm.scopes();
-        this.types = new TypeArguments(graph);
+        this.rules = rules;
+        this.types = new TypeArguments(orm);
         this.writers = new Writers(graph, types);
-        this.compiled = new CompiledCallees(orm);
+        this.compiled = new CompiledCallees(orm, this::mayReach);
         this.writes = writes;
+        this.writing = writing;
         this.allows = allows;
     }
 
     /** Returns the places in a member from which a write is reached. */
     public List<Step> steps(Member member) {
-        return steps.computeIfAbsent(member.method(), key -> find(member));
+        return mayReach(member) ? steps.computeIfAbsent(member.method(), key -> find(member)) : List.of();
+    }
+
+    /** The search starts at the writes, so that the calls of all other members need not be resolved. */
+    private boolean mayReach(Member member) {
+        if (above == null) {
+            above = Links.of(graph)
+                    .above(Stream.concat(writing.get(), graph.compiled().callersOfOtherRoots().stream()));
+        }
+        return above.contains(member) || !graph.isIndexed(member);
     }
 
     /** Returns the tables that a member writes in its own job, or in its caller's. */
@@ -157,18 +182,37 @@ public final class Paths {
             }
         }
         for (Link link : Links.of(graph).from(member)) {
-            if (!compiled.follows(link)) {
+            if (!mayReach(link.callee()) || !compiled.follows(link)) {
                 continue;
             }
             for (Reach below : reached.get(link.callee()).stream().sorted(ORDER).toList()) {
                 types.narrow(link, below)
                         .map(each -> onReceiver(link, each))
-                        .ifPresent(reach -> sorted(link.places())
-                                .forEach(place -> found.add(
-                                        step(member, link.call(), place, reach, new Step.Call(link.callee(), below)))));
+                        .ifPresent(reach ->
+                                sorted(link.places()).forEach(place -> found.add(step(link, place, reach, below))));
             }
         }
         return found;
+    }
+
+    private Step step(Link link, Placement place, Reach reach, Reach below) {
+        Mention call = new Mention(link.caller(), link.call());
+        Step.Call next = new Step.Call(link.callee(), below);
+        if (!below.isUnchecked()
+                || reach.open()
+                        .filter(open -> !contexts.isChecked(link.caller()) || rules.leavesToCallers(call, open))
+                        .isPresent()) {
+            return step(link.caller(), link.call(), place, reach, next);
+        }
+        Reach checked = reach.of(reach.open().map(open -> open.unchecked(false)));
+        return rules.rejects(call, below)
+                ? new Step(
+                        link.caller(),
+                        link.call(),
+                        checked.with(Cover.NONE),
+                        Optional.of(Start.UNKNOWN),
+                        new Step.Refused(below))
+                : step(link.caller(), link.call(), place, checked, next);
     }
 
     /** A mapper or repository runs on the pool of the object on which it is called. */
@@ -240,8 +284,28 @@ public final class Paths {
                 && allows.test(member, reach.table())
                 && !(contexts.isChecked(member) && reach.onJobConnection() && contexts.isFenced(member, step.at()))) {
             end = Optional.of(Start.UNKNOWN);
+        } else if (end.isEmpty()) {
+            end = ofUnknownType(step, reach);
         }
         return new Step(member, step.at(), reach, end, step.next());
+    }
+
+    /**
+     * If no caller can tell the class of the written object, or which of many implementations it runs, the write is
+     * reported once, here, rather than at each request that may reach it. Jobs are still told where they start.
+     */
+    private Optional<Start> ofUnknownType(Step step, Reach reach) {
+        Member member = step.member();
+        boolean unknown = reach.open().filter(OpenType::isUnknown).isPresent();
+        if (reach.cover() != Cover.NONE || !contexts.isChecked(member) || !(unknown || types.isOneOfMany(member))) {
+            return Optional.empty();
+        }
+        return contexts.at(member, step.at()).stream()
+                .filter(each -> !each.foreign() && each.reason(reach.table()).isEmpty())
+                .map(Contexts.Context::start)
+                .filter(start -> start == Start.REQUEST || start == Start.UNKNOWN)
+                .min(Comparator.naturalOrder())
+                .map(start -> unknown ? start : Start.UNKNOWN);
     }
 
     /** Whether only holders of a claim run a statement. It is the statement that must change then, not its callers. */

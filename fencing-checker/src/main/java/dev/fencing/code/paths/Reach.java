@@ -2,15 +2,28 @@ package dev.fencing.code.paths;
 
 import dev.fencing.code.entity.Start;
 import dev.fencing.table.FencedTable;
+import java.util.Optional;
 
 /**
  * What a caller must know about a write that it reaches. It names no member, so each table has only a few.
  *
  * @param onJobConnection whether the write is on the caller's thread and the application's pool, where a job fences it
  * @param managed whether it goes through JPA or Spring Data
- * @param generic whether its table depends on a type argument, so that the caller's types may rule it out
+ * @param open what decides whether the table is written, unless the class of the written object is known
+ * @param receiver the class that {@code this} must have for the write to be reached, or empty
  */
-public record Reach(FencedTable table, Cover cover, boolean onJobConnection, boolean managed, boolean generic) {
+public record Reach(
+        FencedTable table,
+        Cover cover,
+        boolean onJobConnection,
+        boolean managed,
+        Optional<OpenType> open,
+        String receiver) {
+
+    /** Creates a write as its own member sees it. */
+    public Reach(FencedTable table, boolean onJobConnection, boolean managed) {
+        this(table, Cover.NONE, onJobConnection, managed, Optional.empty(), "");
+    }
 
     /** Whether a {@code @NonJobWriter} lies between the caller and the write. */
     public enum Cover {
@@ -64,15 +77,24 @@ public record Reach(FencedTable table, Cover cover, boolean onJobConnection, boo
     }
 
     Reach offJobConnection() {
-        return new Reach(table, cover, false, managed, generic);
+        return new Reach(table, cover, false, managed, open, receiver);
     }
 
-    Reach specific() {
-        return new Reach(table, cover, onJobConnection, managed, false);
+    public Reach of(Optional<OpenType> type) {
+        return new Reach(table, cover, onJobConnection, managed, type, receiver);
+    }
+
+    Reach on(String type) {
+        return new Reach(table, cover, onJobConnection, managed, open, type);
+    }
+
+    /** Whether the rules for a write of an entity are still to be applied. */
+    boolean isUnchecked() {
+        return open.filter(OpenType::unchecked).isPresent();
     }
 
     Reach with(Cover other) {
-        return new Reach(table, other, onJobConnection, managed, generic);
+        return new Reach(table, other, onJobConnection, managed, open, receiver);
     }
 
     private static Verdict acceptedIf(boolean accepted) {

@@ -19,6 +19,9 @@ public record Step(Member member, Expression at, Reach reach, Optional<Start> st
     /** The member itself writes. */
     public record Own(Write write) implements Next {}
 
+    /** The call itself breaks a rule that the generic callee, which sees the write as {@code reach}, has left to it. */
+    public record Refused(Reach reach) implements Next {}
+
     /** A callee reaches the write, and sees it as {@code reach}. */
     public record Call(Member callee, Reach reach) implements Next {}
 }

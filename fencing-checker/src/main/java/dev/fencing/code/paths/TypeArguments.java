@@ -2,63 +2,276 @@ package dev.fencing.code.paths;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.entity.Links;
 import dev.fencing.code.entity.Links.Link;
+import dev.fencing.code.entity.NewChildren;
+import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.models.mapping.Entities;
-import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.resolve.Generics;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.resolve.TypeScope;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Trees;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Judges the write of a generic method, such as {@code Editor<T>.put}, at the call that supplies the entity type. */
-record TypeArguments(CallGraph graph) {
+/**
+ * Substitutes the types at a call for those of a write in generic code, such as {@code Store<T>.remove(T row)}. The
+ * write then disappears, becomes that of a known entity, or depends on the next caller.
+ */
+final class TypeArguments {
+    /** This only decides where a write is reported, never whether it is. */
+    private static final int MANY_IMPLEMENTATIONS = 10;
 
-    /** Returns a write as the caller sees it, or nothing if the caller's types rule out its table. */
-    Optional<Reach> narrow(Link link, Reach reach) {
-        if (!reach.generic()) {
-            return Optional.of(reach);
+    private final Map<Member, Boolean> plugIns = new HashMap<>();
+    private final CallGraph graph;
+    private final ProgramIndex module;
+    private final Generics generics;
+    private final WrittenObjects objects;
+    private final NewChildren children;
+
+    TypeArguments(OrmAnalysis orm) {
+        this.graph = orm.graph();
+        this.module = graph.module();
+        this.generics = new Generics(module);
+        this.objects = new WrittenObjects(graph);
+        this.children = orm.children();
+    }
+
+    /** Returns a write as the caller sees it, or nothing if the caller's types rule it out. */
+    Optional<Reach> narrow(Link link, Reach below) {
+        return onReceiver(link, below)
+                .flatMap(reach -> reach.open()
+                        .or(() -> ofOverride(link))
+                        .map(open -> substitute(link, reach, open))
+                        .orElse(Optional.of(reach)));
+    }
+
+    /** Whether a method may make a write when it is called on an object of some class. */
+    boolean mayWrite(Known receiver, Reach reach) {
+        return reach.open()
+                .map(open -> !fitting(
+                                open.entities(),
+                                ofClass(StaticType.of(receiver.type().qualifiedName()), open.variable()))
+                        .isEmpty())
+                .orElse(true);
+    }
+
+    /** Whether a method is only called through a type with so many implementations that it is a plug-in interface. */
+    boolean isOneOfMany(Member member) {
+        return plugIns.computeIfAbsent(member, key -> {
+            List<Link> links = Links.of(graph).to(member);
+            return !links.isEmpty()
+                    && links.stream()
+                            .allMatch(link ->
+                                    !Trees.isItself(graph.body(link.caller()).receiver(link.call()))
+                                            && graph.body(link.caller()).targets(link.call()).stream()
+                                                            .map(Member::className)
+                                                            .distinct()
+                                                            .count()
+                                                    > MANY_IMPLEMENTATIONS);
+        });
+    }
+
+    /** An override that a superclass calls on {@code this} runs only for the objects of its own class. */
+    private Optional<Reach> onReceiver(Link link, Reach reach) {
+        TypedBody body = graph.body(link.caller());
+        Expression receiver = body.receiver(link.call());
+        String callee = link.callee().className();
+        if (!body.targets(link.call()).contains(link.callee()) || body.syntax().isReference(link.call())) {
+            return Optional.of(reach.on(""));
+        } else if (!reach.receiver().isEmpty() && !mayBe(body.type(receiver), reach.receiver(), callee)) {
+            return Optional.empty();
+        } else if (!Trees.isItself(receiver)
+                || body.syntax()
+                        .enclosingClosure(link.call())
+                        .filter(each -> !(each instanceof Expression.Lambda))
+                        .isPresent()) {
+            return Optional.of(reach.on(""));
         }
+        String own = link.caller().className();
+        String needed = reach.receiver().isEmpty() ? callee : reach.receiver();
+        return Optional.of(
+                reach.on(!needed.equals(own) && module.withSupertypes(needed).contains(own) ? needed : ""));
+    }
+
+    /** An unqualified call of an enclosing class's method has a receiver that is unrelated to the callee. */
+    private boolean mayBe(StaticType receiver, String needed, String callee) {
+        return !receiver.isKnown()
+                || receiver.guessed()
+                || !haveCommonSubtype(receiver.name(), callee)
+                || haveCommonSubtype(receiver.name(), needed);
+    }
+
+    private boolean haveCommonSubtype(String one, String other) {
+        return module.withSupertypes(one).contains(other)
+                || Stream.concat(Stream.of(other), graph.subtypes(other))
+                        .anyMatch(each -> module.withSupertypes(each).contains(one));
+    }
+
+    /** A call on a {@code Store<T>} reaches an override in a {@code Store<Parcel>} only if {@code T} is a parcel. */
+    private Optional<OpenType> ofOverride(Link link) {
         TypedBody body = graph.body(link.caller());
         Member callee = link.callee();
-        List<StaticType> given = Stream.concat(
-                        bindings(body.type(body.receiver(link.call())), callee),
-                        callee.method().variables().isEmpty()
-                                ? Stream.empty()
-                                : link.call().arguments().stream().map(body::type))
-                .toList();
-        if (!mayWrite(given, reach)) {
+        String receiver = body.type(body.receiver(link.call())).name();
+        if (receiver.equals(callee.className()) || !body.targets(link.call()).contains(callee)) {
             return Optional.empty();
         }
-        return Optional.of(link.caller().isGeneric() && entities(given).isEmpty() ? reach : reach.specific());
+        List<String> parameters =
+                module.methods().callee(callee.in(), callee.method()).parameterTypes();
+        return module.signature(receiver).stream()
+                .flatMap(in -> generics.bindings(StaticType.of(callee.className()), in).entrySet().stream())
+                .filter(each -> !each.getValue().isVariable()
+                        && Entities.of(module).of(each.getValue().name()).isPresent())
+                .min(Map.Entry.comparingByKey())
+                .map(each -> new OpenType(
+                        List.of(each.getValue().name()),
+                        each.getKey(),
+                        IntStream.range(0, parameters.size())
+                                .filter(i ->
+                                        parameters.get(i).equals(each.getValue().name())
+                                                && takesVariable(link, i, each.getKey()))
+                                .findFirst(),
+                        false,
+                        false));
     }
 
-    /** Whether a method may write the table when it is called on an object of some type. */
-    boolean mayWrite(StaticType receiver, Member method, Reach reach) {
-        return !reach.generic() || mayWrite(bindings(receiver, method).toList(), reach);
+    private boolean takesVariable(Link link, int position, String variable) {
+        return graph.overridden(link.callee())
+                .anyMatch(each -> declared(each, position).variable().equals(variable));
     }
 
-    private boolean mayWrite(List<StaticType> given, Reach reach) {
-        Entities all = Entities.of(graph.module());
-        List<Entity> entities = entities(given);
-        return entities.isEmpty()
-                || given.stream().map(StaticType::content).anyMatch(each -> each.isVariable() || each.isAny())
-                || entities.stream()
-                        .flatMap(each -> Stream.concat(each.tables().stream(), all.ofSubclasses(each).stream()))
-                        .anyMatch(reach.table().name()::matches);
+    private Optional<Reach> substitute(Link link, Reach reach, OpenType open) {
+        TypedBody body = graph.body(link.caller());
+        boolean isCall = body.targets(link.call()).contains(link.callee())
+                || link.callee().isCompiled();
+        List<StaticType> bound = !isCall
+                ? List.of()
+                : open.variable().startsWith("#")
+                        ? ofMethod(link, open.variable())
+                        : ofClass(body.type(body.receiver(link.call())), open.variable());
+        List<Expression> arguments = isCall ? arguments(link, open.parameter()) : List.of();
+        List<StaticType> passed =
+                arguments.stream().map(each -> body.type(each).content()).toList();
+        String variable = variable(link.caller(), bound)
+                .or(() -> variable(link.caller(), passed))
+                .orElse("");
+        List<String> entities =
+                fitting(fitting(fitting(open.entities(), bound), passed), ofSubclasses(variable)).stream()
+                        .filter(entity -> !open.ofChildren()
+                                || arguments.isEmpty()
+                                || arguments.stream()
+                                        .anyMatch(each -> children.mayHave(link.caller(), each, entity, reach.table())))
+                        .toList();
+        if (entities.isEmpty()) {
+            return Optional.empty();
+        } else if (Stream.concat(bound.stream(), passed.stream())
+                .anyMatch(each -> !each.isVariable() && objects.isOneOf(each.name(), entities))) {
+            return Optional.of(reach.of(Optional.empty()));
+        }
+        OptionalInt parameter = arguments.size() == 1 ? objects.parameter(body, arguments.get(0)) : OptionalInt.empty();
+        return Optional.of(reach.of(
+                Optional.of(new OpenType(entities, variable, parameter, open.ofChildren(), open.unchecked()))));
     }
 
-    private List<Entity> entities(List<StaticType> types) {
-        Entities all = Entities.of(graph.module());
-        return types.stream()
-                .map(StaticType::content)
-                .filter(each -> !each.isVariable() && graph.isApplication(each.name()))
-                .flatMap(each -> Stream.concat(all.of(each.name()).stream(), all.below(each.name()).stream()))
+    private List<Expression> arguments(Link link, OptionalInt parameter) {
+        TypedBody body = graph.body(link.caller());
+        List<Parameter> declared = link.callee().method().parameters();
+        // A method reference shows only the first of the arguments that it is given.
+        return parameter.isEmpty() || (body.syntax().isReference(link.call()) && declared.size() > 1)
+                ? List.of()
+                : body.operands(
+                        link.call(),
+                        parameter.getAsInt(),
+                        declared.get(parameter.getAsInt()).many());
+    }
+
+    /** Returns what the variable of a class may stand for in an object of some type; nothing if that is not known. */
+    private List<StaticType> ofClass(StaticType receiver, String variable) {
+        Optional<Known> owner = variable.indexOf('#') > 0
+                ? module.signature(variable.substring(0, variable.indexOf('#')))
+                : Optional.empty();
+        if (owner.isEmpty() || !receiver.isKnown()) {
+            return List.of();
+        }
+        String name = owner.get().type().qualifiedName();
+        return generics.argument(receiver, owner.get(), variable)
+                .map(List::of)
+                .orElseGet(() ->
+                        // An interface without type arguments, as in class Parcels extends Store<Parcel> implements
+                        // ParcelStore.
+                        graph.subtypes(name)
+                                .filter(heir -> module.withSupertypes(heir).contains(receiver.name())
+                                        && !module.withSupertypes(receiver.name())
+                                                .contains(name)
+                                        && !module.withSupertypes(name).contains(receiver.name()))
+                                .map(heir -> generics.argument(StaticType.of(heir), owner.get(), variable)
+                                        .orElse(StaticType.ANY))
+                                .toList());
+    }
+
+    /** Returns what the arguments of a call supply for the variable of a method; nothing if that is not known. */
+    private List<StaticType> ofMethod(Link link, String variable) {
+        TypedBody body = graph.body(link.caller());
+        List<StaticType> found = new ArrayList<>();
+        for (int i = 0; i < link.callee().method().parameters().size(); i++) {
+            StaticType declared = declared(link.callee(), i);
+            for (Expression argument : arguments(link, OptionalInt.of(i))) {
+                Map<String, StaticType> bindings = new HashMap<>();
+                StaticType given = body.type(argument);
+                Generics.infer(
+                        declared,
+                        generics.supertype(given, declared.name()::equals)
+                                .filter(any -> !declared.isVariable())
+                                .orElse(given),
+                        bindings);
+                if (declared.content().variable().equals(variable)) {
+                    found.add(given.content());
+                } else if (bindings.containsKey(variable)) {
+                    found.add(bindings.get(variable));
+                }
+            }
+        }
+        return found;
+    }
+
+    /** Only its subclasses give the variable of an abstract class a value. */
+    private List<StaticType> ofSubclasses(String variable) {
+        return module.type(variable.split("#", -1)[0]).filter(Known::isAbstract).stream()
+                .flatMap(
+                        in -> generics.possibleTypes(new StaticType(Names.OBJECT, List.of(), variable, false)).stream())
+                .map(StaticType::of)
                 .toList();
     }
 
-    private Stream<StaticType> bindings(StaticType receiver, Member method) {
-        return new Generics(graph.module()).bindings(receiver, method.in()).values().stream();
+    private StaticType declared(Member method, int position) {
+        Parameter parameter = method.method().parameters().get(position);
+        return new TypeScope(module, method).resolve(parameter.type(), parameter.arguments(), parameter.span());
+    }
+
+    private static Optional<String> variable(Member member, List<StaticType> types) {
+        List<String> variables = types.stream()
+                .map(each -> WrittenObjects.ownVariable(member, each))
+                .distinct()
+                .toList();
+        return variables.size() == 1 && !variables.get(0).isEmpty() ? Optional.of(variables.get(0)) : Optional.empty();
+    }
+
+    /** Returns the entities that an object of one of these types may be; all of them if no type is given. */
+    private List<String> fitting(List<String> entities, List<StaticType> types) {
+        return entities.stream()
+                .filter(entity -> types.isEmpty() || types.stream().anyMatch(type -> graph.mayBe(type.name(), entity)))
+                .toList();
     }
 }

@@ -5,7 +5,6 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.entity.Roles;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.table.TableName;
@@ -25,11 +24,10 @@ record Writers(CallGraph graph, TypeArguments types) {
     boolean coverEveryHeir(Member member, Reach reach) {
         return !reach.table().hasEpochColumn()
                 && !new Roles(graph.module()).isJob(member)
-                && (reach.generic() || member.in().isAbstract())
+                && (reach.open().isPresent() || member.in().isAbstract())
                 && areWriters(
                         graph.module().implementations().named(member.className()).stream()
-                                .filter(heir ->
-                                        types.mayWrite(StaticType.of(heir.type().qualifiedName()), member, reach))
+                                .filter(heir -> types.mayWrite(heir, reach))
                                 .toList(),
                         reach);
     }

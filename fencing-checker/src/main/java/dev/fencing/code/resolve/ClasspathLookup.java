@@ -26,14 +26,9 @@ public interface ClasspathLookup {
         return mapped(type);
     }
 
-    /** Returns the compiled subtypes of a type below a package. The first call for a package reads all its classes. */
-    default List<String> subtypes(String type, String rootPackage) {
-        return List.of();
-    }
-
-    /** Returns the compiled classes below a package that call a method of this name. It reads the same classes. */
-    default List<String> callers(String method, String rootPackage) {
-        return List.of();
+    /** Returns the compiled classes below a package. The first call for a package reads them all. */
+    default Optional<CompiledPackage> classesBelow(String rootPackage) {
+        return Optional.empty();
     }
 
     /** Whether a class with this qualified name exists. */

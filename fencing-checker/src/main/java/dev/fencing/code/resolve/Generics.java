@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 
 /** Substitutes type variables along the class hierarchy. */
 public record Generics(ProgramIndex module) {
+    private record Possible(Set<String> types) {}
+
     /** Returns the nearest wanted supertype of a type, with its arguments. */
     public Optional<StaticType> supertype(StaticType type, Predicate<String> wanted) {
         Set<String> visited = new HashSet<>();
@@ -56,6 +58,28 @@ public record Generics(ProgramIndex module) {
         return bindings;
     }
 
+    /**
+     * Returns what the variable of a class stands for in an object of some type. That type may be an interface to which
+     * the class passes its variable: {@code E} is {@code Parcel} for a {@code Crud<Parcel>}, if the class is a
+     * {@code Crud<E>}.
+     */
+    public Optional<StaticType> argument(StaticType holder, Known in, String variable) {
+        StaticType self = new TypeScope(module, in).self();
+        for (String shared : module.withSupertypes(self.name())) {
+            List<StaticType> given =
+                    supertype(holder, shared::equals).map(StaticType::arguments).orElse(List.of());
+            List<StaticType> own = given.isEmpty()
+                    ? List.of()
+                    : supertype(self, shared::equals).map(StaticType::arguments).orElse(List.of());
+            for (int i = 0; i < Math.min(own.size(), given.size()); i++) {
+                if (own.get(i).variable().equals(variable) && given.get(i).isKnown()) {
+                    return Optional.of(given.get(i));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
     /** Binds the variables of a method that occur in a parameter's type. */
     public static void infer(StaticType parameter, StaticType argument, Map<String, StaticType> bindings) {
         if (parameter.variable().startsWith("#") && argument.isKnown()) {
@@ -88,6 +112,16 @@ public record Generics(ProgramIndex module) {
      * its bound.
      */
     public Set<String> possibleTypes(StaticType type) {
+        return type.variable().isEmpty()
+                ? Set.of(type.isKnown() ? type.name() : Names.OBJECT)
+                : module.shared(
+                                Possible.class,
+                                type.variable() + " " + type.name(),
+                                () -> new Possible(findPossibleTypes(type)))
+                        .types();
+    }
+
+    private Set<String> findPossibleTypes(StaticType type) {
         Set<String> found = new LinkedHashSet<>();
         Set<StaticType> visited = new HashSet<>(Set.of(type));
         for (Deque<StaticType> pending = new ArrayDeque<>(visited); !pending.isEmpty(); ) {

@@ -10,7 +10,6 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -75,11 +74,6 @@ public record Member(Known in, Method method, Optional<Field> field) {
         return in.type().qualifiedName();
     }
 
-    /** Whether the method or its class has type parameters. */
-    public boolean isGeneric() {
-        return !in.type().parameters().isEmpty() || !method.variables().isEmpty();
-    }
-
     public boolean isCompiled() {
         return in.file().text().isEmpty();
     }
@@ -88,9 +82,9 @@ public record Member(Known in, Method method, Optional<Field> field) {
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Member that
+                && method.span().equals(that.method.span())
                 && className().equals(that.className())
                 && in.file().path().equals(that.in.file().path())
-                && method.span().equals(that.method.span())
                 && method.name().equals(that.method.name())
                 && field.map(Field::name).equals(that.field.map(Field::name))
                 && (!isCompiled() || method.parameters().equals(that.method.parameters()));
@@ -98,6 +92,7 @@ public record Member(Known in, Method method, Optional<Field> field) {
 
     @Override
     public int hashCode() {
-        return Objects.hash(className(), method.name(), method.span());
+        return 31 * (31 * className().hashCode() + method.name().hashCode())
+                + method.span().start();
     }
 }

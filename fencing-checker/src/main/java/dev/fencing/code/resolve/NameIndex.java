@@ -26,9 +26,11 @@ public final class NameIndex {
     /** A name, field access, call, method reference, class literal or object creation, or a local class. */
     public record Mention(Member member, Expression at) {}
 
-    private static final int BUCKETS = 1 << 14;
+    private static final int BUCKETS = 1 << 16;
 
     private final List<SourceFile> files;
+    private final Map<String, List<SourceFile>> byWord = new HashMap<>();
+    private final Map<String, IdentityHashMap<SourceFile, Boolean>> searched = new HashMap<>();
     private final IdentityHashMap<SourceFile, List<Member>> members = new IdentityHashMap<>();
     private final Map<String, Map<String, List<Member>>> byFile = new HashMap<>();
     private final IdentityHashMap<Member, Map<String, List<Mention>>> byMember = new IdentityHashMap<>();
@@ -53,7 +55,22 @@ public final class NameIndex {
                         .toList());
     }
 
+    /** Whether the text of a file contains a string. Each file is searched once for it. */
+    public boolean contains(SourceFile file, String text) {
+        return searched.computeIfAbsent(text, key -> new IdentityHashMap<>())
+                .computeIfAbsent(file, key -> file.text().contains(text));
+    }
+
     public Stream<Mention> find(String name) {
+        return filesWith(name).stream().flatMap(file -> find(name, file));
+    }
+
+    /** Returns the files that may contain a word. */
+    public List<SourceFile> filesWith(String name) {
+        return byWord.computeIfAbsent(name, this::search);
+    }
+
+    private List<SourceFile> search(String name) {
         if (words.isEmpty()) {
             Stream.generate(BitSet::new).limit(BUCKETS).forEach(words::add);
             IntStream.range(0, files.size()).forEach(this::scan);
@@ -62,7 +79,7 @@ public final class NameIndex {
                 .filter(i -> !escaped.get(i) && files.get(i).text().contains(name));
         return IntStream.concat(containing, escaped.stream())
                 .mapToObj(files::get)
-                .flatMap(file -> find(name, file));
+                .toList();
     }
 
     public Stream<Mention> find(String name, SourceFile file) {

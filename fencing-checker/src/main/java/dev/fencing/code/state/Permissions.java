@@ -137,7 +137,10 @@ public final class Permissions {
     private Set<Rights> inherit(Key key) {
         Method method = key.member().method();
         Rights own = own(key.member());
-        List<Key> users = own.isSome() ? List.of() : users(key).toList();
+        // One user without rights settles the answer, which spares finding the others.
+        List<Key> users = own.isSome() || users(key).anyMatch(this::hasNoRights)
+                ? List.of()
+                : users(key).toList();
         return users.isEmpty()
                 ? Set.of(own)
                 : users.stream()
@@ -147,6 +150,14 @@ public final class Permissions {
                                 each.claims(),
                                 method.isPrivate() && each.permission() instanceof Permission.FencedWrite))
                         .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    private boolean hasNoRights(Key key) {
+        return key.member().field().isEmpty()
+                && !key.member().method().isPrivate()
+                && !key.returnsSql()
+                && !own(key.member()).isSome()
+                && users(key).findAny().isEmpty();
     }
 
     private Stream<Key> users(Key key) {

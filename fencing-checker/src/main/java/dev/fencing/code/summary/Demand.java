@@ -2,8 +2,6 @@ package dev.fencing.code.summary;
 
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.models.mapping.Entities;
-import dev.fencing.code.models.mybatis.InheritedWrites;
-import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.EnclosingMember;
@@ -11,37 +9,30 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.DeferredStatements;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.table.Declarations;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
  * Selects the members that need evaluating: those that contain a SQL sink, a SQL-like string or a fencing annotation,
- * or that name a member which does. Without types it goes by names, which selects more than necessary.
+ * or that name a member which does. Where it knows no type it goes by names, which selects more than necessary.
  */
 public final class Demand {
 
@@ -59,8 +50,7 @@ public final class Demand {
 
     private final Set<String> seedFiles = new HashSet<>();
 
-    /** Simple names of the members and types through which SQL or a claim can leave its file. */
-    private final Set<String> names = new HashSet<>();
+    private final Exports exports;
 
     public Demand(ProgramIndex module, MethodSummaries summaries, Set<String> mapperMethods, Declarations declared) {
         mapperMethods.forEach(method -> mappers.add(method.substring(0, Math.max(0, method.lastIndexOf('.')))));
@@ -68,28 +58,13 @@ public final class Demand {
         this.sinks = new SinkCalls(module, summaries);
         this.literals = new SqlLiterals(declared);
         this.unlisted = UnlistedCalls.of(module, declared);
-        Map<String, List<String>> dependents = new HashMap<>();
-        for (SourceFile file : module.files()) {
-            boolean fencing = usesFencing(file);
-            boolean sql = literals.occurIn(file.text());
-            if (fencing || sql) {
-                seedFiles.add(file.path());
-            }
-            file.types()
-                    .forEach(type -> index(
-                            type,
-                            fencing,
-                            sql,
-                            (from, to) -> dependents
-                                    .computeIfAbsent(from, key -> new ArrayList<>())
-                                    .add(to)));
-        }
-        Deque<String> pending = new ArrayDeque<>(names);
-        while (!pending.isEmpty()) {
-            dependents.getOrDefault(pending.pop(), List.of()).stream()
-                    .filter(names::add)
-                    .forEach(pending::push);
-        }
+        Set<String> withSql = module.files().stream()
+                .filter(file -> literals.occurIn(file.text()))
+                .map(SourceFile::path)
+                .collect(Collectors.toSet());
+        seedFiles.addAll(withSql);
+        module.files().stream().filter(Demand::usesFencing).forEach(file -> seedFiles.add(file.path()));
+        this.exports = new Exports(module, literals, Demand::usesFencing, file -> withSql.contains(file.path()));
     }
 
     /** Returns a test for the members of a file, by their positions; nothing if no member needs evaluating. */
@@ -103,13 +78,11 @@ public final class Demand {
         TreeSet<Integer> triggers = new TreeSet<>();
         NavigableMap<Integer, Expression.Call> byName = new TreeMap<>();
         Trees.forEachExpression(file, body -> mayTrigger(body, file), each -> {
-            if (!isTrigger(each, file)) {
-                return;
-            }
-            if (each instanceof Expression.Call call
-                    && call.facts().owner().isEmpty()
-                    && !names.contains(call.name())
-                    && byName.putIfAbsent(call.span().end(), call) == null) {
+            if (!usesExport(each, file)
+                    && (!isSinkOrSql(each, file)
+                            || (each instanceof Expression.Call call
+                                    && call.facts().owner().isEmpty()
+                                    && byName.putIfAbsent(call.span().end(), call) == null))) {
                 return;
             }
             triggers.add(each.span().start());
@@ -184,7 +157,7 @@ public final class Demand {
         String text = body.text();
         boolean references = text.contains("::");
         return literals.occurIn(text)
-                || body.anyWord((word, end) -> names.contains(word)
+                || body.anyWord((word, end) -> exports.has(word)
                         || ((references || text.charAt(end) == '(') && sinks.matches(Optional.empty(), word, 0))
                         || (word.equals("new") && mayCreateSink(text, end, file)));
     }
@@ -197,82 +170,36 @@ public final class Demand {
 
     /** Whether an expression is a sink or a SQL-like string, or names a member that has one. */
     public boolean isTrigger(Expression expression, SourceFile file) {
+        return exports.has(Exports.name(expression)) || isSinkOrSql(expression, file);
+    }
+
+    private boolean usesExport(Expression expression, SourceFile file) {
+        return exports.has(Exports.name(expression))
+                && module.mentions().members(file).stream()
+                        .filter(member -> member.method().span().contains(expression.span()))
+                        .findFirst()
+                        .map(member -> exports.isUsed(member, expression))
+                        .orElse(true);
+    }
+
+    private boolean isSinkOrSql(Expression expression, SourceFile file) {
         if (expression instanceof Expression.Call call) {
-            return isTrigger(call.facts().owner(), call.name(), call.arguments().size());
+            return sinks.matches(
+                    call.facts().owner(), call.name(), call.arguments().size());
         } else if (expression instanceof Expression.Reference reference) {
             Optional<String> owner = reference.target().facts().type();
             return IntStream.rangeClosed(0, MAX_CALLBACK_PARAMETERS)
-                    .anyMatch(count -> isTrigger(owner, reference.name(), count));
+                    .anyMatch(count -> sinks.matches(owner, reference.name(), count));
         } else if (expression instanceof Expression.New created) {
-            return names.contains(Names.simple(created.type()))
-                    || isTrigger(
-                            created.facts()
-                                    .type()
-                                    .filter(type -> !type.isEmpty())
-                                    .or(() -> Optional.of(module.names(file).qualified(created.type(), ""))),
-                            "<init>",
-                            created.arguments().size());
+            return sinks.matches(
+                    created.facts()
+                            .type()
+                            .filter(type -> !type.isEmpty())
+                            .or(() -> Optional.of(module.names(file).qualified(created.type(), ""))),
+                    "<init>",
+                    created.arguments().size());
         }
-        return expression instanceof Expression.TooDeep
-                || literals.isSql(expression)
-                || names.contains(name(expression));
-    }
-
-    private boolean isTrigger(Optional<String> owner, String method, int arguments) {
-        return names.contains(method) || sinks.matches(owner, method, arguments);
-    }
-
-    private void index(TypeDeclaration type, boolean fencing, boolean sql, BiConsumer<String, String> depends) {
-        if (fencing) {
-            names.add(type.name());
-        }
-        for (Field field : type.fields()) {
-            field.initializer()
-                    .ifPresent(value -> Trees.forEachExpression(value, each -> export(each, field.name(), depends)));
-        }
-        for (Method method : type.methods()) {
-            String name = method.name().equals("<init>") ? type.name() : method.name();
-            boolean handlesStrings = isString(method.result());
-            for (Parameter parameter : method.parameters()) {
-                depends.accept(Names.simple(parameter.type()), name);
-                handlesStrings |= isString(parameter.type());
-            }
-            if (fencing || method.result().endsWith("Clause") || writesForCallers(type, method)) {
-                names.add(name);
-            } else if (sql && handlesStrings) {
-                Trees.forEachExpression(method, each -> export(each, name, depends));
-            }
-        }
-        type.types().forEach(inner -> index(inner, fencing, sql, depends));
-    }
-
-    private boolean writesForCallers(TypeDeclaration type, Method method) {
-        return type.kind() == TypeDeclaration.Kind.INTERFACE
-                && !type.supertypes().isEmpty()
-                && module.type(type.qualifiedName())
-                        .filter(in -> new InheritedWrites(module).isOne(in, method))
-                        .isPresent();
-    }
-
-    private static boolean isString(String type) {
-        return type.contains("String") || type.endsWith("CharSequence");
-    }
-
-    private void export(Expression expression, String member, BiConsumer<String, String> depends) {
-        if (literals.isSql(expression)) {
-            names.add(member);
-        } else if (!name(expression).isEmpty()) {
-            depends.accept(name(expression), member);
-        }
-    }
-
-    private static String name(Expression expression) {
-        if (expression instanceof Expression.Call call) {
-            return call.name();
-        }
-        return expression instanceof Expression.Name name
-                ? name.name()
-                : expression instanceof Expression.Select select ? select.name() : "";
+        return expression instanceof Expression.TooDeep || literals.isSql(expression);
     }
 
     private static boolean usesFencing(SourceFile file) {

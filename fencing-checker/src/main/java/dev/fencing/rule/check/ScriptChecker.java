@@ -17,6 +17,7 @@ import dev.fencing.write.WriteScope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks scripts in the order in which the database runs them, each statement against the schema at that point. Writes
@@ -31,7 +32,11 @@ final class ScriptChecker {
     private final SchemaChecker schemaChecker;
     private final LimitRules limitRules;
     private final EpochResetRules resetRules;
-    private final SchemaBuilder builder;
+    private final Schema initial;
+
+    /** Created at the first schema change, because it copies the whole schema. */
+    private @Nullable SchemaBuilder builder;
+
     private final StoredRoutines routines = new StoredRoutines();
     private final PendingResults writeResults = new PendingResults();
     private final List<PendingResult> resetResults = new ArrayList<>();
@@ -48,7 +53,7 @@ final class ScriptChecker {
         this.schemaChecker = new SchemaChecker(tables, timeline);
         this.limitRules = new LimitRules(tables, timeline.resolver(), origin);
         this.resetRules = new EpochResetRules(tables.declarations(), origin);
-        this.builder = SchemaBuilder.from(initial);
+        this.initial = initial;
     }
 
     /** Returns the results for all writes and schema changes. Call it only once. */
@@ -77,7 +82,7 @@ final class ScriptChecker {
 
     /** Returns the schema after the statements checked so far. */
     Schema schema() {
-        return builder.schema();
+        return builder == null ? initial : builder.schema();
     }
 
     private void checkStatement(Step step) {
@@ -87,6 +92,9 @@ final class ScriptChecker {
                 schemaChecker
                         .resetEpochs(values, step, schema())
                         .forEach((table, pending) -> resetRules.add(pending, table));
+            }
+            if (builder == null) {
+                builder = SchemaBuilder.from(initial);
             }
             builder.apply(change);
             schemaChecker.after(change, step, schema());

@@ -59,6 +59,9 @@ public final class SqlChecker {
     private final Set<String> relevantNames;
     private final TableNamePrefilter prefilter;
 
+    /** Shared by the statements that do not change the schema, because a timeline copies it. */
+    private final ProtectionTimeline unchanged;
+
     /**
      * What the statements checked so far show about the claim tables, such as whether a lease column holds an expiry
      * time or a heartbeat. Present only while {@link #acrossStatements} runs.
@@ -77,6 +80,7 @@ public final class SqlChecker {
         this.evidence = evidence;
         this.relevantNames = TableResolver.relevantNames(tables, schema);
         this.prefilter = TableNamePrefilter.forNames(relevantNames);
+        this.unchanged = ProtectionTimeline.forSchema(tables, schema);
     }
 
     private SqlChecker(SqlChecker other, ClaimTableEvidence evidence) {
@@ -86,6 +90,7 @@ public final class SqlChecker {
         this.evidence = Optional.of(evidence);
         this.relevantNames = other.relevantNames;
         this.prefilter = other.prefilter;
+        this.unchanged = other.unchanged;
     }
 
     /**
@@ -207,8 +212,10 @@ public final class SqlChecker {
         }
         ParsedScript script = ParsedScript.of(path, sql, 0);
         EpochBindings bindings = EpochBindings.of(sql, origin);
-        CheckResult result =
-                check(script, ProtectionTimeline.forScript(tables, script, schema), origin, bindings, commentsApply);
+
+        ProtectionTimeline timeline =
+                script.schemaSteps().isEmpty() ? unchanged : ProtectionTimeline.forScript(tables, script, schema);
+        CheckResult result = check(script, timeline, origin, bindings, commentsApply);
         return NonJobRules.markAllowed(result, origin.context());
     }
 

@@ -65,6 +65,11 @@ public final class ProtectionTimeline {
         return new ProtectionTimeline(tables, List.of(script), initial, Optional.of(table -> true));
     }
 
+    /** Returns the timeline of any script that has no migration history and does not change the schema. */
+    public static ProtectionTimeline forSchema(DeclaredTables tables, Schema schema) {
+        return new ProtectionTimeline(tables, List.of(), schema, Optional.of(table -> true));
+    }
+
     /** Returns the timeline of an undo script, in which dropping a table's epoch column ends its protection. */
     public static ProtectionTimeline forUndoScript(
             DeclaredTables tables, ParsedScript undo, Schema initial, Predicate<DeclaredTable> protectedAtStart) {

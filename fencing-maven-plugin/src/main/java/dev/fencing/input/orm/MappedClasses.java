@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds which classes JPA's {@code orm.xml} or Hibernate's {@code *.hbm.xml} maps to which tables. */
@@ -81,7 +82,10 @@ public final class MappedClasses {
                     attributes(element),
                     isReadOnly(element),
                     child(element, "sql-update").map(Element::text),
-                    relations.of(element)));
+                    relations.of(element),
+                    entity
+                            ? Optional.empty()
+                            : Optional.of(namesBelow(element).collect(Collectors.toUnmodifiableSet()))));
         });
     }
 
@@ -94,6 +98,13 @@ public final class MappedClasses {
                 .or(() -> child(element, "mutable").map(MappedClasses::text))
                 .filter("false"::equals)
                 .isPresent();
+    }
+
+    /** Returns the names of all nested elements, among which are the properties of every kind. */
+    private static Stream<String> namesBelow(Element element) {
+        return element.elements().stream()
+                .flatMap(each -> Stream.concat(
+                        each.attribute("name").filter(name -> !name.isEmpty()).stream(), namesBelow(each)));
     }
 
     private String qualified(String type) {

@@ -24,6 +24,7 @@ public record Attribute(
 
     private static final Pattern NOT_STORED = Pattern.compile("\\b(?:static|transient)\\s");
     private static final Set<String> DELETING = Set.of("ALL", "REMOVE", "DELETE", "DELETE_ORPHAN");
+    private static final Set<String> MERGING = Set.of("ALL", "MERGE", "SAVE_UPDATE");
     private static final Set<String> SAVING = Set.of("ALL", "PERSIST", "MERGE", "SAVE_UPDATE");
 
     public static Attribute of(ProgramIndex module, KnownField known) {
@@ -89,11 +90,17 @@ public record Attribute(
         return annotation("OrderColumn").isPresent();
     }
 
-    boolean cascades(boolean deletes) {
-        return (deletes && has("orphanRemoval", "true"))
+    boolean cascades(Cascade cascade) {
+        Set<String> types = switch (cascade) {
+            case SAVE -> SAVING;
+            case MERGE -> MERGING;
+            case NONE -> Set.of();
+            case DELETE -> DELETING;
+        };
+        return (cascade == Cascade.DELETE && has("orphanRemoval", "true"))
                 || annotations.stream()
                         .flatMap(each -> constants(each, each.is("Cascade") ? "value" : "cascade").stream())
-                        .anyMatch((deletes ? DELETING : SAVING)::contains);
+                        .anyMatch(types::contains);
     }
 
     boolean has(String element, String value) {

@@ -77,6 +77,10 @@ public final class Entities {
         return found;
     }
 
+    int size() {
+        return entities.size();
+    }
+
     public List<Entity> all() {
         return List.copyOf(entities.values());
     }

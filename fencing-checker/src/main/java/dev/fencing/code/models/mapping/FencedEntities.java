@@ -14,12 +14,14 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,17 +38,33 @@ public final class FencedEntities {
     private final ProgramIndex module;
     private final Declarations declarations;
     private final Entities entities;
+    private final XmlProperties xml;
     private final Set<String> parts = new HashSet<>();
     private final Map<String, List<Attribute>> attributes = new HashMap<>();
+
+    private final Map<String, List<Entity>> byType = new HashMap<>();
+    private final Map<String, Boolean> writers = new HashMap<>();
+    private final Map<String, List<KnownField>> stored = new LinkedHashMap<>();
+    private int known;
 
     public FencedEntities(ProgramIndex module, Declarations declarations) {
         this.module = module;
         this.declarations = declarations;
         this.entities = Entities.of(module);
+        this.xml = XmlProperties.of(module);
     }
 
     /** Returns the JPA entities that an object of this type may be. */
     public List<Entity> of(String type) {
+        // Entities of the class path are found one by one, so an earlier answer may be incomplete.
+        if (known != entities.size()) {
+            known = entities.size();
+            byType.clear();
+        }
+        return byType.computeIfAbsent(type, this::find);
+    }
+
+    private List<Entity> find(String type) {
         if (type.isEmpty()
                 || type.startsWith("java.")
                 || (entities.of(type).isEmpty() && module.signature(type).isEmpty())) {
@@ -57,8 +75,70 @@ public final class FencedEntities {
                 .toList();
     }
 
+    /** Returns the names of the entities of a type whose changes may write a fenced table or a claim table. */
+    public List<String> writing(String type) {
+        return of(type).stream()
+                .map(FencedEntities::name)
+                .filter(name -> writers.computeIfAbsent(
+                        name, key -> entities.of(key).filter(this::writes).isPresent()))
+                .toList();
+    }
+
+    /** Returns the fields whose change may write a fenced table: those of its entities, and of the values in them. */
+    public List<KnownField> storedFields() {
+        if (stored.isEmpty()) {
+            Set<String> fields = new HashSet<>();
+            for (Entity entity : all().stream().filter(this::writes).toList()) {
+                Set<String> visited = new HashSet<>();
+                for (Deque<String> pending = new ArrayDeque<>(List.of(name(entity))); !pending.isEmpty(); ) {
+                    for (KnownField field : module.withSupertypes(pending.pop()).stream()
+                            .filter(visited::add)
+                            .flatMap(this::fields)
+                            .toList()) {
+                        Attribute attribute = Attribute.of(module, field);
+                        if (attribute.isPersistent()
+                                && (of(attribute.owner()).isEmpty()
+                                        || !changed(entity, Optional.of(attribute))
+                                                .isEmpty())) {
+                            if (fields.add(field.qualifiedName())) {
+                                stored.computeIfAbsent(attribute.owner(), key -> new ArrayList<>())
+                                        .add(field);
+                            }
+                            if (of(attribute.target()).isEmpty()) {
+                                pending.add(attribute.target());
+                            }
+                        }
+                    }
+                }
+            }
+        }
+        return stored.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Whether a class declares one of the {@link #storedFields}. */
+    public boolean isStored(String type) {
+        return (!stored.isEmpty() || !storedFields().isEmpty()) && stored.containsKey(type);
+    }
+
+    private Stream<KnownField> fields(String type) {
+        return module.signature(type).stream()
+                .flatMap(in -> in.type().fields().stream().map(field -> new KnownField(in, field)));
+    }
+
+    private boolean writes(Entity entity) {
+        return !fenced(entity.tables()).isEmpty()
+                || !changed(entity, Optional.empty()).isEmpty()
+                || declarations.claims().stream()
+                        .anyMatch(claim -> entity.tables().stream().anyMatch(claim.name()::matches));
+    }
+
     public List<Entity> all() {
         return entities.all().stream().filter(FencedEntities::isJpa).toList();
+    }
+
+    /** Whether an entity stores a field that it inherits or declares. A mapping file may leave it out. */
+    public boolean maps(Entity entity, Attribute attribute) {
+        return xml.maps(entity, attribute);
     }
 
     public boolean isEmbeddable(String type) {
@@ -105,7 +185,15 @@ public final class FencedEntities {
      * Returns the tables that dirty checking writes after an attribute has changed; any attribute, if none is given.
      */
     public Set<FencedTable> changed(Entity entity, Optional<Attribute> changed) {
+        return changed(entity, changed, () -> true);
+    }
+
+    /** The same, given whether the change may put an unsaved entity into the attribute. */
+    public Set<FencedTable> changed(Entity entity, Optional<Attribute> changed, BooleanSupplier addsChild) {
         Set<FencedTable> tables = new LinkedHashSet<>();
+        if (changed.filter(attribute -> !xml.maps(entity, attribute)).isPresent()) {
+            return tables;
+        }
         if (changed.filter(Attribute::isInverse).isEmpty()) {
             tables.addAll(fenced(entity.rows()));
             // A custom update statement is checked where it is declared.
@@ -116,29 +204,38 @@ public final class FencedEntities {
         }
         for (Attribute attribute : changed.map(List::of).orElseGet(() -> attributes(entity))) {
             tables.addAll(collectionTables(entity, attribute));
-            tables.addAll(cascaded(List.of(attribute), false));
+            Set<FencedTable> saved = cascaded(List.of(attribute), Cascade.SAVE);
+            tables.addAll(
+                    saved.isEmpty() || addsChild.getAsBoolean() ? saved : cascaded(List.of(attribute), Cascade.MERGE));
             if (attribute.has("orphanRemoval", "true")) {
-                tables.addAll(cascaded(List.of(attribute), true));
+                tables.addAll(cascaded(List.of(attribute), Cascade.DELETE));
             }
         }
         return tables;
     }
 
     /** Returns the tables of other entities, and the collection tables, that saving or deleting an entity writes. */
-    public Set<FencedTable> cascaded(Entity entity, boolean deletes) {
-        Set<FencedTable> tables = cascaded(attributes(entity), deletes);
+    public Set<FencedTable> cascaded(Entity entity, Cascade cascade) {
+        Set<FencedTable> tables = cascaded(attributes(entity), cascade);
         attributes(entity).forEach(attribute -> tables.addAll(collectionTables(entity, attribute)));
         fenced(entity.tables()).forEach(tables::remove);
         return tables;
     }
 
-    private Set<FencedTable> cascaded(List<Attribute> start, boolean deletes) {
+    /** Returns the attributes of an entity from which saving it cascades to a table. */
+    public List<Attribute> cascading(Entity entity, FencedTable table) {
+        return attributes(entity).stream()
+                .filter(each -> cascaded(List.of(each), Cascade.SAVE).contains(table))
+                .toList();
+    }
+
+    private Set<FencedTable> cascaded(List<Attribute> start, Cascade cascade) {
         Set<FencedTable> tables = new LinkedHashSet<>();
         Set<String> visited = new HashSet<>();
         for (Deque<Attribute> pending = new ArrayDeque<>(start); !pending.isEmpty(); ) {
             Attribute attribute = pending.pop();
             for (Entity target : of(attribute.target())) {
-                if (attribute.cascades(deletes) && visited.add(name(target))) {
+                if (attribute.cascades(cascade) && visited.add(name(target))) {
                     tables.addAll(fenced(target.tables()));
                     pending.addAll(attributes(target));
                 } else if (attribute.ownsTargetColumn()) {

@@ -3,6 +3,7 @@ package dev.fencing.code.models.orm;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.SpringData;
 import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.models.mapping.Cascade;
 import dev.fencing.code.models.mapping.FencedEntities;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
@@ -68,8 +69,8 @@ public final class RestExports {
                         .flatMap(type -> entities.of(type).stream())
                         .flatMap(entity -> Stream.of(
                                         entities.fenced(entity.tables()),
-                                        entities.cascaded(entity, false),
-                                        entities.cascaded(entity, true))
+                                        entities.cascaded(entity, Cascade.SAVE),
+                                        entities.cascaded(entity, Cascade.DELETE))
                                 .flatMap(Collection::stream))
                         .distinct()
                         .map(

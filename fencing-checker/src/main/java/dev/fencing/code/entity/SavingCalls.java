@@ -1,0 +1,39 @@
+package dev.fencing.code.entity;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.library.Libraries;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.types.Repositories;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds the members that may call a library's method which saves or deletes an entity. */
+public final class SavingCalls {
+    private SavingCalls() {}
+
+    static Stream<Member> in(CallGraph graph) {
+        return Stream.concat(graph.calling(SavingCalls::maySave), inCompiledCode(graph));
+    }
+
+    public static Stream<Member> inCompiledCode(CallGraph graph) {
+        ProgramIndex module = graph.module();
+        return graph.compiled()
+                .calling(
+                        SavingCalls::maySave,
+                        (owner, name) -> !owner.startsWith("java.")
+                                && (new Repositories(module).isWriter(owner)
+                                        || module.withSupertypes(owner).stream()
+                                                .anyMatch(type -> saves(Libraries.ALL.operations(type, name)))));
+    }
+
+    private static boolean maySave(String method) {
+        return saves(Libraries.ALL.sinksNamed(method));
+    }
+
+    static boolean saves(List<Operation> operations) {
+        return operations.stream()
+                .anyMatch(each -> each instanceof Operation.WritesOwn || each instanceof Operation.WritesEntity);
+    }
+}

@@ -1,0 +1,113 @@
+package dev.fencing.code.entity;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds, by their text, the members that may have an object of a class at hand, and so may hand it to a library. */
+final class TaskHolders {
+    private final CallGraph graph;
+    private final ProgramIndex module;
+    private final Map<String, List<Member>> holders = new HashMap<>();
+
+    TaskHolders(CallGraph graph) {
+        this.graph = graph;
+        this.module = graph.module();
+    }
+
+    /**
+     * Returns the members of the class and its subclasses, and those that name one of them, or what is declared as one.
+     */
+    List<Member> of(String type) {
+        return holders.computeIfAbsent(type, this::find);
+    }
+
+    private List<Member> find(String type) {
+        List<Known> classes = Stream.concat(module.type(type).stream(), module.implementations().named(type).stream())
+                .toList();
+        Set<String> types =
+                classes.stream().map(in -> in.type().name()).collect(Collectors.toCollection(LinkedHashSet::new));
+        Set<String> words = new LinkedHashSet<>();
+        for (Deque<String> pending = new ArrayDeque<>(types); !pending.isEmpty(); ) {
+            String name = pending.pop();
+            words.add(name);
+            for (Known in : module.mentions().filesWith(name).stream()
+                    .flatMap(file -> Known.in(file).stream())
+                    .toList()) {
+                declaredAs(in, name).forEach(words::add);
+                // In class Tasks extends Registry<Task>, inherited methods return tasks.
+                boolean passesOn = in.type().supertypes().stream()
+                        .flatMap(each -> each.arguments().stream())
+                        .anyMatch(each -> Names.simple(each).equals(name));
+                if (passesOn && types.add(in.type().name())) {
+                    pending.add(in.type().name());
+                }
+            }
+        }
+        return Stream.concat(
+                        classes.stream().flatMap(in -> graph.members(in.file()).stream()),
+                        words.stream()
+                                .flatMap(word -> module.mentions().filesWith(word).stream()
+                                        .flatMap(file -> graph.members(file).stream()
+                                                .filter(each -> names(
+                                                        file.written(
+                                                                each.method().span()),
+                                                        word)))))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the names of the fields, with their getters, and of the methods whose declared types mention a class. */
+    private static Stream<String> declaredAs(Known in, String name) {
+        return Stream.concat(
+                in.type().fields().stream()
+                        .filter(field -> names(in.file().written(field.span()), name))
+                        .map(Field::name)
+                        .flatMap(field ->
+                                Stream.of(field, "get" + Character.toUpperCase(field.charAt(0)) + field.substring(1))),
+                in.type().methods().stream()
+                        .filter(method -> !method.isVoid() && names(beforeName(in.file(), method), name))
+                        .map(Method::name));
+    }
+
+    private static String beforeName(SourceFile file, Method method) {
+        return file.written(
+                method.parameters().isEmpty()
+                        ? new Span(
+                                method.span().start(),
+                                method.body()
+                                        .map(body -> body.span().start())
+                                        .orElse(method.span().end()))
+                        : new Span(
+                                method.span().start(),
+                                Math.max(
+                                        method.span().start(),
+                                        method.parameters().get(0).span().start())));
+    }
+
+    private static boolean names(String text, String word) {
+        for (int at = text.indexOf(word); at >= 0; at = text.indexOf(word, at + 1)) {
+            int end = at + word.length();
+            if ((at == 0 || !Character.isJavaIdentifierPart(text.charAt(at - 1)))
+                    && (end == text.length() || !Character.isJavaIdentifierPart(text.charAt(end)))) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

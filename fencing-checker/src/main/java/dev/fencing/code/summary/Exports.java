@@ -1,0 +1,192 @@
+package dev.fencing.code.summary;
+
+import dev.fencing.code.models.mybatis.InheritedWrites;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.types.BodyTypes;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * The members and types through which SQL or a claim can leave its file. A use is found by its name and, if the type of
+ * its receiver is known, by that too: otherwise one method named {@code get} would select most of an application.
+ */
+final class Exports {
+    /** A method or field of a class or, without an owner, a type by its simple name. */
+    private record Export(String owner, String name) {}
+
+    /** A member that is exported if an expression in its code uses an export. */
+    private record Dependent(Member code, Expression use, Export member) {}
+
+    private final ProgramIndex module;
+    private final SqlLiterals literals;
+    private final Set<String> types = new HashSet<>();
+    private final Map<String, Set<String>> owners = new HashMap<>();
+    private final Map<String, List<Dependent>> dependents = new HashMap<>();
+    private final Map<String, List<Export>> byParameter = new HashMap<>();
+    private final Deque<Export> pending = new ArrayDeque<>();
+
+    Exports(
+            ProgramIndex module,
+            SqlLiterals literals,
+            Predicate<SourceFile> usesFencing,
+            Predicate<SourceFile> hasSql) {
+        this.module = module;
+        this.literals = literals;
+        for (SourceFile file : module.files()) {
+            boolean fencing = usesFencing.test(file);
+            boolean sql = hasSql.test(file);
+            Known.in(file).forEach(in -> index(in, fencing, sql));
+        }
+        while (!pending.isEmpty()) {
+            Export next = pending.pop();
+            if (next.owner().isEmpty()) {
+                byParameter.getOrDefault(next.name(), List.of()).forEach(this::add);
+            }
+            for (Dependent each : dependents.getOrDefault(next.name(), List.of())) {
+                if (next.owner().isEmpty() || mayUse(each.code(), each.use(), Set.of(next.owner()))) {
+                    add(each.member());
+                }
+            }
+        }
+    }
+
+    /** Whether some export has this name. */
+    boolean has(String name) {
+        return types.contains(name) || owners.containsKey(name);
+    }
+
+    /** Whether an expression in a member may use an export. */
+    boolean isUsed(Member member, Expression use) {
+        String name = name(use);
+        return types.contains(name) || (owners.containsKey(name) && mayUse(member, use, owners.get(name)));
+    }
+
+    /** Returns the name of the member, or of the created type, that an expression uses. */
+    static String name(Expression expression) {
+        if (expression instanceof Expression.New created) {
+            return Names.simple(created.type());
+        }
+        return expression instanceof Expression.Call call
+                ? call.name()
+                : expression instanceof Expression.Reference reference ? reference.name() : Trees.nameOf(expression);
+    }
+
+    private boolean mayUse(Member member, Expression use, Set<String> declaring) {
+        if (use instanceof Expression.New) {
+            return false;
+        }
+        List<String> receivers = use.facts().owner().map(List::of).orElse(List.of());
+        if (receivers.isEmpty()) {
+            BodyTypes body = BodyTypes.in(module, member);
+            Expression access =
+                    use instanceof Expression.Reference ? body.syntax().asCall(use) : use;
+            if (body.syntax().variable(use).isPresent()) {
+                return false;
+            } else if (Trees.isThis(body.receiver(access)) && isInLocalClass(body.syntax(), access)) {
+                // It may be in a local or anonymous class, which inherits members too.
+                return true;
+            }
+            receivers = body.owners(access);
+        }
+        return receivers.isEmpty()
+                || receivers.stream()
+                        .anyMatch(receiver -> declaring.stream().anyMatch(owner -> mayBe(receiver, owner)));
+    }
+
+    private static boolean isInLocalClass(BodySyntax syntax, Expression code) {
+        return syntax.enclosingClosure(code)
+                .filter(closure -> !(closure instanceof Expression.Lambda || closure instanceof Expression.Reference)
+                        || isInLocalClass(syntax, closure))
+                .isPresent();
+    }
+
+    private boolean mayBe(String receiver, String owner) {
+        return receiver.equals(Names.OBJECT)
+                // Without a class path, an inherited member type has an unqualified name.
+                || Names.simple(owner).equals(receiver)
+                || module.withSupertypes(receiver).contains(owner)
+                || module.withSupertypes(owner).contains(receiver)
+                || module.implementations().named(owner).stream()
+                        .anyMatch(heir -> module.withSupertypes(heir.type().qualifiedName())
+                                .contains(receiver));
+    }
+
+    private void index(Known in, boolean fencing, boolean sql) {
+        TypeDeclaration type = in.type();
+        if (fencing) {
+            add(new Export("", type.name()));
+        }
+        for (Field field : type.fields()) {
+            field.initializer()
+                    .filter(value -> !(value instanceof Expression.Value))
+                    .ifPresent(value -> {
+                        Member code = Member.of(new KnownField(in, field));
+                        Trees.forEachExpression(
+                                value, each -> depend(code, each, new Export(type.qualifiedName(), field.name())));
+                    });
+        }
+        for (Method method : type.methods()) {
+            Export export = method.name().equals(BodySyntax.CONSTRUCTOR)
+                    ? new Export("", type.name())
+                    : new Export(type.qualifiedName(), method.name());
+            boolean handlesStrings = isString(method.result());
+            for (Parameter parameter : method.parameters()) {
+                byParameter
+                        .computeIfAbsent(Names.simple(parameter.type()), key -> new ArrayList<>())
+                        .add(export);
+                handlesStrings |= isString(parameter.type());
+            }
+            if (fencing || method.result().endsWith("Clause") || writesForCallers(in, method)) {
+                add(export);
+            } else if (sql && handlesStrings) {
+                Member code = new Member(in, method);
+                Trees.forEachExpression(method, each -> depend(code, each, export));
+            }
+        }
+    }
+
+    private boolean writesForCallers(Known in, Method method) {
+        return in.type().kind() == TypeDeclaration.Kind.INTERFACE
+                && !in.type().supertypes().isEmpty()
+                && new InheritedWrites(module).isOne(in, method);
+    }
+
+    private static boolean isString(String type) {
+        return type.contains("String") || type.endsWith("CharSequence");
+    }
+
+    private void depend(Member code, Expression use, Export member) {
+        if (literals.isSql(use)) {
+            add(member);
+        } else if (!(use instanceof Expression.New) && !name(use).isEmpty()) {
+            dependents.computeIfAbsent(name(use), key -> new ArrayList<>()).add(new Dependent(code, use, member));
+        }
+    }
+
+    private void add(Export export) {
+        if (export.owner().isEmpty()
+                ? types.add(export.name())
+                : owners.computeIfAbsent(export.name(), key -> new HashSet<>()).add(export.owner())) {
+            pending.add(export);
+        }
+    }
+}

@@ -1,0 +1,10 @@
+package example;
+
+public class Parcel {
+    long id;
+    int weight;
+    String from;
+    String note;
+
+    public String getSender() { return from; }
+}
