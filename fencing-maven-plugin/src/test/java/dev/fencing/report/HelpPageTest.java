@@ -52,6 +52,8 @@ class HelpPageTest {
                 .flatMap(
                         page -> LINK.matcher(HelpPage.named(page).orElseThrow()).results())
                 .map(link -> link.group(1))
+                // That page is about building Fencing, which needs the repository anyway.
+                .filter(link -> !link.startsWith("../CONTRIBUTING.md"))
                 .toList();
 
         assertThat(links)
