@@ -15,8 +15,7 @@ final class H2Recording {
             + " SET shared = shared OR db_user <> ?5, db_user = ?5, writes = writes + 1, last_utc = ?6"
             + " WHEN NOT MATCHED THEN INSERT VALUES (s.lane, ?3, ?4, s.writer_hash, ?5, ?7, FALSE, 1, ?6)";
 
-    static final String SOURCE =
-            """
+    static final String SOURCE = """
             import java.sql.*;
             @CODE
             org.h2.api.Trigger create() {
@@ -71,7 +70,8 @@ final class H2Recording {
                 };
             }
             """.replace("{merge}", MERGE)
-            .replace("{writer}", "SELECT SESSION_ID(), CURRENT_USER").replace("{writers}", String.valueOf(ObservedWrites.WRITERS));
+            .replace("{writer}", "SELECT SESSION_ID(), CURRENT_USER")
+            .replace("{writers}", String.valueOf(ObservedWrites.WRITERS));
 
     private H2Recording() {}
 

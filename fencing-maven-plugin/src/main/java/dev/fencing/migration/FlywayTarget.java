@@ -152,7 +152,7 @@ public final class FlywayTarget implements MigrationTarget {
 
     /** Returns the location's folder among the resources, if it holds only Java migrations so far. */
     private Path sqlFolder() {
-        return project.sourceRoots().stream()
+        return javaRoots()
                 .filter(location::startsWith)
                 .findFirst()
                 .map(sources -> resources().resolve(sources.relativize(location)))
@@ -216,8 +216,16 @@ public final class FlywayTarget implements MigrationTarget {
     }
 
     private boolean isJavaSource(Path path) {
-        return project.sourceRoots().stream().anyMatch(path::startsWith)
-                || path.toString().endsWith(".java");
+        return javaRoots().anyMatch(path::startsWith) || path.toString().endsWith(".java");
+    }
+
+    /** On the command line every folder may hold sources, including one with the resources or the SQL migrations. */
+    private Stream<Path> javaRoots() {
+        return project.sourceRoots().stream()
+                .filter(sources -> Stream.concat(
+                                project.resources().stream().map(ResourceDirectory::path),
+                                main.stream().filter(file -> !file.toString().endsWith(".java")))
+                        .noneMatch(path -> path.startsWith(sources)));
     }
 
     private static boolean isGeneratedFolder(Path path) {

@@ -296,6 +296,20 @@ final class MainTest {
                 .doesNotContain("-Dfencing");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "src/main/resources/db/migration, src/main",
+        "src/main/resources/db/migration, src/main/resources/db",
+        "schema/migration, schema",
+        "schema, schema"
+    })
+    void migrationGoesBesideTheExistingOnes(String location, String path) throws IOException {
+        write(location + "/V1__init.sql", "CREATE TABLE account (id INT);");
+
+        assertThat(run(0, "migration --tables account:-:TRANSACTION --dialect h2 " + path))
+                .contains("Wrote " + location + "/V2__fencing.sql");
+    }
+
     @Test
     void verifyDatabaseNamesTheMissingDriverAndHidesThePassword() {
         run(2, "verify-database --tables inventory --url jdbc:none:db?password=hunter2");
