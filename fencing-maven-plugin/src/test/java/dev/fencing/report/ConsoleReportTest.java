@@ -121,7 +121,9 @@ class ConsoleReportTest {
                         """)
                 .endsWith("b18.sql:1\n        and 2 more files");
         assertThat(messages.get(1).text()).endsWith("14 errors.");
-        assertThat(ConsoleReport.of(statements)).as("wrong statements stay apart").hasSize(13);
+        assertThat(ConsoleReport.of(statements))
+                .as("wrong statements stay apart")
+                .hasSize(13);
     }
 
     @Test

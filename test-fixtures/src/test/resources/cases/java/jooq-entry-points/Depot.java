@@ -82,6 +82,8 @@ class Depot {
         var count = DSL.selectCount().from(table("parcel"));
         String sql = db.render(count);
         db.resultQuery(sql).fetch();
+        org.jooq.Select<org.jooq.Record1<Integer>> one = selectOne();
+        db.resultQuery(db.renderInlined(one.unionAll(selectOne()))).fetch();
         db.fetch("EXPLAIN " + db.renderInlined(selectOne()));
 
         // expect: UnverifiableSql

@@ -7,7 +7,6 @@ import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.spi.LibraryModel;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Value;
 import dev.fencing.text.TextExpression;
 import java.util.List;
@@ -41,18 +40,22 @@ public record RenderedSelectModel(MethodState body, Evaluator evaluator) impleme
                 new Value.Text(TextExpression.literal("SELECT * FROM ", at).then(TextExpression.hole(at))));
     }
 
+    /**
+     * Without jOOQ's jar, only variables and the start of a chain have a type. So the chain is followed backwards, as
+     * long as its steps keep a query.
+     */
     private boolean isSelect(Expression query) {
         BodySyntax syntax = body.types().syntax();
-        Expression built = syntax.initialValue(query)
-                .filter(any -> !syntax.isReassigned(query))
-                .orElse(query);
-        if (body.types().of(query).filter(Jooq::isSelect).isPresent()) {
-            return true;
+        for (Expression at : syntax.chain(query).toList()) {
+            if (body.types().of(at).filter(Jooq::isSelect).isPresent()
+                    || (at instanceof Expression.Call step && beginsSelect(step))) {
+                return true;
+            }
+            if (at instanceof Expression.Call step ? Jooq.endsSelect(step.name()) : syntax.isReassigned(at)) {
+                return false;
+            }
         }
-        // Without jOOQ's jar, only the start of a chain has a type. After a fetch, the chain is no longer a query.
-        List<Expression.Call> chain = built instanceof Expression.Call last ? Trees.chain(last) : List.of();
-        return chain.stream().noneMatch(step -> Jooq.endsSelect(step.name()))
-                && chain.stream().anyMatch(this::beginsSelect);
+        return false;
     }
 
     private boolean beginsSelect(Expression.Call step) {
