@@ -3,8 +3,8 @@ package dev.fencing.table;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -73,7 +73,8 @@ class TableIndexTest {
     @Test
     void theNameInAMappingSurvivesARoundTrip() {
         TableName declared = TableName.of("userwallet");
-        EntityName entity = new EntityName(Optional.of(Identifier.parse("billing")), Identifier.parse("`UserWallet`"), false);
+        EntityName entity =
+                new EntityName(Optional.of(Identifier.parse("billing")), Identifier.parse("`UserWallet`"), false);
         Declarations read = TableIndex.read(
                 TableIndex.write(TableOptions.parse("userwallet", "").withEntities(Map.of(declared, entity))));
 

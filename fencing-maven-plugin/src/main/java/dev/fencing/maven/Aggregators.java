@@ -1,14 +1,13 @@
 package dev.fencing.maven;
 
-import java.nio.charset.StandardCharsets;
 import java.io.ByteArrayInputStream;
-import java.util.List;
 import java.io.IOException;
-
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.maven.model.Model;
@@ -60,9 +59,8 @@ final class Aggregators {
             List<String> listed = Stream.concat(Stream.of(model), model.getProfiles().stream())
                     .flatMap(part -> part.getModules().stream())
                     .toList();
-            boolean discovers = listed.isEmpty()
-                    && model.getPackaging().equals("pom")
-                    && !"4.0.0".equals(model.getModelVersion());
+            boolean discovers =
+                    listed.isEmpty() && model.getPackaging().equals("pom") && !"4.0.0".equals(model.getModelVersion());
             return discovers ? folders(pom.resolveSibling("")) : listed;
         } catch (IOException | XmlPullParserException e) {
             throw Reactor.unreadable(pom, e);
@@ -72,14 +70,17 @@ final class Aggregators {
     /** The reader of Maven 3 skips the subprojects of Maven 4, so they are renamed to modules first. */
     private static Model read(Path pom) throws IOException, XmlPullParserException {
         // This charset maps each byte to itself, which leaves the real encoding to the reader.
-        String xml = Files.readString(pom, StandardCharsets.ISO_8859_1).replaceAll("(</?)subproject(s?>)", "$1module$2");
+        String xml =
+                Files.readString(pom, StandardCharsets.ISO_8859_1).replaceAll("(</?)subproject(s?>)", "$1module$2");
         return new MavenXpp3Reader().read(new ByteArrayInputStream(xml.getBytes(StandardCharsets.ISO_8859_1)), false);
     }
 
     /** Without a list of subprojects, Maven 4 takes every folder that has a POM. */
     private static List<String> folders(Path parent) throws IOException {
         try (Stream<Path> entries = Files.list(parent)) {
-            return entries.filter(Files::isDirectory).map(folder -> String.valueOf(folder.getFileName())).toList();
+            return entries.filter(Files::isDirectory)
+                    .map(folder -> String.valueOf(folder.getFileName()))
+                    .toList();
         }
     }
 }
