@@ -104,6 +104,9 @@ public record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) im
     private boolean isNonJob(Mention write, FencedTable table) {
         Member member = write.member();
         if (member.method().isPrivate()) {
+            if (orm.scopes().isReachedWithoutWriter(member, write.at())) {
+                return false;
+            }
             Set<Context> contexts = orm.scopes().at(member, write.at());
             if (!contexts.isEmpty()) {
                 return contexts.stream().allMatch(each -> each.reason(table).isPresent());

@@ -8,10 +8,13 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -44,6 +47,12 @@ public final class Contexts {
         }
     }
 
+    /** The paths that are wanted, and the members that one is known to reach. */
+    private record Search(Predicate<Start> from, Predicate<Member> through, Set<Member> entered) {}
+
+    private final Search unfenced =
+            new Search(start -> start != Start.JOB && start != Start.ASSUMED, member -> true, new HashSet<>());
+    private final Search undeclared = new Search(start -> true, this::isNoWriter, new HashSet<>());
     private final CallGraph graph;
     private final Roles roles;
     private final Placements placements;
@@ -75,7 +84,46 @@ public final class Contexts {
 
     /** Whether every path to some code starts in a fenced job and stays on its thread. */
     public boolean isFenced(Member member, Expression code) {
-        return areFenced(at(member, code));
+        return !isEntered(member, code, unfenced) && areFenced(at(member, code));
+    }
+
+    /** Whether a path is known that reaches some code without passing a non-job writer. */
+    public boolean isReachedWithoutWriter(Member member, Expression code) {
+        return isEntered(member, code, undeclared);
+    }
+
+    /**
+     * Searches depth first for one path from an entry point. That settles a question about all contexts, which would
+     * take every caller in every compiled module.
+     */
+    private boolean isEntered(Member member, Expression code, Search search) {
+        Set<Member> visited = new HashSet<>();
+        Deque<Member> pending = new ArrayDeque<>();
+        if (inherits(member, code, placements.of(member, code))) {
+            pending.push(member);
+        }
+        while (!pending.isEmpty()) {
+            Member next = pending.pop();
+            if (!visited.add(next) || !search.through().test(next)) {
+                continue;
+            }
+            Optional<Start> start = EntryPoints.of(graph).of(next);
+            if (search.entered().contains(next) || start.filter(search.from()).isPresent()) {
+                search.entered().add(member);
+                return true;
+            } else if (!start.equals(Optional.of(Start.JOB))) {
+                Links.of(graph).to(next).stream()
+                        .filter(link -> inherits(link.caller(), link.call(), link.places()))
+                        .forEach(link -> pending.push(link.caller()));
+            }
+        }
+        return false;
+    }
+
+    /** Whether some code runs in the contexts of its member. */
+    private boolean inherits(Member member, Expression code, Set<Placement> places) {
+        return places.stream()
+                .anyMatch(place -> EntryPoints.of(graph).at(member, code, place).isEmpty());
     }
 
     /** Whether there are contexts, and each is that of a fenced job. */
@@ -128,6 +176,10 @@ public final class Contexts {
                     return leaves || place == Placement.CARRIED ? context.as(context.start()) : context;
                 })
                 .collect(Collectors.toSet());
+    }
+
+    private boolean isNoWriter(Member member) {
+        return roles.nonJobTables(member).isEmpty();
     }
 
     private Context startingIn(Member member, Start start) {

@@ -164,7 +164,10 @@ public final class ProgramIndex {
     }
 
     public Names names(SourceFile file) {
-        Names known = names.get(file.path());
+        // All compiled classes have the empty path, and no imports.
+        Names known = file.path().isEmpty() && file.text().isEmpty()
+                ? names.computeIfAbsent("", key -> new Names(file, types.keySet(), outside))
+                : names.get(file.path());
         return known != null ? known : new Names(file, types.keySet(), outside);
     }
 
