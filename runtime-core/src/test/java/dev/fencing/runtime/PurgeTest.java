@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.fencing.runtime.internal.jdbc.Deadline;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -68,7 +67,7 @@ class PurgeTest {
     @EnumSource
     void epochsOnlyGrowWhileWorkersAndPurgesRace(TestDatabase database) throws Exception {
         JobService service = JobService.withShippedTables(database);
-        Map<Long, List<Long>> epochs = Map.of(0L, new CopyOnWriteArrayList<>(), 1L, new CopyOnWriteArrayList<>());
+        List<List<Long>> epochs = List.of(new CopyOnWriteArrayList<>(), new CopyOnWriteArrayList<>());
         AtomicLong purged = new AtomicLong();
         try (Instance instance = new Instance(service, 8)) {
             Threads.run(5, worker -> {
@@ -81,7 +80,7 @@ class PurgeTest {
                                 "name " + worker % 2,
                                 "w",
                                 MINUTE,
-                                execution -> epochs.get(worker % 2)
+                                execution -> epochs.get((int) worker % 2)
                                         .add(execution.token().epoch()));
                         Thread.sleep(5);
                     }
@@ -89,7 +88,7 @@ class PurgeTest {
             });
         }
         assertThat(purged).hasValueGreaterThanOrEqualTo(20);
-        assertThat(epochs.values())
+        assertThat(epochs)
                 .allSatisfy(list -> assertThat(list).isNotEmpty().isSorted().doesNotHaveDuplicates());
     }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -63,10 +64,10 @@ class WaitingTest {
                         .isFalse();
             }
             closing.keeper.stopWaiting();
-            instance.arbiter.complete(holders.get("succeeds")).orThrow();
-            instance.arbiter.retryLater(holders.get("postpones"), MINUTE).orThrow();
+            instance.arbiter.complete(Objects.requireNonNull(holders.get("succeeds"))).orThrow();
+            instance.arbiter.retryLater(Objects.requireNonNull(holders.get("postpones")), MINUTE).orThrow();
             for (String name : List.of("fails", "outlasts", "shutdown")) {
-                instance.arbiter.release(holders.get(name)).orThrow();
+                instance.arbiter.release(Objects.requireNonNull(holders.get(name))).orThrow();
             }
             Instance.await(() -> !ranOn.isEmpty());
             Thread.sleep(700);
