@@ -860,7 +860,7 @@
             </properties>
         </profile>
         <profile>
-            <!-- The long chaos runs: -Pchaos; see docs/soundness.md. -->
+            <!-- The long chaos runs: -Pchaos; see docs/maintainers/soundness.md. -->
             <id>chaos</id>
             <properties>
                 <test.groups>chaos</test.groups>

@@ -631,7 +631,7 @@
             </build>
         </profile>
         <profile>
-            <!-- Benchmarks: -Pbench; see docs/benchmarks.md. -->
+            <!-- Benchmarks: -Pbench; see docs/maintainers/benchmarks.md. -->
             <id>bench</id>
             <build>
                 <plugins>
@@ -656,7 +656,7 @@
                 </plugins>
             </build>
             <properties>
-                <!-- The names in docs/benchmarks.md. Without one, the benchmarks that need nothing installed run. -->
+                <!-- The names in docs/maintainers/benchmarks.md. Without one, the benchmarks that need nothing installed run. -->
                 <bench/>
                 <fencing.applications/>
             </properties>
@@ -670,7 +670,7 @@
             </properties>
         </profile>
         <profile>
-            <!-- Checks public code bases and compares the findings with a snapshot: -Pcorpus; see docs/corpus.md. -->
+            <!-- Checks public code bases and compares the findings with a snapshot: -Pcorpus; see docs/maintainers/corpus.md. -->
             <id>corpus</id>
             <properties>
                 <test.groups>corpus</test.groups>

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The plugin carries the manual, so that it can be read offline. */
 class HelpPageTest {
@@ -46,6 +47,12 @@ class HelpPageTest {
                 .hasValueSatisfying(page -> assertThat(page).contains("\n## " + heading + "\n"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"architecture", "benchmarks", "corpus", "soundness"})
+    void aMaintainersPageOpensWithoutItsFolder(String name) {
+        assertThat(HelpPage.named(name)).isPresent().isEqualTo(HelpPage.named("maintainers/" + name));
+    }
+
     @Test
     void everyLinkedPageIsAvailable() {
         List<String> links = Stream.concat(Arrays.stream(Rule.values()).map(Rule::id), HelpPage.GUIDES.stream())
@@ -53,7 +60,7 @@ class HelpPageTest {
                         page -> LINK.matcher(HelpPage.named(page).orElseThrow()).results())
                 .map(link -> link.group(1))
                 // That page is about building Fencing, which needs the repository anyway.
-                .filter(link -> !link.startsWith("../CONTRIBUTING.md"))
+                .filter(link -> !link.contains("../CONTRIBUTING.md"))
                 .toList();
 
         assertThat(links)
