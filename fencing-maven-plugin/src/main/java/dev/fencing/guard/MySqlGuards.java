@@ -48,9 +48,10 @@ final class MySqlGuards implements GuardDialect {
     public LockWait lockWait(List<GuardedTable> tables, boolean exclusive, String delimiter) {
         return new LockWait(
                 "\n-- Error 1205: a long transaction uses a table. Run this again when it has ended.\n"
-                        + "SET @fencing_lock_wait = @@SESSION.lock_wait_timeout" + delimiter + "\n"
+                        + "SET @fencing_table_wait = @@SESSION.lock_wait_timeout" + delimiter + "\n"
                         + "SET SESSION lock_wait_timeout = " + LockWait.SECONDS + delimiter + "\n",
-                "\nSET SESSION lock_wait_timeout = @fencing_lock_wait" + delimiter + "\n");
+                "\nSET SESSION lock_wait_timeout = CAST(COALESCE(@fencing_table_wait, @@lock_wait_timeout) AS UNSIGNED)"
+                        + delimiter + "\n");
     }
 
     @Override

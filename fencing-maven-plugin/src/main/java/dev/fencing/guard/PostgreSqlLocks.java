@@ -37,9 +37,11 @@ final class PostgreSqlLocks {
             END LOOP;
             """.indent(4);
 
+    /** A tool may run each statement on another connection, which then has nothing to restore. */
     private static final String AFTER = """
             BEGIN
-                PERFORM set_config('lock_timeout', current_setting('fencing.lock_timeout'), false);
+                PERFORM set_config('lock_timeout', saved, false) FROM current_setting('fencing.lock_timeout', true) AS saved
+                 WHERE saved <> '';
             END
             """;
 

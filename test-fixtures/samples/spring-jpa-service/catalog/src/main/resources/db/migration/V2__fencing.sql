@@ -67,6 +67,7 @@ CREATE INDEX IF NOT EXISTS fencing_lease_held ON fencing_lease (lease_expires_at
 
 DO '
 BEGIN
-    PERFORM set_config(''lock_timeout'', current_setting(''fencing.lock_timeout''), false);
+    PERFORM set_config(''lock_timeout'', saved, false) FROM current_setting(''fencing.lock_timeout'', true) AS saved
+     WHERE saved <> '''';
 END
 ';
