@@ -32,10 +32,7 @@ public final class CompiledCode {
 
     /** Returns the compiled classes that extend a type and share its root package. */
     public List<String> subtypes(String type, String beside) {
-        return module.outside()
-                .classesBelow(CallGraph.root(beside))
-                .map(each -> each.subtypes(type))
-                .orElse(List.of());
+        return module.outside().subtypes(type, CallGraph.root(beside));
     }
 
     /** Returns the methods that may use a method or field of a type, on that type or on one above or below it. */

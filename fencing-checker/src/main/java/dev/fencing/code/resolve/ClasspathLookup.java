@@ -31,6 +31,11 @@ public interface ClasspathLookup {
         return Optional.empty();
     }
 
+    /** Returns the compiled subtypes of a type below a package. */
+    default List<String> subtypes(String type, String rootPackage) {
+        return classesBelow(rootPackage).map(each -> each.subtypes(type)).orElse(List.of());
+    }
+
     /** Whether a class with this qualified name exists. */
     default boolean exists(String type) {
         return !supertypes(type).isEmpty();
