@@ -195,6 +195,10 @@ final class Compilation {
      * had been found in it.
      */
     private <T> Optional<T> unlessItFails(CompilationUnitTree unit, Work<T> work) {
+        // The work loads classes that the sources do not use. Warnings about those must not fail a build with -Werror.
+        Log log = Log.instance(context);
+        boolean emitWarnings = log.emitWarnings;
+        log.emitWarnings = false;
         try {
             return Optional.of(work.get());
         } catch (DeclarationException | BaselineException e) {
@@ -202,6 +206,8 @@ final class Compilation {
         } catch (IOException | RuntimeException | StackOverflowError e) {
             stop(place(unit) + " could not be checked for writes to fenced tables, because reading it failed with "
                     + String.valueOf(e).replaceAll("\\s+", " ") + "; please report this with the file.");
+        } finally {
+            log.emitWarnings = emitWarnings;
         }
         return Optional.empty();
     }

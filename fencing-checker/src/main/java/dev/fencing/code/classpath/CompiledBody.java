@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * Converts bytecode to a flat list of statements that keeps its calls, its field accesses and the flow of object
@@ -102,7 +101,7 @@ final class CompiledBody {
         if (reached) {
             jumps.merge(offset, frame(), this::join);
         }
-        // Code that nothing jumps or falls into is an exception handler.
+        // Code that nothing has jumped or fallen into is an exception handler, or a loop with its test at the end.
         Frame frame = Objects.requireNonNullElseGet(
                 jumps.remove(offset), () -> new Frame(List.of(OPAQUE), Map.copyOf(locals)));
         stack.clear();
@@ -119,11 +118,14 @@ final class CompiledBody {
         Map<Integer, Expression> joined = new HashMap<>(one.locals());
         joined.keySet().retainAll(other.locals().keySet());
         joined.replaceAll((slot, value) -> either(value, other.locals().getOrDefault(slot, value)));
-        return new Frame(
-                IntStream.range(0, one.stack().size())
-                        .mapToObj(i -> either(one.stack().get(i), other.stack().get(i)))
-                        .toList(),
-                joined);
+        // The sizes differ after the body of a loop that was taken for an exception handler. The tops still correspond.
+        boolean isLonger = one.stack().size() >= other.stack().size();
+        List<Expression> longer = new ArrayList<>(isLonger ? one.stack() : other.stack());
+        List<Expression> shorter = isLonger ? other.stack() : one.stack();
+        for (int i = 0, at = longer.size() - shorter.size(); i < shorter.size(); i++, at++) {
+            longer.set(at, either(longer.get(at), shorter.get(i)));
+        }
+        return new Frame(List.copyOf(longer), joined);
     }
 
     private Expression either(Expression one, Expression other) {
