@@ -34,6 +34,8 @@ public final class CallGraph {
     /** The length up to which the first part of a package is taken for a top-level domain. */
     private static final int DOMAIN_LENGTH = 3;
 
+    private static final Set<String> LIBRARY_PACKAGES = Libraries.ALL.packages();
+
     private final ProgramIndex module;
     private final Set<String> roots = new TreeSet<>();
     private final CompiledCode compiled;
@@ -252,10 +254,16 @@ public final class CallGraph {
                 .anyMatch(each -> each.type().startsWith("dev.fencing.annotations."));
     }
 
-    /** Returns {@code com.example} for {@code com.example.shop.Product}, and {@code shop} for {@code shop.web.Form}. */
+    /**
+     * Returns {@code com.example} for {@code com.example.shop.Product}, and {@code shop} for {@code shop.web.Form}. A
+     * package that a library shares, such as {@code org.apache}, is too wide, so the root is one of its subpackages.
+     */
     static String root(String type) {
         int first = type.indexOf('.');
-        return type.substring(
-                0, Math.max(0, first > DOMAIN_LENGTH ? first : Math.max(first, type.indexOf('.', first + 1))));
+        int end = Math.max(0, first > DOMAIN_LENGTH ? first : Math.max(first, type.indexOf('.', first + 1)));
+        while (LIBRARY_PACKAGES.contains(type.substring(0, end)) && type.indexOf('.', end + 1) > 0) {
+            end = type.indexOf('.', end + 1);
+        }
+        return type.substring(0, end);
     }
 }

@@ -5,7 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -75,6 +77,17 @@ public record Libraries(List<Library> all, Map<String, List<Library>> byType) {
         return Stream.of("org.jooq.Condition", "jakarta.persistence.criteria.Path", QueryDsl.EXPRESSION)
                 .flatMap(type -> operations(type, method).stream())
                 .toList();
+    }
+
+    /** Returns the packages of the types that other projects publish, and the packages above those. */
+    public Set<String> packages() {
+        return all.stream()
+                .filter(library -> !library.equals(FencingRuntime.LIBRARY))
+                .flatMap(library -> library.types().stream())
+                .flatMap(type -> IntStream.range(0, type.length())
+                        .filter(i -> type.charAt(i) == '.')
+                        .mapToObj(i -> type.substring(0, i)))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     public boolean knows(String qualifiedType) {
