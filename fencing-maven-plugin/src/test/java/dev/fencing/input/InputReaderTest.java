@@ -14,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -236,8 +238,20 @@ class InputReaderTest {
                                 "shop.Shop.Price",
                                 "Price",
                                 List.of(TableName.of("sales", "price")),
-                                Map.of("price_amount", "amount")),
-                        new MappedClass("shop.Discount", "Discount", List.of(TableName.of("discount")), Map.of()));
+                                Map.of("price_amount", "amount"),
+                                false,
+                                Optional.empty(),
+                                List.of(),
+                                Optional.of(Set.of("Discount", "amount"))),
+                        new MappedClass(
+                                "shop.Discount",
+                                "Discount",
+                                List.of(TableName.of("discount")),
+                                Map.of(),
+                                false,
+                                Optional.empty(),
+                                List.of(),
+                                Optional.of(Set.of())));
     }
 
     @Test

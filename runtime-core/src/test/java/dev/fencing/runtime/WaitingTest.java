@@ -64,10 +64,16 @@ class WaitingTest {
                         .isFalse();
             }
             closing.keeper.stopWaiting();
-            instance.arbiter.complete(Objects.requireNonNull(holders.get("succeeds"))).orThrow();
-            instance.arbiter.retryLater(Objects.requireNonNull(holders.get("postpones")), MINUTE).orThrow();
+            instance.arbiter
+                    .complete(Objects.requireNonNull(holders.get("succeeds")))
+                    .orThrow();
+            instance.arbiter
+                    .retryLater(Objects.requireNonNull(holders.get("postpones")), MINUTE)
+                    .orThrow();
             for (String name : List.of("fails", "outlasts", "shutdown")) {
-                instance.arbiter.release(Objects.requireNonNull(holders.get(name))).orThrow();
+                instance.arbiter
+                        .release(Objects.requireNonNull(holders.get(name)))
+                        .orThrow();
             }
             Instance.await(() -> !ranOn.isEmpty());
             Thread.sleep(700);
