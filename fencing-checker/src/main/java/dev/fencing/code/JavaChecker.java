@@ -128,7 +128,7 @@ public final class JavaChecker {
         this.followsPaths = orm.isNeeded()
                 || module.files().stream().anyMatch(file -> file.text().contains("NonJobWriter"));
         Paths paths = new Paths(orm, new OrmRules(orm), this::writesOf, this::writing, this::allows);
-        this.pathCheck = new PathCheck(orm, paths);
+        this.pathCheck = new PathCheck(orm, paths, followsPaths);
         this.jobStarts = new JobStartCheck(orm, paths);
         this.claimEntities = new ClaimEntityCheck(module, declarations);
         this.today = today;

@@ -43,7 +43,7 @@ class Entries {
         desk.close();
     }
 
-    // The path is reported once, where it begins.
+    // The path is reported once, at its last call before code that accepted paths share.
     // expect: UnfencedWrite
     @PostMapping("/close")
     public void undeclared() {
@@ -146,12 +146,12 @@ class Entries {
         Dao dao;
 
         // The two methods have no other caller.
-        // expect: UnfencedWrite
+        // expect: none
         void pong(Cycle other) {
             other.pang(this);
         }
 
-        // expect: UnfencedWrite, UnfencedWrite
+        // expect: UnfencedWrite
         void pang(Cycle other) {
             other.pong(this);
             dao.close();

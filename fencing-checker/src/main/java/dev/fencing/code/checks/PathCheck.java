@@ -11,6 +11,7 @@ import dev.fencing.code.paths.Paths;
 import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.Reach.Verdict;
 import dev.fencing.code.paths.Step;
+import dev.fencing.code.paths.UndeclaredWrites;
 import dev.fencing.code.paths.Write;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
@@ -29,20 +30,44 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Judges each path to a write in the member where the path begins, and lists the writes and entry points. */
+/**
+ * Judges each path to a write, and lists the writes and entry points. A job needs a lease where its path begins, and is
+ * reported there. Other code needs a {@code @NonJobWriter} on the service, and is reported at the write.
+ */
 public final class PathCheck {
 
-    /** A path with its verdict. {@code foreign} is whether it begins in another module and enters this one here. */
-    record Path(Step step, Start start, Verdict verdict, boolean foreign) {}
+    /**
+     * A path with its verdict.
+     *
+     * @param step where the path is reported
+     * @param foreign whether it begins in another module and enters this one at the step
+     * @param callers the steps before that one, if the path is not reported where it begins
+     */
+    record Path(Step step, Start start, Verdict verdict, boolean foreign, List<Step> callers) {
+        Path(Step step, Start start, Verdict verdict, boolean foreign) {
+            this(step, start, verdict, foreign, List.of());
+        }
+
+        Step first() {
+            return callers.isEmpty() ? step : callers.get(0);
+        }
+    }
 
     private final CallGraph graph;
     private final Contexts contexts;
     private final Paths paths;
     private final OrmRules rules;
     private final PathMessages messages;
+    private final OrmAnalysis orm;
+    private final boolean checksEveryFile;
+    private @Nullable UndeclaredWrites undeclared;
 
-    public PathCheck(OrmAnalysis orm, Paths paths) {
+    /** Unless {@code checksEveryFile}, a path is not left to the file of its write. */
+    public PathCheck(OrmAnalysis orm, Paths paths, boolean checksEveryFile) {
+        this.orm = orm;
+        this.checksEveryFile = checksEveryFile;
         this.graph = orm.graph();
         this.contexts = orm.scopes();
         this.paths = paths;
@@ -62,13 +87,37 @@ public final class PathCheck {
                     .toList();
             Set<Span> reported = new HashSet<>();
             for (Path path : all) {
-                Optional<Allowance> allowance =
-                        path.verdict() == Verdict.ACCEPTED ? Optional.empty() : report(path, reported, findings);
+                boolean isHere = path.verdict() != Verdict.ACCEPTED && !isReportedBelow(path);
+                Optional<Allowance> allowance = isHere ? report(path, reported, findings) : Optional.empty();
                 entries.add(entryPoint(path, allowance.isPresent()));
             }
+            undeclared().stream()
+                    .flatMap(each -> each.in(member).stream())
+                    .map(PathCheck::endingAt)
+                    .sorted(Comparator.comparing(path -> rule(path.step()) != Rule.UnfencedWrite))
+                    .forEach(path -> report(path, reported, findings));
             paths.steps(member).forEach(step -> list(step, findings));
         }
         return List.copyOf(entries);
+    }
+
+    private Optional<UndeclaredWrites> undeclared() {
+        if (checksEveryFile && undeclared == null) {
+            undeclared = new UndeclaredWrites(orm, paths);
+        }
+        return Optional.ofNullable(undeclared);
+    }
+
+    private boolean isReportedBelow(Path path) {
+        return !path.foreign()
+                && undeclared()
+                        .filter(each -> each.areReportedBelow(path.step()))
+                        .isPresent();
+    }
+
+    private static Path endingAt(UndeclaredWrites.Route route) {
+        List<Step> steps = route.steps();
+        return new Path(route.step(), route.start(), Verdict.REJECTED, false, steps.subList(0, steps.size() - 1));
     }
 
     private Stream<Path> beginningAt(Step step) {
@@ -108,7 +157,8 @@ public final class PathCheck {
         } else if (!allowed) {
             reported.add(member.method().span());
         }
-        List<Step> chain = paths.path(step);
+        List<Step> chain = Stream.concat(path.callers().stream(), paths.path(step).stream())
+                .toList();
         Finding finding = finding(path, chain);
         Optional<Allowance> allowance = findings.add(allowances, finding);
         if (path.verdict() == Verdict.REJECTED) {
@@ -154,7 +204,7 @@ public final class PathCheck {
                         .in(step.member().in().file()));
     }
 
-    /** Lists a write if all of its paths are accepted. A rejected path is listed where it begins. */
+    /** Lists a write if all of its paths are accepted. A rejected path is listed where it is reported. */
     private void list(Step step, FileFindings findings) {
         ownWrite(step).flatMap(Write::site).ifPresent(site -> {
             Set<Context> all = contexts.at(step.member(), step.at());

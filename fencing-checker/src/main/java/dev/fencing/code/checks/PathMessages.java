@@ -8,6 +8,7 @@ import dev.fencing.code.entity.JobMethods;
 import dev.fencing.code.entity.Placements;
 import dev.fencing.code.entity.Roles;
 import dev.fencing.code.entity.Start;
+import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.paths.Pools;
 import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.Reach.Cover;
@@ -18,12 +19,15 @@ import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Field;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Describes a path to a write that is not accepted: where it begins, its calls, and the annotation to add. */
 record PathMessages(CallGraph graph, Contexts contexts) {
 
     private static final String CARRY =
             "In a job, write on the job's thread, or pass the task through CurrentJob.carry(task).";
+    private static final String NAME_PER_MESSAGE =
+            " To handle messages in parallel, end the name with the message's id, such as -#{#message.id}.";
     private static final String USE_POOL =
             "In a job, use the application's own DataSource, and take each connection inside the job.";
 
@@ -52,20 +56,27 @@ record PathMessages(CallGraph graph, Contexts contexts) {
             case JOB -> stay(chain);
             case ESCAPED ->
                 stay(chain)
-                        + (isReachedByJob(path.step()) ? "" : " If no job runs this code, " + declare(member, reach));
+                        + (isReachedByJob(path.first())
+                                ? ""
+                                : " If no job runs this code, " + declare(service(path), reach));
             case UNFENCED -> "Write only tables that are not fenced here, or move the write out of runUnfenced.";
             case UNPROXIED -> OrmMessages.allowProxy(member, graph);
             case CLAIMED, ASSUMED ->
                 "Run it in a @FencedJob method, or replace FencedJobs.executeIfFree with executeFencedIfFree."
                         + " Without Spring, write on tx.connection() of a FencedTransaction.";
             case SCHEDULED, LISTENER, STEP, LOOP, SHUTDOWN -> startJob(path) + optOut(path);
-            case NON_JOB, REQUEST, EVENT -> capitalize(declare(writer(chain), reach)) + orWriter(chain);
+            case NON_JOB, REQUEST, EVENT ->
+                path.callers().isEmpty()
+                        ? capitalize(declare(writer(chain), reach)) + orWriter(chain)
+                        : capitalize(declare(service(path), reach));
             case UNCALLED ->
                 "If its callers are in other modules, they are checked there: add"
                         + " @SuppressWarnings(\"UnknownEntryPoint\"). Otherwise, " + uncapitalize(startJob(path));
             case UNKNOWN ->
-                "If it is a job, " + uncapitalize(startJob(path)) + " If it is not, "
-                        + declare(reach.isCovered() ? member : writer(chain), reach);
+                (path.callers().isEmpty() ? "If it" : "If " + name(path.first().member())) + " is a job, "
+                        + uncapitalize(startJob(path)) + " If it is not, "
+                        + declare(
+                                reach.isCovered() || !path.callers().isEmpty() ? service(path) : writer(chain), reach);
         };
     }
 
@@ -136,22 +147,22 @@ record PathMessages(CallGraph graph, Contexts contexts) {
                                 placements.of(each).stream().anyMatch(place -> placements.leavesThread(each, place)))
                         .findFirst()
                         .map(async -> "In a job, write on the job's thread, or give the asynchronous " + name(async)
-                                + " a lease of its own with " + annotation(async, false) + ".")
+                                + " a lease of its own with " + annotation(async) + ".")
                         .orElse(CARRY);
     }
 
     private String startJob(Path path) {
-        Member member = path.step().member();
+        Member member = path.first().member();
         boolean whole = !path.foreign()
-                && (path.step().start().isEmpty()
+                && (path.first().start().isEmpty()
                         || JobCode.of(graph.module())
-                                .at(graph.body(member), path.step().at())
+                                .at(graph.body(member), path.first().at())
                                 .isEmpty());
         if (path.start() == Start.STEP) {
-            return "Launch the batch job in a method with " + annotation(member, false)
+            return "Launch the batch job in a method with " + annotation(member)
                     + ", and run its steps on that thread.";
         } else if (!whole && !path.foreign()) {
-            return "Move one unit of the work to a method of another bean with " + annotation(member, false) + ".";
+            return "Move one unit of the work to a method of another bean with " + annotation(member) + ".";
         }
         JobMethods jobs = new JobMethods(graph);
         if (jobs.isLifecycleCallback(member)) {
@@ -160,15 +171,21 @@ record PathMessages(CallGraph graph, Contexts contexts) {
                     : "Move the work into a @FencedJob method with @EventListener(ApplicationReadyEvent.class).";
         }
         // A skipped run would acknowledge its message, and has no result to return.
-        boolean throwing = !member.method().isVoid() || path.start() == Start.LISTENER;
-        return "Annotate " + name(member) + " with " + annotation(member, throwing) + "."
+        boolean listens = path.start() == Start.LISTENER;
+        String ifTaken = listens ? "WAIT" : member.method().isVoid() ? "" : "THROW";
+        return "Annotate " + name(member) + " with " + annotation(member, ifTaken) + "."
+                + (listens ? NAME_PER_MESSAGE : "")
                 + (jobs.canBeProxied(member) ? "" : " " + OrmMessages.allowProxy(member, graph));
     }
 
-    private static String annotation(Member member, boolean throwing) {
+    private static String annotation(Member member) {
+        return annotation(member, "");
+    }
+
+    private static String annotation(Member member, String ifTaken) {
         String lease = Names.snakeCase(name(member).replace(".", "_")).replace('_', '-');
         return "@FencedJob(value = \"" + lease + "\", transactions = FencedJob.Transactions.EACH"
-                + (throwing ? ", ifTaken = FencedJob.IfTaken.THROW" : "") + ")";
+                + (ifTaken.isEmpty() ? "" : ", ifTaken = FencedJob.IfTaken." + ifTaken) + ")";
     }
 
     private String optOut(Path path) {
@@ -201,6 +218,17 @@ record PathMessages(CallGraph graph, Contexts contexts) {
                 .findFirst()
                 .orElse(chain.get(chain.size() - 1))
                 .member();
+    }
+
+    /** Returns the last method up to the reported one that a proxy may intercept, or else the reported one. */
+    private Member service(Path path) {
+        return Stream.concat(path.callers().stream(), Stream.of(path.step()))
+                .filter(step -> step.reach().cover() == Cover.NONE)
+                .map(Step::member)
+                .filter(each -> !each.method().isFinal()
+                        && !each.in().type().annotations().isEmpty()
+                        && Entities.of(graph.module()).below(each.className()).isEmpty())
+                .reduce(path.step().member(), (caller, callee) -> callee);
     }
 
     /** One annotation on a service is less work than one on each of its callers. */

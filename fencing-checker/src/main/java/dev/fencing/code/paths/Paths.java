@@ -90,13 +90,28 @@ public final class Paths {
         return mayReach(member) ? steps.computeIfAbsent(member.method(), key -> find(member)) : List.of();
     }
 
-    /** The search starts at the writes, so that the calls of all other members need not be resolved. */
     private boolean mayReach(Member member) {
+        return reachingWrites().contains(member) || !graph.isIndexed(member);
+    }
+
+    /** The search starts at the writes, so that the calls of all other members need not be resolved. */
+    Set<Member> reachingWrites() {
         if (above == null) {
             above = Links.of(graph)
                     .above(Stream.concat(writing.get(), graph.compiled().callersOfOtherRoots().stream()));
         }
-        return above.contains(member) || !graph.isIndexed(member);
+        return above;
+    }
+
+    /** Whether the member of a step answers for the write with an allowance. */
+    boolean isAllowed(Step step) {
+        return allows.test(step.member(), step.reach().table());
+    }
+
+    /** Returns the steps in the callee of a call with which its paths continue. */
+    Stream<Step> continuing(Step.Call call) {
+        return steps(call.callee()).stream()
+                .filter(each -> each.start().isEmpty() && each.reach().equals(call.reach()));
     }
 
     /** Returns the tables that a member writes in its own job, or in its caller's. */
@@ -130,9 +145,7 @@ public final class Paths {
             if (!(last.next() instanceof Step.Call call)) {
                 break;
             } else if (before.putIfAbsent(call, last) == null) {
-                steps(call.callee()).stream()
-                        .filter(each -> each.start().isEmpty() && each.reach().equals(call.reach()))
-                        .forEach(pending::add);
+                continuing(call).forEach(pending::add);
             }
         }
         Deque<Step> path = new ArrayDeque<>(List.of(last));
