@@ -173,10 +173,12 @@ public final class Placements {
             return ELSEWHERE;
         }
         int position = BodySyntax.position(call.arguments(), callback);
-        if (position < 0) {
-            // An anonymous thread or task runs its own body, and a composed function runs later.
+        if (Containers.composesFunctions(call.name())
+                && (position < 0 || body.owner(call).startsWith("java.util.function."))) {
+            return ofCallback(member, call);
+        } else if (position < 0) {
+            // An anonymous thread or task runs its own body.
             return body.syntax().chain(callback).anyMatch(Expression.New.class::isInstance)
-                            || call.name().equals("andThen")
                     ? ELSEWHERE
                     : of(member, call);
         } else if (ThreadTransactions.opensFencedTransaction(body.owner(call), call.name())) {

@@ -79,6 +79,11 @@ public final class Containers {
                 || method.equals("collect");
     }
 
+    /** Whether a method of a function returns one that calls both that function and the argument. */
+    public static boolean composesFunctions(String method) {
+        return method.equals("andThen") || method.equals("compose");
+    }
+
     /** Whether a change to the result changes the receiver. */
     public static boolean returnsView(String method) {
         return VIEWS.contains(method);
