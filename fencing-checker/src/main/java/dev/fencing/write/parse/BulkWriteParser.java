@@ -192,6 +192,7 @@ final class BulkWriteParser {
         int into = code.find(verb + 1, end, "INTO", "SELECT");
         if (into == end
                 || code.is(into, "SELECT")
+                || code.is(into - 1, "INSERT")
                 || code.isAny(into + 1, "TEMP", "TEMPORARY", "OUTFILE", "DUMPFILE", "STRICT")) {
             return;
         }
