@@ -184,9 +184,10 @@ public final class FencedJobPostProcessor
                 .resolveRequiredPlaceholders(Objects.requireNonNullElse(beans.resolveEmbeddedValue(text), ""));
     }
 
+    /** The search for the bean comes last, because it visits every bean of the application. */
     private boolean joinsTestTransaction() {
-        return beans.getBeanNamesForType(FixtureWritesPostProcessor.class, false, false).length > 0
-                && TestFrameworks.isInTestTransaction();
+        return TestFrameworks.isInTestTransaction()
+                && beans.getBeanNamesForType(FixtureWritesPostProcessor.class, false, false).length > 0;
     }
 
     private static <T> T namingMethodOnFailure(Method method, Supplier<T> step) {
