@@ -1,7 +1,5 @@
 package dev.fencing.runtime;
 
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
-
 import ch.vorburger.exec.ManagedProcessException;
 import ch.vorburger.mariadb4j.DB;
 import ch.vorburger.mariadb4j.DBConfigurationBuilder;
@@ -29,14 +27,12 @@ enum TestDatabase {
     POSTGRESQL {
         @Override
         DataSource open(String schema, String options) throws SQLException {
-            skipIfOnlyMySql();
             return openPostgres(Postgres.SERVER, schema, options);
         }
     },
     MARIADB {
         @Override
         DataSource open(String schema, String options) throws SQLException {
-            skipIfOnlyMySql();
             return new MariaDbDataSource("jdbc:mariadb://localhost:" + create(schema) + "/" + schema
                     + "?user=root&sslMode=disable" + options);
         }
@@ -58,7 +54,6 @@ enum TestDatabase {
     H2 {
         @Override
         DataSource open(String schema, String options) {
-            skipIfOnlyMySql();
             JdbcDataSource dataSource = new JdbcDataSource();
             dataSource.setURL("jdbc:h2:mem:" + schema + ";DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=10000" + options);
             return dataSource;
@@ -105,10 +100,6 @@ enum TestDatabase {
         PGSimpleDataSource dataSource = new PGSimpleDataSource();
         dataSource.setUrl(url + "&currentSchema=" + schema + options);
         return dataSource;
-    }
-
-    private static void skipIfOnlyMySql() {
-        assumeFalse(Boolean.getBoolean("fencing.test.onlyMySql"), "the default build has tested this database");
     }
 
     private static int create(String schema) throws SQLException {
