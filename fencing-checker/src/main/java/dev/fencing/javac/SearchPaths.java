@@ -9,6 +9,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -63,8 +64,9 @@ final class SearchPaths {
         try {
             List<byte[]> classes = new ArrayList<>();
             for (JavaFileManager.Location location : classLocations()) {
-                for (JavaFileObject file :
-                        files.list(location, name, Set.of(JavaFileObject.Kind.CLASS), !name.isEmpty())) {
+                // Gradle's file manager changes this set.
+                Set<JavaFileObject.Kind> kinds = EnumSet.of(JavaFileObject.Kind.CLASS);
+                for (JavaFileObject file : files.list(location, name, kinds, !name.isEmpty())) {
                     try (InputStream content = file.openInputStream()) {
                         classes.add(content.readAllBytes());
                     }
