@@ -23,6 +23,7 @@
         <module>fencing-annotations</module>
         <module>fencing-checker</module>
         <module>runtime-core</module>
+        <module>test-fixtures/spring</module>
         <module>fencing-maven-plugin</module>
         <module>test-fixtures/compilers</module>
         <module>test-fixtures</module>

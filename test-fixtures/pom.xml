@@ -94,6 +94,14 @@
             <scope>test</scope>
         </dependency>
 
+        <!-- The database servers, and the shop that runs on them. -->
+        <dependency>
+            <groupId>dev.fencing</groupId>
+            <artifactId>fencing-test-spring</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+        </dependency>
+
         <!-- Compilers for the tests that start javac: built before, and not on this class path. -->
         <dependency>
             <groupId>dev.fencing</groupId>
