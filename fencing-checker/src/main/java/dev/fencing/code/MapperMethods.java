@@ -1,7 +1,7 @@
 package dev.fencing.code;
 
 import dev.fencing.code.checks.StatementParameters;
-import dev.fencing.code.entity.Roles;
+import dev.fencing.code.execution.Roles;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;

@@ -2,12 +2,12 @@ package dev.fencing.code.checks;
 
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.entity.Change;
-import dev.fencing.code.entity.DeclaredTransactions;
 import dev.fencing.code.entity.EntityChanges.Site;
-import dev.fencing.code.entity.JobThread;
 import dev.fencing.code.entity.NonJobUpdates;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.entity.RowLocks;
+import dev.fencing.code.execution.DeclaredTransactions;
+import dev.fencing.code.execution.JobThread;
 import dev.fencing.code.library.EntityLocking;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities.Entity;

@@ -1,11 +1,11 @@
 package dev.fencing.code.checks;
 
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.entity.DeclaredTransactions;
-import dev.fencing.code.entity.DeclaredTransactions.Declared;
-import dev.fencing.code.entity.JobMethods;
-import dev.fencing.code.entity.TransactionLoops;
-import dev.fencing.code.entity.TransactionLoops.Commit;
+import dev.fencing.code.execution.DeclaredTransactions;
+import dev.fencing.code.execution.DeclaredTransactions.Declared;
+import dev.fencing.code.execution.JobMethods;
+import dev.fencing.code.execution.TransactionLoops;
+import dev.fencing.code.execution.TransactionLoops.Commit;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Annotation;

@@ -1,9 +1,9 @@
 package dev.fencing.code.checks;
 
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.entity.JobCode;
-import dev.fencing.code.entity.JobMethods;
-import dev.fencing.code.entity.Roles;
+import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.JobMethods;
+import dev.fencing.code.execution.Roles;
 import dev.fencing.code.models.orm.ImplicitWrites;
 import dev.fencing.code.models.orm.RecordColumns;
 import dev.fencing.code.resolve.Member;

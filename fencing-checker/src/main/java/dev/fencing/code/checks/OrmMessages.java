@@ -1,7 +1,7 @@
 package dev.fencing.code.checks;
 
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.entity.JobMethods;
+import dev.fencing.code.execution.JobMethods;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.table.FencedTable;
 

@@ -1,13 +1,13 @@
 package dev.fencing.code.checks;
 
 import dev.fencing.code.entity.Change;
-import dev.fencing.code.entity.Contexts.Context;
-import dev.fencing.code.entity.EntryPoints;
-import dev.fencing.code.entity.JobCode;
-import dev.fencing.code.entity.JobMethods;
 import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.entity.Placements;
-import dev.fencing.code.entity.Roles;
+import dev.fencing.code.execution.Contexts.Context;
+import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.JobMethods;
+import dev.fencing.code.execution.Placements;
+import dev.fencing.code.execution.Roles;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.FencedEntities;
 import dev.fencing.code.models.mapping.FencedEntities.EpochMapping;

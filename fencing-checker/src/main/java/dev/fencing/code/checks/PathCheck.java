@@ -2,11 +2,11 @@ package dev.fencing.code.checks;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.OrmRules.Fault;
-import dev.fencing.code.entity.Contexts;
-import dev.fencing.code.entity.Contexts.Context;
-import dev.fencing.code.entity.Links;
 import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.entity.Start;
+import dev.fencing.code.execution.Contexts;
+import dev.fencing.code.execution.Contexts.Context;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.Start;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.Reach.Verdict;

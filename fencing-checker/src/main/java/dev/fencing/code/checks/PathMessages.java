@@ -2,12 +2,12 @@ package dev.fencing.code.checks;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.PathCheck.Path;
-import dev.fencing.code.entity.Contexts;
-import dev.fencing.code.entity.JobCode;
-import dev.fencing.code.entity.JobMethods;
-import dev.fencing.code.entity.Placements;
-import dev.fencing.code.entity.Roles;
-import dev.fencing.code.entity.Start;
+import dev.fencing.code.execution.Contexts;
+import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.JobMethods;
+import dev.fencing.code.execution.Placements;
+import dev.fencing.code.execution.Roles;
+import dev.fencing.code.execution.Start;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.paths.Pools;
 import dev.fencing.code.paths.Reach;

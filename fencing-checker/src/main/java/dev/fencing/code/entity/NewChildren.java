@@ -3,6 +3,7 @@ package dev.fencing.code.entity;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.ManagedEntities;

@@ -2,6 +2,7 @@ package dev.fencing.code.entity;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.Contexts;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.models.mapping.Cascade;

@@ -1,4 +1,4 @@
-/** Changes to managed entities, and the contexts in which code runs. */
+/** Changes to managed entities. */
 @NullMarked
 package dev.fencing.code.entity;
 

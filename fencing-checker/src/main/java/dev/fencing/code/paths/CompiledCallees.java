@@ -1,11 +1,11 @@
 package dev.fencing.code.paths;
 
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.entity.JobCode;
-import dev.fencing.code.entity.Links;
-import dev.fencing.code.entity.Links.Link;
 import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.entity.Roles;
+import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.Links.Link;
+import dev.fencing.code.execution.Roles;
 import dev.fencing.code.resolve.Member;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -2,7 +2,7 @@ package dev.fencing.code.paths;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.entity.Placements;
+import dev.fencing.code.execution.Placements;
 import dev.fencing.code.library.DataSources;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.Operation;

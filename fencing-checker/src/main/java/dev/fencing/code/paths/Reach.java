@@ -1,6 +1,6 @@
 package dev.fencing.code.paths;
 
-import dev.fencing.code.entity.Start;
+import dev.fencing.code.execution.Start;
 import dev.fencing.table.FencedTable;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package dev.fencing.code.paths;
 
-import dev.fencing.code.entity.Start;
+import dev.fencing.code.execution.Start;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Expression;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package dev.fencing.code.paths;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.entity.Links;
-import dev.fencing.code.entity.Links.Link;
 import dev.fencing.code.entity.NewChildren;
 import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.Links.Link;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.Generics;
 import dev.fencing.code.resolve.Member;

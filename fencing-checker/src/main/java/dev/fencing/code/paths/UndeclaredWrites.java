@@ -1,10 +1,10 @@
 package dev.fencing.code.paths;
 
-import dev.fencing.code.entity.Contexts;
-import dev.fencing.code.entity.EntryPoints;
 import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.entity.Roles;
-import dev.fencing.code.entity.Start;
+import dev.fencing.code.execution.Contexts;
+import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.execution.Roles;
+import dev.fencing.code.execution.Start;
 import dev.fencing.code.paths.Reach.Cover;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Span;

@@ -2,7 +2,7 @@ package dev.fencing.code.paths;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.entity.Roles;
+import dev.fencing.code.execution.Roles;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.tree.Expression;

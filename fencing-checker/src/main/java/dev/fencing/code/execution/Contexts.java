@@ -1,8 +1,8 @@
-package dev.fencing.code.entity;
+package dev.fencing.code.execution;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.entity.Placements.Placement;
+import dev.fencing.code.execution.Placements.Placement;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.rule.WriteContext;
@@ -60,7 +60,7 @@ public final class Contexts {
     private final Fixpoint<Member, Context> reaching = new Fixpoint<>(this::reachingContexts);
 
     /** {@code otherFiles} holds the paths of the sources that are known but not checked. */
-    Contexts(CallGraph graph, Set<String> otherFiles) {
+    public Contexts(CallGraph graph, Set<String> otherFiles) {
         this.graph = graph;
         this.roles = new Roles(graph.module());
         this.placements = Placements.of(graph);

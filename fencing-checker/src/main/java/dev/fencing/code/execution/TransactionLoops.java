@@ -1,10 +1,10 @@
-package dev.fencing.code.entity;
+package dev.fencing.code.execution;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.entity.DeclaredTransactions.Declared;
+import dev.fencing.code.execution.DeclaredTransactions.Declared;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.QueryResults;
 import dev.fencing.code.library.Transactions;

@@ -1,10 +1,10 @@
-package dev.fencing.code.entity;
+package dev.fencing.code.execution;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.dataflow.EpochFields;
-import dev.fencing.code.entity.Placements.Placement;
+import dev.fencing.code.execution.Placements.Placement;
 import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.resolve.Member;

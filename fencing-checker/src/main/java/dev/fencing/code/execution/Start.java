@@ -1,4 +1,4 @@
-package dev.fencing.code.entity;
+package dev.fencing.code.execution;
 
 /** How a path of calls begins. */
 public enum Start {

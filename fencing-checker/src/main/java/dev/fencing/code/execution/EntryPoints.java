@@ -1,9 +1,9 @@
-package dev.fencing.code.entity;
+package dev.fencing.code.execution;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.FrameworkCalls;
-import dev.fencing.code.entity.Links.Link;
-import dev.fencing.code.entity.Placements.Placement;
+import dev.fencing.code.execution.Links.Link;
+import dev.fencing.code.execution.Placements.Placement;
 import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.BatchSteps;
 import dev.fencing.code.library.FencingRuntime;
@@ -96,7 +96,7 @@ public final class EntryPoints {
     }
 
     /** Whether the declaration of a method shows that a framework or library may call it. */
-    boolean isCalledByFramework(Member member) {
+    public boolean isCalledByFramework(Member member) {
         return jobs.annotation(member).isPresent()
                 || graph.methodAnnotations(member)
                         .anyMatch(each -> RequestHandlers.isHandler(each)

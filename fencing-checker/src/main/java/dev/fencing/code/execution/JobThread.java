@@ -1,8 +1,8 @@
-package dev.fencing.code.entity;
+package dev.fencing.code.execution;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.entity.Placements.Placement;
+import dev.fencing.code.execution.Placements.Placement;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Expression;
 import java.util.Set;

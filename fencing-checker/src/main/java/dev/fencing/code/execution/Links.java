@@ -1,9 +1,9 @@
-package dev.fencing.code.entity;
+package dev.fencing.code.execution;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.entity.Placements.Placement;
+import dev.fencing.code.execution.Placements.Placement;
 import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.BatchSteps;
 import dev.fencing.code.library.RequestHandlers;
@@ -101,7 +101,7 @@ public final class Links {
     }
 
     /** The same, but goes no further than a member that does not pass a test. */
-    Set<Member> above(Stream<Member> members, Predicate<Member> continues) {
+    public Set<Member> above(Stream<Member> members, Predicate<Member> continues) {
         Set<Member> found = new HashSet<>();
         Deque<Member> pending = members.filter(found::add).collect(Collectors.toCollection(ArrayDeque::new));
         while (!pending.isEmpty()) {
