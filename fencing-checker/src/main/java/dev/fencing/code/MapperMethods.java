@@ -59,7 +59,7 @@ public final class MapperMethods {
         return new JavaPlace(
                 rights.permission(),
                 rights.claims(),
-                module.hasClaims(),
+                module.hasClaims(known.file()),
                 true,
                 (name, ordinal) -> use.bound(
                                 name,

@@ -1,6 +1,7 @@
 package dev.fencing.code;
 
 import dev.fencing.code.dataflow.FieldValues;
+import dev.fencing.code.resolve.ModuleGraph;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.parse.SqlParser;
@@ -12,9 +13,14 @@ public final class Module {
 
     private final ProgramIndex index;
 
-    Module(List<SourceFile> files, Outside outside, List<MappedClass> mapped, SqlParser sql) {
+    Module(List<SourceFile> files, Outside outside, List<MappedClass> mapped, SqlParser sql, ModuleGraph modules) {
         this.index = new ProgramIndex(
-                files, outside, mapped, sql, (program, value, in) -> new FieldValues(program).strings(value, in));
+                files,
+                outside,
+                mapped,
+                sql,
+                modules,
+                (program, value, in) -> new FieldValues(program).strings(value, in));
     }
 
     public static Module of(List<SourceFile> files, Outside outside) {
@@ -23,7 +29,7 @@ public final class Module {
 
     /** Creates a module in which mapping files map some classes to tables. */
     public static Module of(List<SourceFile> files, Outside outside, List<MappedClass> mapped) {
-        return new Module(files, outside, mapped, SqlParser.detectingDialect());
+        return new Module(files, outside, mapped, SqlParser.detectingDialect(), ModuleGraph.ONE_MODULE);
     }
 
     ProgramIndex index() {

@@ -91,7 +91,9 @@ public final class TypedBody {
     public List<Member> targets(Expression.Call call) {
         List<Member> known = targets.get(call);
         if (known == null) {
-            known = resolve(call);
+            known = resolve(call).stream()
+                    .filter(target -> module.runTogether(member.in(), target.in()))
+                    .toList();
             targets.put(call, known);
         }
         return known;

@@ -190,7 +190,7 @@ record SqlCheck(
         JavaPlace declared = new JavaPlace(
                 rights.permission(),
                 rights.claims(),
-                module.hasClaims(),
+                module.hasClaims(file),
                 use.isRun(),
                 bindings,
                 StatementParameters.at(body.place()),

@@ -188,6 +188,12 @@ public final class Links {
     }
 
     private Stream<Link> called(TypedBody body, Expression.Call call) {
+        return inAnyApplication(body, call)
+                .filter(link ->
+                        module.runTogether(link.caller().in(), link.callee().in()));
+    }
+
+    private Stream<Link> inAnyApplication(TypedBody body, Expression.Call call) {
         List<Member> targets = body.targets(call);
         if (!targets.isEmpty()) {
             boolean isRepository = body.stored(body.type(body.receiver(call))).isPresent();

@@ -43,6 +43,7 @@ final class Beans {
             return named(qualifier.get());
         }
         List<Member> candidates = declared.stream()
+                .filter(each -> graph.module().runTogether(in, each.in()))
                 .filter(each -> Names.simple(each.method().result()).equals(Names.simple(type))
                         || (DataSources.isPool(type) && isPool(each)))
                 .toList();
@@ -67,13 +68,18 @@ final class Beans {
         List<Member> pools = declared.stream().filter(Beans::isPool).toList();
         boolean other = methods.stream()
                 .filter(pools::contains)
-                .anyMatch(pool -> pools.size() > 1 && !isPrimary(pool) && !hasDefaultName(pool));
+                .anyMatch(pool -> hasRival(pool, pools) && !isPrimary(pool) && !hasDefaultName(pool));
         return other
                 ? Optional.empty()
                 : Optional.of(methods.stream()
                         .filter(each -> !pools.contains(each))
                         .flatMap(each -> graph.body(each).syntax().results(each.method()).stream()
                                 .map(result -> new Mention(each, result))));
+    }
+
+    private boolean hasRival(Member pool, List<Member> pools) {
+        return pools.stream()
+                .anyMatch(other -> !other.equals(pool) && graph.module().runTogether(pool.in(), other.in()));
     }
 
     private static boolean isPool(Member bean) {

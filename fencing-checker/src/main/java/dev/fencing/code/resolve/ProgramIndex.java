@@ -88,7 +88,9 @@ public final class ProgramIndex {
     private final Map<String, Names> names = new HashMap<>();
     private final Map<String, List<String>> supertypes = new HashMap<>();
 
-    private final boolean claims;
+    private final ModuleGraph modules;
+    private final List<SourceFile> withClaims;
+    private final boolean compiledClaims;
 
     private final Implementations implementations = new Implementations(this);
 
@@ -100,7 +102,9 @@ public final class ProgramIndex {
             ClasspathLookup outside,
             List<MappedClass> mapped,
             SqlParser sql,
+            ModuleGraph modules,
             Constants constants) {
+        this.modules = modules;
         this.sql = sql;
         this.constants = constants;
         this.files = List.copyOf(files);
@@ -114,7 +118,9 @@ public final class ProgramIndex {
             names.put(file.path(), new Names(file, types.keySet(), outside));
         }
 
-        claims = outside.hasClaimStatements() || types.values().stream().anyMatch(this::claimsIn);
+        compiledClaims = outside.hasClaimStatements();
+        withClaims =
+                types.values().stream().filter(this::claimsIn).map(Known::file).toList();
     }
 
     /** Returns the entry of a class in a mapping file. */
@@ -137,7 +143,17 @@ public final class ProgramIndex {
     }
 
     public boolean hasClaims() {
-        return claims;
+        return compiledClaims || !withClaims.isEmpty();
+    }
+
+    /** Whether the module of a file, or one that it depends on, has a claim statement. */
+    public boolean hasClaims(SourceFile file) {
+        return compiledClaims || withClaims.stream().anyMatch(each -> modules.sees(file, each));
+    }
+
+    /** Whether two types may be in one process, so that one can call the other or be injected into it. */
+    public boolean runTogether(Known one, Known other) {
+        return modules.runTogether(one.file(), other.file());
     }
 
     /** A parameter of a method that is declared among the sources. */

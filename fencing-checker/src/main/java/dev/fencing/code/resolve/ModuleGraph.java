@@ -1,0 +1,26 @@
+package dev.fencing.code.resolve;
+
+import dev.fencing.code.tree.SourceFile;
+
+/** How the modules of a build are related, where their sources are analysed as one program. */
+public interface ModuleGraph {
+
+    /** The graph of sources that are compiled together. */
+    ModuleGraph ONE_MODULE = new ModuleGraph() {
+        @Override
+        public boolean sees(SourceFile user, SourceFile used) {
+            return true;
+        }
+
+        @Override
+        public boolean runTogether(SourceFile one, SourceFile other) {
+            return true;
+        }
+    };
+
+    /** Whether a file is in the module of another, or in a module that it depends on. */
+    boolean sees(SourceFile user, SourceFile used);
+
+    /** Whether two files may be in one process. They are not if they belong to separate applications. */
+    boolean runTogether(SourceFile one, SourceFile other);
+}
