@@ -33,4 +33,10 @@ public @interface NonJobWriter {
 
     /** Who writes here, for the report. Must not be blank. */
     String reason();
+
+    /**
+     * Whether these writes are meant to run on background threads without a lease, because a stale one does no harm.
+     * Otherwise, the Spring integration reports a write on a thread that is neither in a job nor serving a request.
+     */
+    boolean background() default false;
 }
