@@ -14,7 +14,6 @@ import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.Reach.Cover;
 import dev.fencing.code.paths.Step;
 import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Field;
 import java.util.List;
@@ -147,7 +146,7 @@ record PathMessages(CallGraph graph, Contexts contexts) {
                                 placements.of(each).stream().anyMatch(place -> placements.leavesThread(each, place)))
                         .findFirst()
                         .map(async -> "In a job, write on the job's thread, or give the asynchronous " + name(async)
-                                + " a lease of its own with " + annotation(async) + ".")
+                                + " a lease of its own with " + new JobAdvice(graph).annotation(async) + ".")
                         .orElse(CARRY);
     }
 
@@ -158,11 +157,12 @@ record PathMessages(CallGraph graph, Contexts contexts) {
                         || JobCode.of(graph.module())
                                 .at(graph.body(member), path.first().at())
                                 .isEmpty());
+        JobAdvice advice = new JobAdvice(graph);
         if (path.start() == Start.STEP) {
-            return "Launch the batch job in a method with " + annotation(member)
+            return "Launch the batch job in a method with " + advice.forLauncher(member)
                     + ", and run its steps on that thread.";
         } else if (!whole && !path.foreign()) {
-            return "Move one unit of the work to a method of another bean with " + annotation(member) + ".";
+            return advice.moveOneUnit(member);
         }
         JobMethods jobs = new JobMethods(graph);
         if (jobs.isLifecycleCallback(member)) {
@@ -170,22 +170,10 @@ record PathMessages(CallGraph graph, Contexts contexts) {
                     ? "Move the write into a @FencedJob method."
                     : "Move the work into a @FencedJob method with @EventListener(ApplicationReadyEvent.class).";
         }
-        // A skipped run would acknowledge its message, and has no result to return.
         boolean listens = path.start() == Start.LISTENER;
-        String ifTaken = listens ? "WAIT" : member.method().isVoid() ? "" : "THROW";
-        return "Annotate " + name(member) + " with " + annotation(member, ifTaken) + "."
+        return "Annotate " + name(member) + " with " + (listens ? advice.forListener(member) : advice.annotation(member)) + "."
                 + (listens ? NAME_PER_MESSAGE : "")
                 + (jobs.canBeProxied(member) ? "" : " " + OrmMessages.allowProxy(member, graph));
-    }
-
-    private static String annotation(Member member) {
-        return annotation(member, "");
-    }
-
-    private static String annotation(Member member, String ifTaken) {
-        String lease = Names.snakeCase(name(member).replace(".", "_")).replace('_', '-');
-        return "@FencedJob(value = \"" + lease + "\", transactions = FencedJob.Transactions.EACH"
-                + (ifTaken.isEmpty() ? "" : ", ifTaken = FencedJob.IfTaken." + ifTaken) + ")";
     }
 
     private String optOut(Path path) {

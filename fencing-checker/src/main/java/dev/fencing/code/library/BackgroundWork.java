@@ -67,6 +67,13 @@ public final class BackgroundWork {
     private static final Set<String> WAITS =
             Set.of("sleep", "take", "poll", "receive", "receiveMessage", "await", "wait", "park", "parkNanos");
 
+    private static final Set<String> TAKES = Set.of("take", "poll", "receive", "receiveMessage", "drainTo");
+
+    /** Behind a wildcard import without a class path, a name may be unqualified. */
+    private static final Pattern RUN_CONTEXT = Pattern.compile(
+            "(?:org\\.(?:quartz|jobrunr|springframework\\.(?:boot|context|batch))|com\\.github\\.kagkarlsson)\\..*"
+                    + "|io\\.quarkus\\..*|Job(?:Execution)?Context|Application(?:Arguments|ReadyEvent)");
+
     private BackgroundWork() {}
 
     public static boolean isSchedule(String annotation) {
@@ -97,6 +104,16 @@ public final class BackgroundWork {
     public static boolean isJobContext(String type) {
         return type.equals("org.quartz.JobExecutionContext")
                 || type.equals("com.github.kagkarlsson.scheduler.task.ExecutionContext");
+    }
+
+    /** Whether a framework passes an object of this type to say when or how a job runs, and not what it works on. */
+    public static boolean describesRun(String type) {
+        return RUN_CONTEXT.matcher(type).matches();
+    }
+
+    /** Whether a method takes work from a queue. */
+    public static boolean takesItem(String method) {
+        return TAKES.contains(method);
     }
 
     /** Whether a method with this annotation runs when the application stops, to finish what is left. */
