@@ -18,18 +18,11 @@ public final class HelpPage {
     /** The pages that are not about a rule. */
     public static final List<String> GUIDES = List.of(
             "annotations",
-            "batches",
-            "claims",
-            "cli",
-            "compatibility",
+            "claim-tables",
+            "command-line",
             "concepts",
             "databases",
-            "exceptions",
-            "failover",
-            "fenced-commits",
-            "fenced-transactions",
-            "fenced-writes",
-            "glossary",
+            "epoch-predicate",
             "gradle",
             "guards",
             "inputs",
@@ -43,9 +36,7 @@ public final class HelpPage {
             "maintainers/runtime-design",
             "maintainers/soundness",
             "maven",
-            "monitoring",
-            "operations",
-            "pools",
+            "paths",
             "rolling-out",
             "runbook",
             "runtime",
@@ -53,32 +44,35 @@ public final class HelpPage {
             "shedlock",
             "spring",
             "spring-batch",
-            "testing",
-            "upgrading",
-            "writes");
-
-    /** Released page names, and the guide that has each as a section. */
-    private static final Map<String, String> SECTIONS = Map.of(
-            "chaos",
-            "soundness",
-            "executions",
-            "runtime",
-            "job-tables",
-            "runtime",
-            "named-leases",
-            "runtime",
-            "non-job-writers",
-            "annotations",
-            "reports",
-            "maven",
-            "schedulers",
-            "scheduled-jobs",
-            "shared-counter",
-            "fenced-writes",
             "takeover",
-            "operations",
-            "verdicts",
-            "soundness");
+            "testing",
+            "upgrading");
+
+    /** Released page names, and the guide that has taken in each page. */
+    private static final Map<String, String> FORMER_NAMES = Map.ofEntries(
+            Map.entry("batches", "scheduled-jobs"),
+            Map.entry("chaos", "soundness"),
+            Map.entry("claims", "claim-tables"),
+            Map.entry("cli", "command-line"),
+            Map.entry("compatibility", "upgrading"),
+            Map.entry("exceptions", "spring"),
+            Map.entry("executions", "runtime"),
+            Map.entry("failover", "databases"),
+            Map.entry("fenced-commits", "runtime"),
+            Map.entry("fenced-transactions", "runtime"),
+            Map.entry("fenced-writes", "epoch-predicate"),
+            Map.entry("glossary", "concepts"),
+            Map.entry("job-tables", "runtime"),
+            Map.entry("monitoring", "runbook"),
+            Map.entry("named-leases", "runtime"),
+            Map.entry("non-job-writers", "annotations"),
+            Map.entry("operations", "takeover"),
+            Map.entry("pools", "databases"),
+            Map.entry("reports", "maven"),
+            Map.entry("schedulers", "scheduled-jobs"),
+            Map.entry("shared-counter", "epoch-predicate"),
+            Map.entry("verdicts", "soundness"),
+            Map.entry("writes", "epoch-predicate"));
 
     private static final String RULES = "rules/README";
 
@@ -97,11 +91,11 @@ public final class HelpPage {
     /**
      * Returns a page.
      *
-     * @param name a rule id, a guide's name, or a link from another page: {@code ../claims.md#in-java}
+     * @param name a rule id, a guide's name, or a link from another page: {@code ../claim-tables.md#in-java}
      */
     public static Optional<String> named(String name) {
         String plain = name.strip().replaceFirst("\\.md(#.*)?$", "").replaceFirst("^.*/", "");
-        String wanted = SECTIONS.getOrDefault(plain.toLowerCase(Locale.ROOT), plain);
+        String wanted = FORMER_NAMES.getOrDefault(plain.toLowerCase(Locale.ROOT), plain);
         Stream<String> rules = Arrays.stream(Rule.values()).map(rule -> "rules/" + rule.id());
         return Stream.concat(Stream.concat(Stream.of(RULES), rules), GUIDES.stream())
                 .filter(page -> page.replaceFirst("^.*/", "").equalsIgnoreCase(wanted))

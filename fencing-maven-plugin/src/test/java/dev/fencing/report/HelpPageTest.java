@@ -31,16 +31,30 @@ class HelpPageTest {
 
     @ParameterizedTest
     @CsvSource({
+        "batches, Batches",
         "chaos, Chaos tests",
-        "executions, Executions",
+        "../claims.md#in-java, In Java",
+        "cli, Commands",
+        "compatibility, Compatibility",
+        "exceptions, Exceptions",
+        "executions, A queue of jobs",
+        "failover, Failover and restore",
+        "fenced-commits, Fenced commits",
+        "fenced-transactions, Fenced transactions",
+        "fenced-writes, Statements",
+        "glossary, Terms",
         "job-tables, Tables",
+        "monitoring, Monitoring",
         "named-leases, Named leases",
         "non-job-writers, @NonJobWriter",
+        "operations, Jobs that hang",
+        "pools, Connection pools",
         "reports, Reports",
         "Schedulers, Schedulers",
         "shared-counter, A shared counter",
-        "takeover.md#races, Takeover",
-        "verdicts, Claims against the database"
+        "takeover.md#races, When a worker pauses",
+        "verdicts, Claims against the database",
+        "writes, Other libraries"
     })
     void aReleasedPageNameOpensTheGuideWithItsSection(String name, String heading) {
         assertThat(HelpPage.named(name))

@@ -4,7 +4,7 @@ package dev.fencing.runtime;
  * The counter that issued an epoch. Only epochs from the same counter can be compared.
  *
  * <p>A {@link PerJob} counter is enough for rows that only one job writes. Rows that several jobs write need a
- * {@link Shared} counter; {@code docs/fenced-writes.md} explains why.
+ * {@link Shared} counter; {@code docs/epoch-predicate.md} explains why.
  */
 public sealed interface EpochCounter {
 

@@ -11,7 +11,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Rows that several jobs write need epochs from one counter; the steps are those of docs/fenced-writes.md. */
+/** Rows that several jobs write need epochs from one counter; see docs/epoch-predicate.md. */
 class SharedCounterTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
