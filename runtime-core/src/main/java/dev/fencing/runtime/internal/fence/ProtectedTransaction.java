@@ -92,6 +92,7 @@ final class ProtectedTransaction {
 
     void declareNonJob() throws SQLException {
         if (declaration == null && Dialect.isSupported(connection)) {
+            ThreadScope.beforeNonJobWrite();
             declaration = NonJobFlag.set(connection);
         }
     }

@@ -1,6 +1,9 @@
 package dev.fencing.runtime.internal.fence;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Says on whose behalf this thread writes, until the scope is closed on the same thread. */
@@ -8,13 +11,14 @@ public final class ThreadScope implements AutoCloseable {
     private static final ThreadLocal<@Nullable State> STATE = new ThreadLocal<>();
 
     /**
-     * The open scopes of a thread. Non-job scopes are counted, because one that lasts until the end of a transaction
-     * need not be nested within the others.
+     * The open scopes of a thread.
      *
      * @param isInJob whether job code is running; its commits are fenced only if {@code job} is set
+     * @param nonJobScopes listed one by one, because a scope that lasts until the end of a transaction need not be
+     *     nested within the others
      */
-    private record State(boolean isInJob, @Nullable RunningJob job, int nonJobScopes) {
-        static final State NONE = new State(false, null, 0);
+    private record State(boolean isInJob, @Nullable RunningJob job, List<Runnable> nonJobScopes) {
+        static final State NONE = new State(false, null, List.of());
     }
 
     private final Runnable end;
@@ -40,8 +44,27 @@ public final class ThreadScope implements AutoCloseable {
 
     /** Declares this thread's writes as non-job writes. It has no effect on job code. */
     public static ThreadScope nonJob() {
-        countNonJobScopes(1);
-        return new ThreadScope(() -> countNonJobScopes(-1));
+        return nonJob(() -> {});
+    }
+
+    /**
+     * As {@link #nonJob()}.
+     *
+     * @param beforeWrite runs before each statement or transaction that is declared, and may throw to refuse it. Only
+     *     that of the scope that was opened last runs.
+     */
+    public static ThreadScope nonJob(Runnable beforeWrite) {
+        changeNonJobScopes(scopes -> {
+            scopes.add(beforeWrite);
+            return scopes;
+        });
+        return new ThreadScope(() -> changeNonJobScopes(scopes -> {
+            int last = scopes.lastIndexOf(beforeWrite);
+            if (last >= 0) {
+                scopes.remove(last);
+            }
+            return scopes;
+        }));
     }
 
     /** Returns whether this thread is running job code, fenced or not. */
@@ -73,12 +96,17 @@ public final class ThreadScope implements AutoCloseable {
 
     public static boolean isNonJobWriter() {
         State state = state();
-        return !state.isInJob() && state.nonJobScopes() > 0;
+        return !state.isInJob() && !state.nonJobScopes().isEmpty();
     }
 
-    private static void countNonJobScopes(int change) {
+    static void beforeNonJobWrite() {
+        List<Runnable> scopes = state().nonJobScopes();
+        scopes.get(scopes.size() - 1).run();
+    }
+
+    private static void changeNonJobScopes(UnaryOperator<List<Runnable>> change) {
         State state = state();
-        set(new State(state.isInJob(), state.job(), state.nonJobScopes() + change));
+        set(new State(state.isInJob(), state.job(), change.apply(new ArrayList<>(state.nonJobScopes()))));
     }
 
     private static State state() {
