@@ -166,15 +166,27 @@ public record Acknowledger(
         return answer;
     }
 
-    /** Completing a named lease also starts its minimum interval. */
+    /** A statement of {@link JobStatements}, with the values that precede the job's id and epoch. */
+    public record Completion(String statement, List<Object> values) {}
+
+    /** Returns the statement that completes this claim. Completing a named lease also starts its minimum interval. */
+    public Completion completion(FencingToken token) {
+        ClaimState.of(token).isCompletion(true);
+        Duration interval = ClaimState.of(token).minInterval();
+        return interval.isZero()
+                ? new Completion(JobStatements.COMPLETE, List.of())
+                : new Completion(JobStatements.SUCCEED, List.of(TimeUnit.MICROSECONDS.convert(interval)));
+    }
+
     private Acknowledgement acknowledge(Connection connection, String statement, FencingToken token, Object... values)
             throws SQLException {
-        ClaimState.of(token).isCompletion(statement.equals(JobStatements.COMPLETE));
-        Duration interval = ClaimState.of(token).minInterval();
-        return statement.equals(JobStatements.COMPLETE) && !interval.isZero()
-                ? statements.acknowledge(
-                        connection, JobStatements.SUCCEED, token, TimeUnit.MICROSECONDS.convert(interval))
-                : statements.acknowledge(connection, statement, token, values);
+        if (statement.equals(JobStatements.COMPLETE)) {
+            Completion completion = completion(token);
+            return statements.acknowledge(
+                    connection, completion.statement(), token, completion.values().toArray());
+        }
+        ClaimState.of(token).isCompletion(false);
+        return statements.acknowledge(connection, statement, token, values);
     }
 
     private List<Acknowledgement> completeAll(Connection connection, List<FencingToken> tokens) throws SQLException {

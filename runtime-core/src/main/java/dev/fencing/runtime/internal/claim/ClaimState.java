@@ -5,6 +5,7 @@ import dev.fencing.runtime.FencingToken;
 import dev.fencing.runtime.internal.jdbc.Deadline;
 import dev.fencing.runtime.internal.jdbc.RestrictedConnection;
 import dev.fencing.runtime.internal.jdbc.Route;
+import dev.fencing.runtime.internal.jdbc.TableHome;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -18,7 +19,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * What this process knows about a claim: its lease, its open fenced transactions, and whether it has been completed,
  * failed or released. There is one for each claim, so an execution also sees an acknowledgement that its handler sent
- * directly through any arbiter. Fencing never depends on this state; the database decides.
+ * directly through any arbiter. Whether the claim is current is decided by the database alone. Its {@link #route} and
+ * {@link #home} decide which connections are fenced, and in which table they check the claim.
  */
 public final class ClaimState {
 
@@ -55,6 +57,8 @@ public final class ClaimState {
     private volatile boolean isCompletion;
     private volatile Duration minInterval = Duration.ZERO;
     private volatile Optional<Route> route = Optional.empty();
+    private volatile Optional<TableHome> home = Optional.empty();
+    private final RenewalGate gate = new RenewalGate();
     private final AtomicInteger snapshotTransactions = new AtomicInteger();
 
     private ClaimState() {}
@@ -112,8 +116,17 @@ public final class ClaimState {
         return route;
     }
 
-    public void route(Route claimedAt) {
-        route = Optional.of(claimedAt);
+    public Optional<TableHome> home() {
+        return home;
+    }
+
+    void claimedAt(Route database, TableHome table) {
+        route = Optional.of(database);
+        home = Optional.of(table);
+    }
+
+    public RenewalGate gate() {
+        return gate;
     }
 
     /**

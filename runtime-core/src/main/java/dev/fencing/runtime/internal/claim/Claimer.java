@@ -7,6 +7,7 @@ import dev.fencing.runtime.internal.jdbc.Dialect;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.OwnWork;
 import dev.fencing.runtime.internal.jdbc.Route;
+import dev.fencing.runtime.internal.jdbc.TableHome;
 import dev.fencing.runtime.internal.store.ClaimRequest;
 import dev.fencing.runtime.internal.store.ClaimScanCursor;
 import dev.fencing.runtime.internal.store.ClaimedJob;
@@ -136,15 +137,20 @@ public record Claimer(
             throws SQLException {
         long sentAt = System.nanoTime();
         List<Route> route = new ArrayList<>(1);
+        List<TableHome> home = new ArrayList<>(1);
         Jdbc.Work<List<ClaimedJob>> claiming = connection -> {
             List<ClaimedJob> rows = statement.run(connection);
             if (!rows.isEmpty()) {
                 route.add(Route.of(connection, rows.get(0).schema()));
+                home.add(acknowledger.statements().home(connection, route.get(0)));
             }
+            List<ClaimedJob> usable = new ArrayList<>();
             for (ClaimedJob row : rows) {
-                takeover.endReplacedClaim(connection, request, row);
+                if (takeover.endReplacedClaim(connection, request, row)) {
+                    usable.add(row);
+                }
             }
-            return rows;
+            return usable;
         };
         List<ClaimedJob> claimed = isOneStatement
                 ? OwnWork.inOwnStatement(dataSource, claiming)
@@ -159,7 +165,7 @@ public record Claimer(
         for (Lease claim : claims) {
             ClaimState state = ClaimState.of(claim.token());
             state.leased(lease, deadline);
-            state.route(route.get(0));
+            state.claimedAt(route.get(0), home.get(0));
             request.name().ifPresent(terms -> state.markAsNamedLease(terms.minInterval()));
             listener.claimed(claim.token());
         }

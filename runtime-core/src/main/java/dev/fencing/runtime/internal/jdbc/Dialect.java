@@ -68,6 +68,12 @@ public sealed interface Dialect permits PostgreSql, MariaDb, H2 {
         return this;
     }
 
+    /**
+     * Returns a query for the schema of the table {@code {jobs}} as it is written in SQL, and for the session's role if
+     * a transaction can switch to that.
+     */
+    String schemaAndRole();
+
     /** Returns the clause with which a SELECT takes the same row lock as an UPDATE, and skips locked rows. */
     default String tryUpdateLock() {
         return "FOR UPDATE SKIP LOCKED";

@@ -39,6 +39,12 @@ public final class H2 implements Dialect {
     }
 
     @Override
+    public String schemaAndRole() {
+        return "SELECT CONCAT('\"', CURRENT_SCHEMA, '\"'), NULL"
+                + " FROM INFORMATION_SCHEMA.TABLES WHERE TABLE_SCHEMA = CURRENT_SCHEMA AND LOWER(TABLE_NAME) = LOWER('{jobs}')";
+    }
+
+    @Override
     public String shareLock() {
         return "FOR UPDATE";
     }

@@ -23,6 +23,11 @@ public final class Identifier {
                 + column(name.substring(dot + 1));
     }
 
+    /** Whether the text is a schema's name as {@link #table} accepts it. */
+    static boolean isSchema(String text) {
+        return NAME.matcher(text).matches() || QUOTED_SCHEMA.matcher(text).matches();
+    }
+
     /** Returns a table's name without the quotes of its schema, as the catalogue has it. */
     public static String unquoted(String table) {
         return table.replace("`", "").replace("\"", "");

@@ -130,6 +130,11 @@ public final class MariaDb implements Dialect {
     }
 
     @Override
+    public String schemaAndRole() {
+        return "SELECT CONCAT('`', IFNULL(DATABASE(), ''), '`'), NULL";
+    }
+
+    @Override
     public String shareLock() {
         return "LOCK IN SHARE MODE";
     }

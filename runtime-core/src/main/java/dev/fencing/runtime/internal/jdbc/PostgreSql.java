@@ -40,6 +40,11 @@ public final class PostgreSql implements Dialect {
     }
 
     @Override
+    public String schemaAndRole() {
+        return "SELECT CAST(relnamespace AS regnamespace), current_user FROM pg_class WHERE oid = to_regclass('{jobs}')";
+    }
+
+    @Override
     public String shareLock() {
         return "FOR SHARE";
     }

@@ -7,6 +7,7 @@ import dev.fencing.runtime.InternalAccess;
 import dev.fencing.runtime.internal.claim.Cancellation;
 import dev.fencing.runtime.internal.claim.ClaimState;
 import dev.fencing.runtime.internal.claim.Lease;
+import dev.fencing.runtime.internal.claim.RenewalGate;
 import dev.fencing.runtime.internal.jdbc.Deadline;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.JobSchema;
@@ -21,8 +22,10 @@ import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -258,8 +261,22 @@ public final class Renewal {
     }
 
     private Optional<Acknowledgement> send(Connection connection) throws SQLException {
-        return statements.renewUnlessLocked(
-                connection, token, ClaimRequest.micros(lease), NetworkTimeout.seconds(interval()));
+        RenewalGate.Pass pass = ClaimState.of(token).gate().renewal(interval().dividedBy(2));
+        try (pass) {
+            return statements.renewUnlessLocked(
+                    connection, token, ClaimRequest.micros(lease), NetworkTimeout.seconds(interval()));
+        }
+    }
+
+    /** Starts the work on one of the keeper's threads and connections. */
+    public <T> Future<T> submit(Jdbc.Work<T> work) {
+        return workers.submit(() -> use(work));
+    }
+
+    /** Runs the task on one of the keeper's threads after a delay. */
+    public void later(Duration delay, Runnable task) {
+        CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS, workers)
+                .execute(task);
     }
 
     <T> T use(Jdbc.Work<T> work) throws SQLException {
@@ -272,7 +289,7 @@ public final class Renewal {
      */
     private <T> T onWorker(Jdbc.Work<T> work) throws SQLException {
         try {
-            return workers.submit(() -> use(work)).get(lease.toNanos(), TimeUnit.NANOSECONDS);
+            return submit(work).get(lease.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof SQLException cause ? cause : new SQLException(e.getCause());
         } catch (TimeoutException e) {

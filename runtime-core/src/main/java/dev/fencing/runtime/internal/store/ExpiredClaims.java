@@ -92,16 +92,14 @@ public record ExpiredClaims(Dialect dialect, JobSchema jobs) {
                 && claimable(connection, claim.job()).equals(Optional.of(claim));
     }
 
-    /** Makes expired jobs pending, except locked ones, and returns their claims. Requires a transaction. */
-    public List<ClaimMark> rescue(Connection connection, int limit) throws SQLException {
-        List<ClaimMark> rescued = new ArrayList<>();
-        for (ClaimMark claim : select(connection, JobFilter.NONE, limit, dialect.tryUpdateLock())) {
-            if (!isRenewedAside(connection, claim)
-                    && Jdbc.update(connection, jobs.sql(JobStatements.RELEASE), id(claim), claim.epoch()) == 1) {
-                rescued.add(claim);
-            }
-        }
-        return rescued;
+    /** Locks the rows of expired claims, except those that are locked already. Requires a transaction. */
+    public List<ClaimMark> lockOldest(Connection connection, int limit) throws SQLException {
+        return select(connection, JobFilter.NONE, limit, dialect.tryUpdateLock());
+    }
+
+    /** Makes the job of a claim from {@link #lockOldest} pending. */
+    public boolean rescue(Connection connection, ClaimMark claim) throws SQLException {
+        return Jdbc.update(connection, jobs.sql(JobStatements.RELEASE), id(claim), claim.epoch()) == 1;
     }
 
     /**

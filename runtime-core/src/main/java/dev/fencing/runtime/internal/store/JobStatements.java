@@ -7,6 +7,8 @@ import dev.fencing.runtime.internal.jdbc.BatchCounts;
 import dev.fencing.runtime.internal.jdbc.Dialect;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.JobSchema;
+import dev.fencing.runtime.internal.jdbc.Route;
+import dev.fencing.runtime.internal.jdbc.TableHome;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -14,8 +16,10 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The statements by which a holder renews, completes, fails or releases its job. Each requires the job's id, the epoch
@@ -50,14 +54,50 @@ public final class JobStatements {
 
     private static final String READ_STATE = "SELECT {epoch}, {status} FROM {jobs} WHERE {id} = ? ";
 
+    public static final String SHARE = "SELECT 1 FROM {jobs}" + HELD + " FOR SHARE";
+
+    private static final String BY_ID = "WHERE {id} = ?";
+    private static final int MAX_HOMES = 4096;
+
     private final Dialect dialect;
     private final Epochs epochs;
     private final JobSchema jobs;
+    private final String rowCondition;
+    private final Map<Route, TableHome> homes = new ConcurrentHashMap<>();
 
     public JobStatements(Dialect dialect, Epochs epochs) {
+        this(dialect, epochs, epochs.jobs(), BY_ID);
+    }
+
+    private JobStatements(Dialect dialect, Epochs epochs, JobSchema jobs, String rowCondition) {
         this.dialect = dialect;
         this.epochs = epochs;
-        this.jobs = epochs.jobs();
+        this.jobs = jobs;
+        this.rowCondition = rowCondition;
+    }
+
+    /** Returns where this connection finds the table. Only the first claim on each route takes a round trip. */
+    public TableHome home(Connection connection, Route route) throws SQLException {
+        TableHome home = homes.get(route);
+        if (home == null) {
+            if (homes.size() >= MAX_HOMES) {
+                homes.clear();
+            }
+            home = TableHome.of(connection, dialect, jobs);
+            homes.put(route, home);
+        }
+        return home;
+    }
+
+    /** Returns the same statements for a session that may be in another schema. */
+    public JobStatements in(TableHome home) {
+        return new JobStatements(dialect, epochs, home.jobs(), rowCondition);
+    }
+
+    /** Returns the same statements, which find the row by PostgreSQL's {@code ctid} and read no index. */
+    public JobStatements at(String address) {
+        return new JobStatements(
+                dialect, epochs, jobs, "WHERE ctid = '" + address + "' AND CONCAT({id}, '') = CONCAT(?, '')");
     }
 
     /**
@@ -204,14 +244,14 @@ public final class JobStatements {
         }
     }
 
-    private Object[] parameters(FencingToken token, Object... leadingValues) {
+    public Object[] parameters(FencingToken token, Object... leadingValues) {
         Object[] parameters = Arrays.copyOf(leadingValues, leadingValues.length + 2, Object[].class);
         parameters[leadingValues.length] = dialect.bindable(token.jobId().value());
         parameters[leadingValues.length + 1] = token.epoch();
         return parameters;
     }
 
-    private String sql(String statement) {
-        return dialect.withClock(jobs.sql(statement));
+    public String sql(String statement) {
+        return dialect.withClock(jobs.sql(statement.replace(BY_ID, rowCondition)));
     }
 }

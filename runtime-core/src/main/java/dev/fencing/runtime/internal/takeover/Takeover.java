@@ -79,10 +79,13 @@ public final class Takeover {
      * Ends the sessions of the expired claim that a new claim has replaced, if any. Call it on the new claim's
      * connection, before the commit if there is one, so that a pause of this worker cannot leave the job claimed with
      * those sessions still open.
+     *
+     * @return false if the old claim can still commit. The new claim must then be left to expire unused.
      */
-    public void endReplacedClaim(Connection connection, ClaimRequest request, ClaimedJob claimed) throws SQLException {
+    public boolean endReplacedClaim(Connection connection, ClaimRequest request, ClaimedJob claimed)
+            throws SQLException {
         if (claimed.replacedEpoch().isEmpty()) {
-            return;
+            return true;
         }
         ClaimMark stale =
                 new ClaimMark(jobs, claimed.job(), claimed.replacedEpoch().getAsLong());
@@ -93,6 +96,7 @@ public final class Takeover {
             expired.recordTakeover(connection, stale);
         }
         sessions.end(connection, stale);
+        return true;
     }
 
     /**
@@ -171,9 +175,14 @@ public final class Takeover {
         long count;
         do {
             count = OwnWork.inShortTransaction(dataSource, dialect, RESCUE_IDLE_LIMIT, connection -> {
-                List<ClaimMark> rescued = expired.rescue(connection, BATCH);
-                for (ClaimMark claim : rescued) {
-                    sessions.end(connection, claim);
+                List<ClaimMark> rescued = new ArrayList<>();
+                for (ClaimMark claim : expired.lockOldest(connection, BATCH)) {
+                    if (!expired.isRenewedAside(connection, claim)) {
+                        sessions.end(connection, claim);
+                        if (expired.rescue(connection, claim)) {
+                            rescued.add(claim);
+                        }
+                    }
                 }
                 return rescued.size();
             });

@@ -1,0 +1,44 @@
+package dev.fencing.runtime.internal.jdbc;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/**
+ * Where a claim found its job table. A job may switch its session to another schema or role, and its claim must still
+ * be checked in the same table.
+ *
+ * @param jobs the table, named with its schema
+ * @param role the role that made the claim, if the database lets a transaction switch to it
+ */
+public record TableHome(JobSchema jobs, Optional<String> role) {
+
+    /** Looks the table up on the connection that has made a claim. */
+    public static TableHome of(Connection connection, Dialect dialect, JobSchema jobs) throws SQLException {
+        try (PreparedStatement query = connection.prepareStatement(jobs.sql(dialect.schemaAndRole()));
+                ResultSet row = query.executeQuery()) {
+            return row.next()
+                    ? new TableHome(qualified(jobs, row.getString(1)), Optional.ofNullable(row.getString(2)))
+                    : new TableHome(jobs, Optional.empty());
+        }
+    }
+
+    /** A schema with an unusual name is left out, because names are put into SQL literals too. */
+    private static JobSchema qualified(JobSchema jobs, String schema) {
+        if (jobs.name().contains(".") || !Identifier.isSchema(schema)) {
+            return jobs;
+        }
+        return new JobSchema(
+                schema + "." + jobs.name(),
+                jobs.idColumn(),
+                jobs.statusColumn(),
+                jobs.epochColumn(),
+                jobs.leaseColumn(),
+                jobs.runAtColumn(),
+                jobs.workerColumn(),
+                jobs.statuses(),
+                jobs.sharedCounter());
+    }
+}
