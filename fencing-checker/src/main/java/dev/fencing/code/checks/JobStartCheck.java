@@ -16,8 +16,10 @@ import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.Rule;
+import dev.fencing.table.FencedTable;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -59,6 +61,7 @@ public final class JobStartCheck {
                     .filter(any -> !jobs.canBeProxied(member))
                     .ifPresent(annotation ->
                             findings.put(unproxied(member, annotation).in(file)));
+            jobs.annotation(member).ifPresent(annotation -> checkBaseClasses(member, annotation, findings));
             new MergedTransactionsCheck(graph).check(member).ifPresent(problem -> findings.put(problem.in(file)));
             lostUpdates.check(member, findings);
             if (graph.isIndexed(member) && !starts.mayStart(member)) {
@@ -92,6 +95,21 @@ public final class JobStartCheck {
         }
     }
 
+    /** A base class in a module that is not checked gets no finding, so the job that it calls on itself does. */
+    private void checkBaseClasses(Member job, Annotation annotation, FileFindings findings) {
+        graph.callers(job).stream()
+                .filter(site -> !orm.scopes().isChecked(site.caller())
+                        && Trees.isItself(graph.body(site.caller()).receiver(site.call()))
+                        && !orm.scopes().isFenced(site.caller(), site.call()))
+                .findFirst()
+                .ifPresent(site -> {
+                    String message = PathMessages.name(site.caller()) + " bypasses the proxy of this @FencedJob, which"
+                            + " then runs without its lease";
+                    String fix = "Move the job to another bean, and call it from here.";
+                    report(job, annotation.span(), paths.tables(job).stream(), message, fix, findings);
+                });
+    }
+
     /** A job may call the method that it overrides, or itself. It already has the lease. */
     private boolean continues(TypedBody body, Expression.Call call, Member job) {
         return jobs.isJob(body.member())
@@ -108,18 +126,21 @@ public final class JobStartCheck {
                 : Trees.isItself(origin)
                         ? "Move the job to another bean, and call it there. Or move @FencedJob to the calling method."
                         : "Inject the bean instead of creating it with new.";
-        paths.tables(job).stream()
-                .filter(any -> !fenced)
-                .min(Comparator.comparing(table -> table.name().toString()))
+        report(member, call.span(), paths.tables(job).stream().filter(any -> !fenced), message, fix, findings);
+    }
+
+    private static void report(
+            Member member, Span at, Stream<FencedTable> tables, String message, String fix, FileFindings findings) {
+        tables.min(Comparator.comparing(table -> table.name().toString()))
                 .ifPresentOrElse(
                         table -> findings.add(
                                 member,
                                 Rule.UnfencedWrite,
-                                call.span(),
+                                at,
                                 table.name(),
                                 message + " and may write the fenced table " + table.name() + ".",
                                 fix),
-                        () -> findings.put(new Problem(Rule.UnproxiedJob, call.span(), message + ".", fix)
+                        () -> findings.put(new Problem(Rule.UnproxiedJob, at, message + ".", fix)
                                 .in(member.in().file())));
     }
 

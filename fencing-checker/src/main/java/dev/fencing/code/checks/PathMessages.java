@@ -171,7 +171,8 @@ record PathMessages(CallGraph graph, Contexts contexts) {
                     : "Move the work into a @FencedJob method with @EventListener(ApplicationReadyEvent.class).";
         }
         boolean listens = path.start() == Start.LISTENER;
-        return "Annotate " + name(member) + " with " + (listens ? advice.forListener(member) : advice.annotation(member)) + "."
+        return "Annotate " + name(member) + " with "
+                + (listens ? advice.forListener(member) : advice.annotation(member)) + "."
                 + (listens ? NAME_PER_MESSAGE : "")
                 + (jobs.canBeProxied(member) ? "" : " " + OrmMessages.allowProxy(member, graph));
     }
