@@ -156,7 +156,6 @@ final class InputOptions {
                 List.of(),
                 List.of(),
                 project,
-                List.of(),
                 new TableIndexes(List.of(), libraries(folder)),
                 dialect,
                 release.map(OptionalInt::of).orElse(OptionalInt.empty()),

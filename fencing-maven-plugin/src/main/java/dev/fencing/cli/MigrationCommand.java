@@ -59,7 +59,7 @@ final class MigrationCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        MigrationRun.Options options = MigrationOptions.of(guardMode, guardTables, existingTables);
+        MigrationOptions options = MigrationOptions.of(guardMode, guardTables, existingTables);
         CheckConfig config = input.withUsualResources(folder).config(folder);
         Dependencies dependencies = Dependencies.ofJars(
                 input.libraries(folder), InputOptions.entries(folder, "--test-class-path", testClassPath));

@@ -6,16 +6,16 @@ import dev.fencing.baseline.BaselineFile;
 import dev.fencing.baseline.BaselineMatcher;
 import dev.fencing.driver.FrontEnd.Option;
 import dev.fencing.report.Counted;
+import dev.fencing.report.Coverage;
 import dev.fencing.report.Report;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Creates and prunes baseline files. */
@@ -28,79 +28,120 @@ public final class BaselineRun {
 
     /** Replaces the entries of the checked files with their current findings, and returns a sentence for the log. */
     public static String write(CheckConfig config, Consumer<String> progress) {
-        Path file = Baselines.target(config);
-        Report report = check(config, progress);
-        Baseline found = report.toBaseline();
-        BaselineScope scope = new BaselineScope(config, report.suppressing(found));
+        return write(List.of(ModuleConfig.alone(config)), progress);
+    }
+
+    /** The same for the checked modules of a build, with a sentence for each baseline file. */
+    public static String write(List<ModuleConfig> modules, Consumer<String> progress) {
+        Map<Path, List<CheckedModule>> byFile = byFile(check(modules, progress), Baselines::target);
         synchronized (WRITING) {
-            Baseline all = Baselines.read(file).replaced(scope::owns, found);
-            Outputs.write(file, BaselineFile.write(all));
-            return "Recorded " + Counted.of(found.size(), "finding") + " in " + file
-                    + (all.size() == found.size() ? "." : ", which now holds " + all.size() + ".");
+            return byFile.entrySet().stream()
+                    .map(each -> write(each.getKey(), each.getValue()))
+                    .collect(Collectors.joining(" "));
         }
+    }
+
+    private static String write(Path file, List<CheckedModule> modules) {
+        Report together = CheckedModule.together(modules);
+        Baseline found = together.toBaseline();
+        List<BaselineScope> scopes = scopes(modules, together.suppressing(found));
+        Baseline all =
+                Baselines.read(file).replaced(entry -> scopes.stream().anyMatch(each -> each.owns(entry)), found);
+        Outputs.write(file, BaselineFile.write(all));
+        return "Recorded " + Counted.of(found.size(), "finding") + " in " + file
+                + (all.size() == found.size() ? "." : ", which now holds " + all.size() + ".");
     }
 
     /**
      * Removes the entries whose findings are gone, never adds one, and returns a sentence for each baseline file.
      *
-     * @param modules the modules to check; an entry stays if any of them matches it
+     * @param modules builds of one module each; an entry stays if any of them matches it
      * @throws ConfigurationException if there is no baseline
      */
     public static String prune(List<CheckConfig> modules, Consumer<String> progress) {
-        Map<Path, List<CheckConfig>> byFile =
-                modules.stream().collect(Collectors.groupingBy(Baselines::source, TreeMap::new, Collectors.toList()));
-        if (byFile.keySet().stream().noneMatch(Files::exists)) {
+        requireBaseline(modules);
+        return pruneChecked(modules.stream()
+                .flatMap(each -> check(List.of(ModuleConfig.alone(each)), progress).stream())
+                .toList());
+    }
+
+    /** The same for the checked modules of a build. */
+    public static String pruneBuild(List<ModuleConfig> modules, Consumer<String> progress) {
+        requireBaseline(modules.stream()
+                .filter(ModuleConfig::checked)
+                .map(ModuleConfig::config)
+                .toList());
+        return pruneChecked(check(modules, progress));
+    }
+
+    private static void requireBaseline(List<CheckConfig> modules) {
+        if (modules.stream().map(Baselines::source).noneMatch(Files::exists)) {
             throw new ConfigurationException(frontEnd -> "There is no " + BaselineFile.DEFAULT_NAME
                     + " to prune: create it first, or name the file with " + frontEnd.name(Option.BASELINE) + ".");
         }
+    }
+
+    private static String pruneChecked(List<CheckedModule> all) {
         synchronized (WRITING) {
-            return byFile.entrySet().stream()
+            return byFile(all, Baselines::source).entrySet().stream()
                     .filter(each -> Files.exists(each.getKey()))
-                    .map(each -> prune(each.getKey(), each.getValue(), progress))
+                    .map(each -> {
+                        Report together = CheckedModule.together(all);
+                        Baseline before = Baselines.read(each.getKey());
+                        List<BaselineScope> scopes = scopes(each.getValue(), together.suppressing(before));
+                        return prune(
+                                each.getKey(),
+                                before,
+                                together,
+                                entry -> scopes.stream().anyMatch(scope -> scope.checked(entry)));
+                    })
                     .collect(Collectors.joining(" "));
         }
     }
 
-    private static String prune(Path file, List<CheckConfig> modules, Consumer<String> progress) {
-        Baseline before = Baselines.read(file);
-        Map<BaselineEntry, Integer> matched = new HashMap<>();
-        Set<BaselineEntry> checked = new HashSet<>();
-        for (CheckConfig module : modules) {
-            Report report = check(module, progress);
-            BaselineMatcher matcher = before.matcher();
-            report.findings().forEach(each -> matcher.suppress(each.finding().path(), each.fingerprint()));
-            before.entries().forEach(entry -> matched.merge(entry, entry.count() - matcher.unused(entry), Math::max));
-            before.entries().stream()
-                    .filter(new BaselineScope(module, report.suppressing(before))::checked)
-                    .forEach(checked::add);
-        }
+    /** @param checked whether an entry would have been matched if its finding still existed */
+    private static String prune(Path file, Baseline before, Report report, Predicate<BaselineEntry> checked) {
+        BaselineMatcher matcher = before.matcher();
+        report.findings().forEach(each -> matcher.suppress(each.finding().path(), each.fingerprint()));
         Baseline after = new Baseline(before.entries().stream()
-                .map(entry -> checked.contains(entry) ? entry.withCount(matched.getOrDefault(entry, 0)) : entry)
+                .map(entry -> checked.test(entry) ? entry.withCount(entry.count() - matcher.unused(entry)) : entry)
                 .toList());
         if (!after.equals(before)) {
             Outputs.write(file, BaselineFile.write(after));
         }
         long unchecked = before.entries().stream()
-                .filter(entry -> !checked.contains(entry))
+                .filter(checked.negate())
                 .mapToLong(BaselineEntry::count)
                 .sum();
         return "Removed " + Counted.of(before.size() - after.size(), "fixed finding") + " from " + file + " and kept "
                 + after.size() + (unchecked == 0 ? "." : " (" + unchecked + " not rechecked).");
     }
 
+    private static Map<Path, List<CheckedModule>> byFile(List<CheckedModule> all, Function<CheckConfig, Path> file) {
+        return all.stream()
+                .collect(Collectors.groupingBy(each -> file.apply(each.config()), TreeMap::new, Collectors.toList()));
+    }
+
+    private static List<BaselineScope> scopes(List<CheckedModule> modules, Report together) {
+        return modules.stream().map(each -> each.scope(together)).toList();
+    }
+
     /** A build may exclude a whole module, but excluding all of the named paths is a mistake. */
-    private static Report check(CheckConfig config, Consumer<String> progress) {
-        Report report = CheckRun.withoutBaseline(config, progress);
-        if (!config.allowEmpty()
-                && config.usual().isEmpty()
-                && !report.coverage().analysedAny()
-                && report.coverage().unreadable() == 0) {
-            throw new ConfigurationException(
-                    frontEnd -> "Nothing was checked, because every file is excluded: correct the paths or "
-                            + frontEnd.name(Option.EXCLUDES) + ".");
+    private static List<CheckedModule> check(List<ModuleConfig> modules, Consumer<String> progress) {
+        List<CheckedModule> checked = BuildRun.withoutBaseline(modules, progress);
+        for (CheckedModule module : checked) {
+            Coverage coverage = module.report().coverage();
+            if (!module.config().allowEmpty()
+                    && module.config().usual().isEmpty()
+                    && !coverage.analysedAny()
+                    && coverage.unreadable() == 0) {
+                throw new ConfigurationException(
+                        frontEnd -> "Nothing was checked, because every file is excluded: correct the paths or "
+                                + frontEnd.name(Option.EXCLUDES) + ".");
+            }
+            // A misspelt table makes all of its findings look fixed.
+            coverage.notes().forEach(note -> progress.accept("warning: " + note));
         }
-        // A misspelt table makes all of its findings look fixed.
-        report.coverage().notes().forEach(note -> progress.accept("warning: " + note));
-        return report;
+        return checked;
     }
 }

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides which baseline entries a run has checked. The others must be kept. */
@@ -21,14 +22,25 @@ final class BaselineScope {
 
     private static final Set<Rule> UNREAD = Set.of(Rule.UnparsableSql, Rule.UnreadInput);
 
+    /** The rules whose entries may name a write whose finding is in another module. */
+    private static final Set<String> OF_PATHS = Stream.of(
+                    Rule.UnfencedWrite, Rule.UnverifiableWrite, Rule.MutableFencedEntity, Rule.UnknownEntryPoint)
+            .map(Rule::id)
+            .collect(Collectors.toSet());
+
     private final CheckConfig config;
+    private final boolean allPaths;
     private final List<Path> searched;
     private final Set<String> read = new HashSet<>();
     private final Set<String> incomplete = new HashSet<>();
     private final boolean tablesKnown;
 
-    /** @param report the result with the baseline applied, so that accepted unread parts do not block pruning */
-    BaselineScope(CheckConfig config, Report report) {
+    /**
+     * @param report the result with the baseline applied, so that accepted unread parts do not block pruning
+     * @param allPaths whether every module was judged through which a path to this one's writes can lead
+     */
+    BaselineScope(CheckConfig config, Report report, boolean allPaths) {
+        this.allPaths = allPaths;
         this.config = config;
         // A project's folder is searched as a whole. Without a project, only the named paths are.
         this.searched = config.usual().isEmpty()
@@ -58,6 +70,7 @@ final class BaselineScope {
     /** Whether the run would have matched the entry if its finding still existed. */
     boolean checked(BaselineEntry entry) {
         return tablesKnown
+                && (allPaths || !OF_PATHS.contains(entry.rule()))
                 && !config.controls().isOff(entry.rule())
                 && !incomplete.contains(entry.path())
                 && (read.contains(entry.path()) || isDeleted(entry));

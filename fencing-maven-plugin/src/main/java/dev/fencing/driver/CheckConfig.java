@@ -18,7 +18,6 @@ import java.util.OptionalInt;
  * @param sources files and folders that the user named for Java sources
  * @param usual the default locations; missing ones are ignored
  * @param project its resources and the configuration of its migration tools
- * @param used the source folders of the modules that this one depends on, which are read but not checked
  * @param declaring the declarations from other modules and libraries
  * @param dialect a dialect's name, or {@code auto}
  * @param release the Java version that the sources are written in, if it is known
@@ -39,7 +38,6 @@ public record CheckConfig(
         List<String> sources,
         List<Path> usual,
         Project project,
-        List<Path> used,
         TableIndexes declaring,
         String dialect,
         OptionalInt release,
@@ -55,7 +53,6 @@ public record CheckConfig(
         mappers = List.copyOf(mappers);
         sources = List.copyOf(sources);
         usual = List.copyOf(usual);
-        used = List.copyOf(used);
     }
 
     /** Returns the configuration for a folder without a project, in which only named paths are read. */
@@ -95,6 +92,12 @@ public record CheckConfig(
         return builder.build();
     }
 
+    public CheckConfig withDeclaring(TableIndexes declaring) {
+        Builder builder = new Builder(this);
+        builder.declaring = declaring;
+        return builder.build();
+    }
+
     public CheckConfig withDialect(String named) {
         Builder builder = new Builder(this);
         builder.dialect = named;
@@ -125,7 +128,6 @@ public record CheckConfig(
         private List<String> sources = List.of();
         private List<Path> usual = List.of();
         private Project project;
-        private List<Path> used = List.of();
         private TableIndexes declaring = TableIndexes.none();
         private String dialect = "auto";
         private OptionalInt release = OptionalInt.empty();
@@ -152,7 +154,6 @@ public record CheckConfig(
             sources = from.sources;
             usual = from.usual;
             project = from.project;
-            used = from.used;
             declaring = from.declaring;
             dialect = from.dialect;
             release = from.release;
@@ -175,7 +176,6 @@ public record CheckConfig(
                     sources,
                     usual,
                     project,
-                    used,
                     declaring,
                     dialect,
                     release,

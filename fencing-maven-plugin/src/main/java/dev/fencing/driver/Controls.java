@@ -8,6 +8,7 @@ import dev.fencing.report.Overrides;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.Severity;
 import dev.fencing.rule.check.UnreadPart;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -61,7 +62,7 @@ public record Controls(Map<String, Severity> severities, List<String> excludes) 
     }
 
     /** Matches the patterns against the inputs of a check. A pattern that matches a folder excludes its contents. */
-    Overrides resolve(Inputs inputs, CheckConfig config) {
+    Overrides resolve(Inputs inputs, Path root, Path module) {
         Map<String, List<String>> excluded = new HashMap<>();
         for (String pattern : excludes) {
             Glob file = new Glob(pattern);
@@ -69,7 +70,7 @@ public record Controls(Map<String, Severity> severities, List<String> excludes) 
             List<String> matches = Stream.concat(
                             inputs.analysed().stream(), inputs.unread().stream().map(UnreadPart::path))
                     .filter(path ->
-                            spellings(path, config).anyMatch(each -> file.matches(each) || folder.matches(each)))
+                            spellings(path, root, module).anyMatch(each -> file.matches(each) || folder.matches(each)))
                     .distinct()
                     .sorted()
                     .toList();
@@ -78,8 +79,8 @@ public record Controls(Map<String, Severity> severities, List<String> excludes) 
         return new Overrides(severities, excluded);
     }
 
-    private static Stream<String> spellings(String path, CheckConfig config) {
-        return Stream.of(path, ReportPath.of(config.folder(), config.root().resolve(path)));
+    private static Stream<String> spellings(String path, Path root, Path module) {
+        return Stream.of(path, ReportPath.of(module, root.resolve(path)));
     }
 
     private static Rule rule(String id) {
@@ -107,6 +108,6 @@ public record Controls(Map<String, Severity> severities, List<String> excludes) 
 
     private static ConfigurationException invalid(String problem, String value, String fix) {
         return new ConfigurationException(
-                Option.SEVERITIES, "has " + problem + " '" + Locations.shown(value) + "': " + fix + ".");
+                Option.SEVERITIES, "has " + problem + " '" + Shown.of(value) + "': " + fix + ".");
     }
 }

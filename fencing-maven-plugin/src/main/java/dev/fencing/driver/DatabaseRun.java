@@ -39,8 +39,18 @@ public final class DatabaseRun {
      */
     public static Report of(
             CheckConfig config, ClassLoader drivers, String url, Optional<String> user, Optional<String> password) {
+        return of(List.of(ModuleConfig.alone(config)), drivers, url, user, password);
+    }
+
+    /** The same for the database of a build's checked modules. It is asked once, with the options of the first. */
+    public static Report of(
+            List<ModuleConfig> modules,
+            ClassLoader drivers,
+            String url,
+            Optional<String> user,
+            Optional<String> password) {
         try (Connection connection = new JdbcConnector(drivers).connect(url, user, password)) {
-            return of(config, connection);
+            return of(modules, connection);
         } catch (SQLException refused) {
             throw new ConfigurationException("The database cannot be read: "
                     + Secrets.redact(String.valueOf(refused.getMessage()), url, password) + ".");
@@ -54,9 +64,21 @@ public final class DatabaseRun {
      * @throws SQLException if a query fails
      */
     public static Report of(CheckConfig config, Connection connection) throws SQLException {
-        Declarations declarations = CheckRun.declarations(config);
+        return of(List.of(ModuleConfig.alone(config)), connection);
+    }
+
+    static Report of(List<ModuleConfig> modules, Connection connection) throws SQLException {
+        try (Build build = Build.complete(modules)) {
+            Declarations declarations = build.checked().stream()
+                    .map(build::declarations)
+                    .reduce(Declarations.none(), (all, next) -> all.and(next.without(all)));
+            return of(build.checked().get(0).config(), declarations, connection);
+        }
+    }
+
+    private static Report of(CheckConfig config, Declarations declarations, Connection connection) throws SQLException {
         if (declarations.isEmpty() && !config.allowEmpty()) {
-            throw new ConfigurationException(frontEnd -> CheckRun.nothingDeclared(frontEnd) + ".");
+            throw new ConfigurationException(frontEnd -> DeclaredNames.nothingDeclared(frontEnd) + ".");
         }
         LiveSchema live = LiveSchema.read(connection, declarations);
         // The definitions have no order, so they are checked as one migration, in their final state.
@@ -72,7 +94,7 @@ public final class DatabaseRun {
         List<String> notes = new ArrayList<>(ClaimColumns.unknown(declarations, schema, config.frontEnd()));
         notes.addAll(live.guardNotes());
         Coverage coverage = new Coverage(
-                CheckRun.names(declarations),
+                DeclaredNames.sorted(declarations),
                 MissingEpochColumns.in(result, declarations, schema, List.of()),
                 Map.of(Coverage.Kind.DEFINITION, live.sources().size()),
                 0,

@@ -1,16 +1,23 @@
 package dev.fencing.driver;
 
+import dev.fencing.driver.FrontEnd.Option;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.file.Step;
+import dev.fencing.input.names.NameSettings;
 import dev.fencing.input.names.RealNames;
 import dev.fencing.table.DeclarationException;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.Naming;
 import dev.fencing.table.TableName;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Gives the tables that entities declare the names that Hibernate gives them. */
@@ -22,12 +29,29 @@ final class DeclaredNames {
     private static final Pattern OWN_STRATEGY = Pattern.compile(
             "\\b(?:extends|implements)\\s++[\\w.]{0,80}(?:PhysicalNamingStrategy|CamelCaseToUnderscoresNamingStrategy)");
 
-    private final CheckConfig config;
-    private final Inputs inputs;
+    private final List<LoadedModule> modules;
+    private final Map<Set<String>, Set<TableName>> created = new HashMap<>();
 
-    DeclaredNames(CheckConfig config, Inputs inputs) {
-        this.config = config;
-        this.inputs = inputs;
+    /** @param modules all modules that use one database; any of them may hold its schema or its settings */
+    DeclaredNames(List<LoadedModule> modules) {
+        this.modules = modules;
+    }
+
+    /** Returns the error for a run without tables, with no full stop. */
+    static String nothingDeclared(FrontEnd frontEnd) {
+        return "No table is declared, so there is nothing to protect: declare one with @FencedTable"
+                + frontEnd.choose(", in <tables>,", "") + " or with " + frontEnd.argument(Option.TABLES)
+                + "=inventory:writer_epoch";
+    }
+
+    /** Returns the sorted names of the declared tables. */
+    static List<String> sorted(Declarations declarations) {
+        return Stream.concat(
+                        declarations.fenced().stream().map(t -> t.name().toString()),
+                        declarations.claims().stream().map(t -> t.name().toString()))
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     Declarations of(Declarations declarations) {
@@ -41,17 +65,36 @@ final class DeclaredNames {
         if (candidates.isEmpty()) {
             return declarations;
         }
-        boolean boot = hasLibrary(BOOT)
-                || inputs.sources().stream().anyMatch(file -> file.text().contains("org.springframework.boot."));
         try {
-            return inputs.names().naming(boot, hasLibrary(HIBERNATE_7)).apply(declarations, created(candidates));
+            return naming().apply(declarations, created(candidates));
         } catch (DeclarationException wrong) {
             throw new ConfigurationException(String.valueOf(wrong.getMessage()));
         }
     }
 
-    /** Warns about the tables whose name depends on the project's own naming strategy, and that no SQL confirms. */
-    List<String> warnings(Declarations declarations) {
+    /** The applications of a build may differ. A module without settings runs with those of another. */
+    private Naming naming() {
+        boolean boot = hasLibrary(BOOT)
+                || inputs().flatMap(each -> each.sources().stream())
+                        .anyMatch(file -> file.text().contains("org.springframework.boot."));
+        boolean hibernate7 = hasLibrary(HIBERNATE_7);
+        List<Naming> all = inputs().map(Inputs::names)
+                .filter(each -> each.boot() || !each.strategies().isEmpty())
+                .sorted(Comparator.comparing(each -> each.strategies().isEmpty()))
+                .map(each -> each.naming(boot, hibernate7))
+                .toList();
+        return all.isEmpty()
+                ? NameSettings.NONE.naming(boot, hibernate7)
+                : new Naming(
+                        all.stream()
+                                .flatMap(each -> each.likely().stream())
+                                .distinct()
+                                .toList(),
+                        all.stream().allMatch(Naming::certain));
+    }
+
+    /** Warns about the tables whose name depends on a module's own naming strategy, and that no SQL confirms. */
+    List<String> warnings(Inputs inputs, Declarations declarations) {
         Stream<String> inCode = inputs.sources().stream()
                 .filter(file -> file.text().contains("NamingStrategy")
                         && OWN_STRATEGY.matcher(file.text()).find())
@@ -73,16 +116,25 @@ final class DeclaredNames {
 
     /** Scripts count only where the migrations create none of the names, because a script may be an old dump. */
     private Set<TableName> created(Set<String> names) {
-        RealNames real = new RealNames(inputs.names(), Declarations.none());
-        return Stream.<List<List<Step>>>of(inputs.histories(), RealNames.asHistories(inputs.scripts()))
-                .map(histories -> real.created(names, histories))
-                .filter(found -> !found.isEmpty())
-                .findFirst()
-                .orElse(Set.of());
+        return created.computeIfAbsent(names, key -> {
+            Set<TableName> migrated = created(names, Inputs::histories);
+            return migrated.isEmpty() ? created(names, each -> RealNames.asHistories(each.scripts())) : migrated;
+        });
+    }
+
+    private Set<TableName> created(Set<String> names, Function<Inputs, List<List<Step>>> histories) {
+        return inputs().flatMap(each ->
+                        new RealNames(each.names(), Declarations.none()).created(names, histories.apply(each)).stream())
+                .collect(Collectors.toSet());
+    }
+
+    private Stream<Inputs> inputs() {
+        return modules.stream().map(LoadedModule::inputs);
     }
 
     private boolean hasLibrary(Pattern jar) {
-        return config.declaring().others().stream()
+        return modules.stream()
+                .flatMap(each -> each.config().declaring().others().stream())
                 .anyMatch(
                         path -> jar.matcher(String.valueOf(path.getFileName())).matches());
     }

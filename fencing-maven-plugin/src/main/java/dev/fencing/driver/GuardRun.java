@@ -1,16 +1,18 @@
 package dev.fencing.driver;
 
+import dev.fencing.driver.MigrationRun.BuildModule;
 import dev.fencing.guard.GuardDialect;
 import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.GuardScript;
 import dev.fencing.guard.GuardedTable;
-import dev.fencing.input.Inputs;
 import dev.fencing.input.names.RealNames;
 import dev.fencing.table.Declarations;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Generates the guard scripts for the declared tables. */
 public final class GuardRun {
@@ -35,25 +37,53 @@ public final class GuardRun {
 
     /** Returns the same for guards in the given mode. */
     public static GuardScript of(CheckConfig config, Dependencies dependencies, GuardMode mode) {
+        // A dialect without guards is refused before anything is read in it.
+        dependencies.dialects(config.dialect());
+        return of(List.of(new BuildModule(config, () -> dependencies)), mode).get(0);
+    }
+
+    /** Returns a script for each checked module of a build, in their order. */
+    public static List<GuardScript> of(List<BuildModule> modules, GuardMode mode) {
+        try (Build build =
+                Build.complete(modules.stream().map(BuildModule::module).toList())) {
+            return IntStream.range(0, modules.size())
+                    .filter(i -> modules.get(i).module().checked())
+                    .mapToObj(i -> of(
+                            build,
+                            build.modules().get(i),
+                            modules.get(i).dependencies().get(),
+                            mode))
+                    .toList();
+        }
+    }
+
+    private static GuardScript of(Build build, LoadedModule module, Dependencies dependencies, GuardMode mode) {
+        CheckConfig config = module.config();
         List<String> dialects = dependencies.dialects(config.dialect());
         if (dialects.stream().filter(dialect -> !dialect.equals("h2")).count() > 1) {
             throw new ConfigurationException("There are JDBC drivers for " + String.join(", ", dialects)
                     + ". Choose one with -Dfencing.dialect, or run fencing:migration, which serves all.");
         }
-        Inputs inputs = CheckRun.inputs(config);
-        Declarations declarations = CheckRun.declarations(config, inputs);
-        RealTables real = new RealTables(
-                new RealNames(inputs.names(), declarations),
-                dialect -> inputs.histories().stream().allMatch(List::isEmpty)
-                        ? RealTables.scriptsFor(dialect, inputs.scripts())
-                        : inputs.histories());
+        Declarations declarations = build.declarations(module);
+        RealTables real = realTables(module, build.inGroup(module.module().tableGroup()), declarations);
         List<GuardedTable> tables = GuardedTable.of(declarations).stream()
                 .map(table -> real.place(table, dialects.get(0), true))
                 .toList();
         if (tables.isEmpty() && !config.allowEmpty()) {
-            throw new ConfigurationException(frontEnd -> CheckRun.nothingDeclared(frontEnd) + ".");
+            throw new ConfigurationException(frontEnd -> DeclaredNames.nothingDeclared(frontEnd) + ".");
         }
         return GuardDialect.named(dialects.get(0)).scripts(tables, mode);
+    }
+
+    /** A module without migrations uses those of the first other module that has some. */
+    private static RealTables realTables(LoadedModule module, List<LoadedModule> group, Declarations declarations) {
+        return Stream.concat(Stream.of(module), group.stream())
+                .map(LoadedModule::inputs)
+                .filter(inputs -> !inputs.histories().stream().allMatch(List::isEmpty))
+                .findFirst()
+                .map(inputs -> RealTables.ofMigrations(new RealNames(inputs.names(), declarations), inputs.histories()))
+                .orElseGet(
+                        () -> RealTables.ofScripts(new RealNames(module.inputs().names(), declarations), group));
     }
 
     /**

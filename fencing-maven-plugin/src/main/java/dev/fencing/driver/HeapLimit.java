@@ -2,7 +2,10 @@ package dev.fencing.driver;
 
 import dev.fencing.input.file.FileTree;
 import dev.fencing.input.file.InputLedger;
+import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Explains a check that did not fit in the heap. */
 final class HeapLimit {
@@ -11,16 +14,20 @@ final class HeapLimit {
 
     private HeapLimit() {}
 
-    static ConfigurationException exceeded(CheckConfig config) {
-        InputLedger ledger = new InputLedger(config.root(), Encoding.named(config.encoding()), config.project());
-        String largest = Locations.of(config).stream()
-                .flatMap(location -> FileTree.of(location, ledger).stream())
+    static ConfigurationException exceeded(List<CheckConfig> modules) {
+        String largest = modules.stream()
+                .flatMap(HeapLimit::files)
                 .max(Comparator.comparingLong(file -> file.toFile().length()))
                 .map(file ->
                         " The largest file is " + file + " (" + file.toFile().length() / MEGABYTE + " MB).")
                 .orElse("");
-        return new ConfigurationException(
-                "The check exceeds the heap limit of " + Runtime.getRuntime().maxMemory() / MEGABYTE + " MB." + largest
-                        + " Raise -Xmx" + config.frontEnd().choose(" in MAVEN_OPTS", "") + ", or scan fewer files.");
+        return new ConfigurationException("The check exceeds the heap limit of "
+                + Runtime.getRuntime().maxMemory() / MEGABYTE + " MB." + largest + " Raise -Xmx"
+                + modules.get(0).frontEnd().choose(" in MAVEN_OPTS", "") + ", or scan fewer files.");
+    }
+
+    private static Stream<Path> files(CheckConfig config) {
+        InputLedger ledger = new InputLedger(config.root(), Encoding.named(config.encoding()), config.project());
+        return Locations.of(config).stream().flatMap(location -> FileTree.of(location, ledger).stream());
     }
 }

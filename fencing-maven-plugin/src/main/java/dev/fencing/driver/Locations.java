@@ -10,8 +10,6 @@ import java.util.List;
 /** Resolves the configured files and folders, and the default ones that exist. */
 public final class Locations {
 
-    private static final int LONGEST = 120;
-
     private Locations() {}
 
     static List<Location> of(CheckConfig config) {
@@ -52,8 +50,8 @@ public final class Locations {
             return fromRoot;
         }
         String where = file.equals(fromRoot) ? "" : " in " + config.folder();
-        throw new ConfigurationException("The option " + option + " names '" + shown(name) + "', which does not exist"
-                + where + ": " + correction(name));
+        throw new ConfigurationException("The option " + option + " names '" + Shown.of(name)
+                + "', which does not exist" + where + ": " + correction(name));
     }
 
     private static String correction(String name) {
@@ -68,18 +66,12 @@ public final class Locations {
                 : "correct the path or remove it.";
     }
 
-    /** Shortens and cleans a name for an error message. */
-    static String shown(String name) {
-        String clean = name.replaceAll("\\p{Cntrl}", "?");
-        return clean.length() > LONGEST ? clean.substring(0, LONGEST) + "…" : clean;
-    }
-
     public static Path resolved(String option, String name, Path folder) {
         try {
             return folder.resolve(name.strip()).normalize();
         } catch (InvalidPathException e) {
             throw new ConfigurationException(
-                    "The option " + option + " names '" + shown(name) + "', which is not a valid path: correct it.");
+                    "The option " + option + " names '" + Shown.of(name) + "', which is not a valid path: correct it.");
         }
     }
 }

@@ -57,7 +57,12 @@ final class MigrationCheck {
 
     /** Returns the schema after all migrations. */
     Schema schema() {
-        Schema schema = Schema.unknown();
+        return after(Schema.unknown());
+    }
+
+    /** The same on top of another module's schema. */
+    Schema after(Schema before) {
+        Schema schema = before;
         for (List<Step> history : inputs.histories()) {
             schema = checker.knowing(schema).schemaAfter(migrations(history));
         }

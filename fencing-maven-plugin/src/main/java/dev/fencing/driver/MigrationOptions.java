@@ -10,22 +10,26 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the options of the goal {@code migration}. */
-public final class MigrationOptions {
+/**
+ * The options of the goal {@code migration}.
+ *
+ * @param existing the declared tables that exist although no migration creates them
+ */
+public record MigrationOptions(ModeChoice modes, List<TableName> existing) {
 
-    private MigrationOptions() {}
+    public static final MigrationOptions NONE = new MigrationOptions(ModeChoice.NONE, List.of());
 
     /**
      * Reads {@code fencing.guardMode}, {@code fencing.guardTables} and {@code fencing.existingTables}.
      *
      * @throws ConfigurationException if a value is invalid, or tables are named without a mode
      */
-    public static MigrationRun.Options of(@Nullable String mode, @Nullable String tables, @Nullable String existing) {
+    public static MigrationOptions of(@Nullable String mode, @Nullable String tables, @Nullable String existing) {
         if (tables != null && mode == null) {
             throw new ConfigurationException(frontEnd -> "The option " + frontEnd.name(Option.GUARD_TABLES)
                     + " needs a mode: add " + frontEnd.argument(Option.GUARD_MODE) + "=observe or enforce.");
         }
-        return new MigrationRun.Options(
+        return new MigrationOptions(
                 new ModeChoice(mode(mode), tables(Option.GUARD_TABLES, tables)),
                 tables(Option.EXISTING_TABLES, existing));
     }
@@ -41,12 +45,12 @@ public final class MigrationOptions {
                         .filter(mode -> mode.id().equalsIgnoreCase(given.strip()))
                         .findFirst()
                         .orElseThrow(() -> new ConfigurationException(
-                                Option.GUARD_MODE, "is '" + Locations.shown(given) + "': use observe or enforce.")));
+                                Option.GUARD_MODE, "is '" + Shown.of(given) + "': use observe or enforce.")));
     }
 
-    static void requireDeclared(MigrationRun.Options options, List<GuardedTable> declared) {
-        requireDeclared(Option.GUARD_TABLES, options.modes().tables(), declared);
-        requireDeclared(Option.EXISTING_TABLES, options.existing(), declared);
+    void requireDeclared(List<GuardedTable> declared) {
+        requireDeclared(Option.GUARD_TABLES, modes.tables(), declared);
+        requireDeclared(Option.EXISTING_TABLES, existing, declared);
     }
 
     private static void requireDeclared(Option option, List<TableName> named, List<GuardedTable> declared) {
@@ -66,6 +70,6 @@ public final class MigrationOptions {
 
     private static ConfigurationException undeclared(Option option, String table) {
         return new ConfigurationException(
-                option, "names '" + Locations.shown(table) + "', which is not a declared table: correct or remove it.");
+                option, "names '" + Shown.of(table) + "', which is not a declared table: correct or remove it.");
     }
 }

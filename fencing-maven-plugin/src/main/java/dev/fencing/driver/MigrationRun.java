@@ -11,11 +11,10 @@ import dev.fencing.input.names.RealNames;
 import dev.fencing.migration.Changes;
 import dev.fencing.migration.LeaseTable;
 import dev.fencing.migration.MigrationTarget;
-import dev.fencing.migration.ModeChoice;
 import dev.fencing.migration.PlainScriptTarget;
 import dev.fencing.report.Printable;
-import dev.fencing.sql.SqlSource;
-import dev.fencing.table.TableName;
+import dev.fencing.rule.check.UnreadPart;
+import dev.fencing.sql.Chars;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -27,15 +26,24 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Writes the migrations that the declared tables of a build still need. */
 public final class MigrationRun {
 
     /** A module of the build. Its dependencies are resolved only if they are needed. */
-    public record BuildModule(CheckConfig config, Supplier<Dependencies> dependencies) {}
+    public record BuildModule(ModuleConfig module, Supplier<Dependencies> dependencies) {
+
+        /** Creates a module that shares its declarations with no other. */
+        public BuildModule(CheckConfig config, Supplier<Dependencies> dependencies) {
+            this(ModuleConfig.alone(config), dependencies);
+        }
+    }
 
     /**
      * The outcome.
@@ -61,18 +69,10 @@ public final class MigrationRun {
         }
     }
 
-    /**
-     * What the user asked for.
-     *
-     * @param existing the declared tables that exist although no migration creates them
-     */
-    public record Options(ModeChoice modes, List<TableName> existing) {
-
-        public static final Options NONE = new Options(ModeChoice.NONE, List.of());
-    }
+    private static final Pattern MAPPER = Pattern.compile("<(?:mapper|sqlMap|entity-mappings|hibernate-mapping)\\b");
 
     private final List<Loaded> modules;
-    private final Options options;
+    private final MigrationOptions options;
     private final Map<Path, String> files = new LinkedHashMap<>();
     private final List<String> messages = new ArrayList<>();
     private final List<String> steps = new ArrayList<>();
@@ -81,7 +81,7 @@ public final class MigrationRun {
     /** List the existing files that new guards would refuse. They read the new migrations, and so run last. */
     private final List<Supplier<List<String>>> brokenFiles = new ArrayList<>();
 
-    private MigrationRun(List<Loaded> modules, Options options) {
+    private MigrationRun(List<Loaded> modules, MigrationOptions options) {
         this.modules = modules;
         this.options = options;
     }
@@ -94,16 +94,16 @@ public final class MigrationRun {
      *     declared table is not exactly one of those that the migrations create
      */
     public static Result of(List<BuildModule> modules, LocalDateTime now) {
-        return of(modules, Options.NONE, now);
+        return of(modules, MigrationOptions.NONE, now);
     }
 
     /** The same, with options. */
-    public static Result of(List<BuildModule> modules, Options options, LocalDateTime now) {
-        MigrationRun run = new MigrationRun(modules.stream().map(Loaded::of).toList(), options);
+    public static Result of(List<BuildModule> modules, MigrationOptions options, LocalDateTime now) {
+        MigrationRun run = new MigrationRun(load(modules), options);
         run.modules.forEach(MigrationRun::requireReadableSettings);
+        run.modules.forEach(MigrationRun::requireReadableMigrations);
         List<Candidate> targets = MigrationTargets.in(run.modules);
-        MigrationOptions.requireDeclared(
-                options,
+        options.requireDeclared(
                 run.modules.stream().flatMap(each -> each.declared().stream()).toList());
         targets.forEach(target -> run.plan(target, targets, now));
         run.modules.forEach(run::noteUnreadDeclarations);
@@ -114,6 +114,39 @@ public final class MigrationRun {
                 run.messages,
                 run.steps.stream().distinct().toList(),
                 run.deployment.stream().distinct().toList());
+    }
+
+    /** Returns the checked modules. The others count only for the tables and their names. */
+    private static List<Loaded> load(List<BuildModule> modules) {
+        try (Build build =
+                Build.complete(modules.stream().map(BuildModule::module).toList())) {
+            return IntStream.range(0, modules.size())
+                    .filter(i -> modules.get(i).module().checked())
+                    .mapToObj(i -> new Loaded(
+                            build.modules().get(i),
+                            modules.get(i).dependencies(),
+                            build.declarations(build.modules().get(i))))
+                    .toList();
+        }
+    }
+
+    /** Such a file may create a declared table, or its guards. Mappers create neither. */
+    private static void requireReadableMigrations(Loaded module) {
+        Set<String> excluded = module.module().overrides().excludedPaths();
+        for (UnreadPart part : module.inputs().unread()) {
+            Chars text = module.inputs().texts().getOrDefault(part.path(), Chars.of(""));
+            if (part.kind() == UnreadPart.Kind.CORRUPT
+                    && !excluded.contains(part.path())
+                    && !MAPPER.matcher(text).find()) {
+                long line = 1
+                        + text.chars()
+                                .limit(part.start())
+                                .filter(c -> c == '\n')
+                                .count();
+                throw new ConfigurationException(Printable.clean(part.path() + ":" + line + ": "
+                        + part.reason().replaceFirst("\\.?$", ".") + " " + part.remedy() + " Nothing was written."));
+            }
+        }
     }
 
     /** Such a file may set the location, the schema or the lease table. */
@@ -134,7 +167,7 @@ public final class MigrationRun {
     }
 
     private void plan(Candidate target, List<Candidate> all, LocalDateTime now) {
-        BuildModule module = target.in().module();
+        Loaded module = target.in();
         List<String> dialects =
                 module.dependencies().get().dialects(module.config().dialect());
         RealTables real = realTables(target, all);
@@ -179,11 +212,19 @@ public final class MigrationRun {
                     + " SET GLOBAL log_bin_trust_function_creators = 1.");
         }
         if (!plan.files().isEmpty()) {
-            brokenFiles.add(() -> RefusedWrites.byNewGuards(
-                    module.config(),
-                    target.in().declarations(),
-                    dialects,
-                    List.copyOf(plan.files().keySet())));
+            // Seed data and test migrations may be in any module that uses the database.
+            for (Loaded each : modules) {
+                if (each.module().equals(module.module())
+                        || (each.hasDatabaseOf(module)
+                                && all.stream()
+                                        .noneMatch(other -> other.in().module().equals(each.module())))) {
+                    brokenFiles.add(() -> RefusedWrites.byNewGuards(
+                            each.config(),
+                            module.declarations(),
+                            dialects,
+                            List.copyOf(plan.files().keySet())));
+                }
+            }
         }
         files.putAll(plan.files());
         steps.addAll(plan.steps());
@@ -195,12 +236,13 @@ public final class MigrationRun {
         RealNames names =
                 new RealNames(target.in().inputs().names(), target.in().declarations());
         if (target.target() instanceof PlainScriptTarget) {
-            List<SqlSource> scripts = (all.size() == 1 ? modules.stream() : Stream.of(target.in()))
-                    .flatMap(module -> module.inputs().scripts().stream())
-                    .toList();
-            return new RealTables(names, dialect -> RealTables.scriptsFor(dialect, scripts));
+            return RealTables.ofScripts(
+                    names,
+                    (all.size() == 1 ? modules.stream() : Stream.of(target.in()))
+                            .map(Loaded::module)
+                            .toList());
         }
-        return new RealTables(names, dialect -> target.target().histories());
+        return RealTables.ofMigrations(names, target.target().histories());
     }
 
     /**
@@ -249,7 +291,7 @@ public final class MigrationRun {
         if (!LeaseTable.isName(name)) {
             throw new ConfigurationException(
                     setting.orElseThrow().origin().file().path()
-                            + " sets fencing.runtime.lease-table to '" + Locations.shown(name)
+                            + " sets fencing.runtime.lease-table to '" + Shown.of(name)
                             + "', which is not a plain table name: write one, or give the variable a default.");
         }
         return name;

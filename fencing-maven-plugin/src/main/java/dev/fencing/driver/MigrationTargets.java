@@ -1,6 +1,5 @@
 package dev.fencing.driver;
 
-import dev.fencing.driver.MigrationRun.BuildModule;
 import dev.fencing.guard.GuardedTable;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.MigrationTools;
@@ -20,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,11 +27,18 @@ import java.util.stream.Stream;
 final class MigrationTargets {
 
     /** A module with what it contains and declares. */
-    record Loaded(BuildModule module, Inputs inputs, Declarations declarations) {
+    record Loaded(LoadedModule module, Supplier<Dependencies> dependencies, Declarations declarations) {
 
-        static Loaded of(BuildModule module) {
-            Inputs inputs = CheckRun.inputs(module.config());
-            return new Loaded(module, inputs, CheckRun.declarations(module.config(), inputs));
+        CheckConfig config() {
+            return module.config();
+        }
+
+        Inputs inputs() {
+            return module.inputs();
+        }
+
+        boolean hasDatabaseOf(Loaded other) {
+            return module.module().tableGroup().equals(other.module.module().tableGroup());
         }
 
         List<GuardedTable> declared() {
@@ -39,7 +46,7 @@ final class MigrationTargets {
         }
 
         MigrationTools tools() {
-            return inputs.tools();
+            return inputs().tools();
         }
     }
 
@@ -47,7 +54,7 @@ final class MigrationTargets {
     record Candidate(Loaded in, MigrationTarget target, List<GuardedTable> created) {
 
         String shown(Path path) {
-            return ReportPath.of(in.module().config().root(), path);
+            return ReportPath.of(in.config().root(), path);
         }
     }
 
@@ -62,7 +69,7 @@ final class MigrationTargets {
         List<Loaded> declaring =
                 modules.stream().filter(module -> !module.declared().isEmpty()).toList();
         if (declaring.isEmpty()) {
-            throw new ConfigurationException(frontEnd -> CheckRun.nothingDeclared(frontEnd) + ".");
+            throw new ConfigurationException(frontEnd -> DeclaredNames.nothingDeclared(frontEnd) + ".");
         }
         List<Candidate> found = declaring.stream()
                 .flatMap(module -> candidates(module, false).stream())
@@ -70,15 +77,13 @@ final class MigrationTargets {
         if (found.isEmpty()) {
             found = declaring.stream()
                     .filter(module -> hasSources(module))
-                    .flatMap(module -> candidates(
-                            module, module.module().dependencies().get().usesFlyway())
-                            .stream())
+                    .flatMap(module ->
+                            candidates(module, module.dependencies().get().usesFlyway()).stream())
                     .toList();
         }
         if (found.isEmpty()) {
             found = declaring.stream()
-                    .flatMap(module -> PlainScriptTarget.find(
-                            module.module().config().project())
+                    .flatMap(module -> PlainScriptTarget.find(module.config().project())
                             .map(target -> candidate(
                                     module,
                                     target,
@@ -114,16 +119,16 @@ final class MigrationTargets {
                 .map(Loaded::declarations)
                 .reduce(Declarations::and)
                 .orElseThrow();
-        CheckConfig config = last.module().config();
+        CheckConfig config = last.config();
         return new Candidate(
-                new Loaded(last.module(), last.inputs(), all),
+                new Loaded(last.module(), last.dependencies(), all),
                 PlainScriptTarget.in(config.project(), config.folder()),
                 List.of());
     }
 
     /** An aggregator has none. */
     private static boolean hasSources(Loaded module) {
-        CheckConfig config = module.module().config();
+        CheckConfig config = module.config();
         return Files.isDirectory(config.folder().resolve("src")) || config.frontEnd() == FrontEnd.COMMAND_LINE;
     }
 
@@ -138,7 +143,7 @@ final class MigrationTargets {
     }
 
     private static List<Candidate> candidates(Loaded module, boolean usesFlyway) {
-        CheckConfig config = module.module().config();
+        CheckConfig config = module.config();
         List<TableName> names =
                 module.declared().stream().map(GuardedTable::name).toList();
         List<Candidate> all = Stream.concat(

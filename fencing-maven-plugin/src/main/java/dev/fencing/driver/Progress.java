@@ -35,8 +35,8 @@ final class Progress implements AutoCloseable {
     /** Returns a callback for the start of each of {@code total} files. */
     Consumer<String> counting(String noun, int total) {
         AtomicInteger started = new AtomicInteger();
-        return path -> now("checking " + noun + " " + started.incrementAndGet() + " of " + total + " ("
-                + Locations.shown(path) + ")");
+        return path -> now(
+                "checking " + noun + " " + started.incrementAndGet() + " of " + total + " (" + Shown.of(path) + ")");
     }
 
     @Override

@@ -14,15 +14,34 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Gives declared tables the schema and the spelling of the statements that create them.
  *
  * @param schemas for a dialect, the alternative sequences of migrations or scripts that create the tables
+ * @param excluded the paths of the scripts that count only for a table that no other creates
  */
-record RealTables(RealNames names, Function<String, List<List<Step>>> schemas) {
+record RealTables(RealNames names, Function<String, List<List<Step>>> schemas, Set<String> excluded) {
+
+    static RealTables ofMigrations(RealNames names, List<List<Step>> histories) {
+        return new RealTables(names, dialect -> histories, Set.of());
+    }
+
+    static RealTables ofScripts(RealNames names, List<LoadedModule> modules) {
+        List<SqlSource> scripts = modules.stream()
+                .flatMap(each -> each.inputs().scripts().stream())
+                .toList();
+        return new RealTables(
+                names,
+                dialect -> scriptsFor(dialect, scripts),
+                modules.stream()
+                        .flatMap(each -> each.overrides().excludedPaths().stream())
+                        .collect(Collectors.toSet()));
+    }
 
     /** Returns the scripts that may create tables on a database: all but Fencing's own and those named for another. */
     static List<List<Step>> scriptsFor(String dialect, List<SqlSource> scripts) {
@@ -76,7 +95,16 @@ record RealTables(RealNames names, Function<String, List<List<Step>>> schemas) {
     }
 
     private Resolution find(GuardedTable table, String dialect) {
-        return names.find(table.name(), dialect, schemas.apply(dialect));
+        List<List<Step>> all = schemas.apply(dialect);
+        List<List<Step>> included = all.stream()
+                .filter(history -> history.stream()
+                        .flatMap(step -> step.texts().stream())
+                        .noneMatch(text -> excluded.contains(text.path())))
+                .toList();
+        Resolution found = names.find(table.name(), dialect, included);
+        return found instanceof Resolution.Missing && included.size() < all.size()
+                ? names.find(table.name(), dialect, all)
+                : found;
     }
 
     private static boolean isGenerated(SqlSource script) {

@@ -7,6 +7,7 @@ import dev.fencing.guard.GuardedTable;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.file.Step;
 import dev.fencing.input.flyway.FlywayLayout;
+import dev.fencing.migration.PlainScriptTarget;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.sql.Chars;
@@ -44,10 +45,18 @@ public record RefusedWrites(CheckResult result, Map<String, Chars> texts) {
     /** Matches the scripts that set a database up, and so run before a plain script of guards. */
     private static final Pattern SET_UP = Pattern.compile("(?i).*\\b(?:schema|data|import|init|seed)[^/]*");
 
-    /** Finds the writes that the guards in the migrations refuse. A write that is an error already is left out. */
-    static RefusedWrites in(CheckConfig config, Inputs inputs, Declarations declarations, CheckResult checked) {
-        if (inputs.histories().stream().noneMatch(RefusedWrites::hasGuards)
-                && inputs.scripts().stream().noneMatch(GuardState::mentionsGuard)) {
+    /**
+     * Finds the writes that the guards in the migrations refuse. A write that is an error already is left out.
+     *
+     * @param others the other modules that use the database; their guards apply to a module that installs none
+     */
+    static RefusedWrites in(
+            CheckConfig config, Inputs inputs, List<Inputs> others, Declarations declarations, CheckResult checked) {
+        boolean hasOwn = hasGuards(inputs);
+        List<Inputs> installing = hasOwn || inputs.scripts().isEmpty()
+                ? List.of()
+                : others.stream().filter(RefusedWrites::hasGuards).toList();
+        if (!hasOwn && installing.isEmpty()) {
             return new RefusedWrites(CheckResult.empty(), inputs.texts());
         }
         Map<String, TreeSet<Integer>> violations = checked.sites().stream()
@@ -60,6 +69,12 @@ public record RefusedWrites(CheckResult result, Map<String, Chars> texts) {
                 .toList();
         List<Refused> refused = new ArrayList<>(
                 installed(inputs, new GuardedRuns(inputs, declarations, allowedInJava), inputs.scripts()));
+        for (Inputs other : installing) {
+            installed(other, new GuardedRuns(other, declarations, List.of()), inputs.scripts()).stream()
+                    .filter(each -> inputs.texts().containsKey(each.path())
+                            && !other.texts().containsKey(each.path()))
+                    .forEach(refused::add);
+        }
         refused.removeIf(each -> !violations
                 .getOrDefault(each.path(), new TreeSet<>())
                 .subSet(each.start(), Math.max(each.start() + 1, each.end()))
@@ -93,7 +108,7 @@ public record RefusedWrites(CheckResult result, Map<String, Chars> texts) {
     public static List<String> byNewGuards(
             CheckConfig config, Declarations declarations, List<String> dialects, List<Path> written) {
         TestResources tests = new TestResources(config);
-        Inputs main = CheckRun.inputs(config);
+        Inputs main = LoadedModule.read(config);
         List<Refused> refused = new ArrayList<>(afterNewGuards(config, main, declarations, dialects, written));
         tests.read()
                 .ifPresent(all -> afterNewGuards(config, all, declarations, dialects, written).stream()
@@ -168,7 +183,7 @@ public record RefusedWrites(CheckResult result, Map<String, Chars> texts) {
                 refused.addAll(runs.repeated(steps, guards));
             }
             // A plain script of guards runs after the seed data.
-            if (!inputs.histories().isEmpty()) {
+            if (!inputs.histories().isEmpty() || written.stream().noneMatch(PlainScriptTarget::isScript)) {
                 refused.addAll(runs.scripts(atStartup(inputs), guards));
             }
         }
@@ -188,6 +203,11 @@ public record RefusedWrites(CheckResult result, Map<String, Chars> texts) {
                 .filter(script -> AT_STARTUP.matcher(script.path()).matches()
                         || inputs.tools().initScripts().contains(script.path()))
                 .toList();
+    }
+
+    private static boolean hasGuards(Inputs inputs) {
+        return inputs.histories().stream().anyMatch(RefusedWrites::hasGuards)
+                || inputs.scripts().stream().anyMatch(GuardState::mentionsGuard);
     }
 
     private static boolean hasGuards(List<Step> history) {

@@ -10,13 +10,11 @@ import java.util.Optional;
  *
  * @param built the class folders of modules whose sources are read; the sources override their indexes
  * @param others the jars of libraries
- * @param annotated the tables that annotations declare in modules whose sources the goal does not read
  * @param configured the tables that other POM configuration declares; annotations, libraries and the goal's own options
  *     override them
  * @param unresolved the libraries whose jars are missing, as {@code groupId:artifactId}
  */
-public record TableIndexes(
-        List<Path> built, List<Path> others, Declarations annotated, Declarations configured, List<String> unresolved) {
+public record TableIndexes(List<Path> built, List<Path> others, Declarations configured, List<String> unresolved) {
 
     public TableIndexes {
         built = List.copyOf(built);
@@ -24,16 +22,29 @@ public record TableIndexes(
         unresolved = List.copyOf(unresolved);
     }
 
-    public TableIndexes(List<Path> built, List<Path> others, Declarations annotated, Declarations configured) {
-        this(built, others, annotated, configured, List.of());
+    public TableIndexes(List<Path> built, List<Path> others, Declarations configured) {
+        this(built, others, configured, List.of());
     }
 
     public TableIndexes(List<Path> built, List<Path> others) {
-        this(built, others, Declarations.none(), Declarations.none());
+        this(built, others, Declarations.none());
     }
 
     public static TableIndexes none() {
         return new TableIndexes(List.of(), List.of());
+    }
+
+    /** Returns what any of some modules sees. */
+    static TableIndexes of(List<TableIndexes> modules) {
+        return new TableIndexes(
+                modules.stream().flatMap(each -> each.built.stream()).distinct().toList(),
+                modules.stream()
+                        .flatMap(each -> each.others.stream())
+                        .distinct()
+                        .toList(),
+                modules.stream()
+                        .map(TableIndexes::configured)
+                        .reduce(Declarations.none(), (all, next) -> all.and(next.without(all))));
     }
 
     /** Says what is less certain without the unresolved libraries. */
@@ -46,9 +57,9 @@ public record TableIndexes(
                                 + " Run mvn install there, or start Maven at the root of the build.");
     }
 
-    /** Adds these declarations to those of the goal's own sources and options. */
+    /** Adds these declarations to those of the build's annotations and the goal's options. */
     public Declarations and(Declarations here) {
-        Declarations all = here.and(annotated).and(DeclaredElsewhere.in(others));
+        Declarations all = here.and(DeclaredElsewhere.in(others));
         all = all.and(configured.without(all));
         for (Path place : built) {
             all = all.and(DeclaredElsewhere.in(List.of(place)).without(all));

@@ -1,13 +1,15 @@
 package dev.fencing.maven;
 
 import dev.fencing.driver.CheckConfig;
-import dev.fencing.driver.CheckRun;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.Controls;
 import dev.fencing.driver.Dependencies;
 import dev.fencing.driver.FailOn;
 import dev.fencing.driver.FrontEnd;
 import dev.fencing.driver.Locations;
+import dev.fencing.driver.MigrationRun.BuildModule;
+import dev.fencing.driver.ModuleConfig;
+import dev.fencing.driver.ModuleConfig.Role;
 import dev.fencing.driver.Outputs;
 import dev.fencing.driver.TableIndexes;
 import dev.fencing.input.file.Project;
@@ -15,16 +17,17 @@ import dev.fencing.report.ConsoleReport;
 import dev.fencing.report.Report;
 import dev.fencing.table.DeclarationException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.inject.Inject;
 import org.apache.maven.execution.MavenSession;
-import org.apache.maven.lifecycle.LifecycleExecutor;
 import org.apache.maven.plugin.AbstractMojo;
-import org.apache.maven.plugin.BuildPluginManager;
+import org.apache.maven.plugin.MavenPluginManager;
 import org.apache.maven.plugin.MojoExecution;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
@@ -161,79 +164,126 @@ abstract class AbstractFencingMojo extends AbstractMojo {
     private ProjectBuilder builder;
 
     @Inject
-    private LifecycleExecutor lifecycle;
-
-    @Inject
-    private BuildPluginManager plugins;
+    private MavenPluginManager plugins;
 
     @Override
     public final void execute() throws MojoExecutionException, MojoFailureException {
-        if (skip) {
-            getLog().info("Skipped: fencing.skip is set.");
-            return;
-        }
         try {
-            runInModules();
-            if (!isDelegated()) {
-                afterAllModules();
+            List<AbstractFencingMojo> selected = (goals().isFromCommandLine()
+                            ? session.getProjects().stream().map(this::in)
+                            : Stream.of(this))
+                    .filter(goal -> !goal.skip)
+                    .toList();
+            if (selected.isEmpty()) {
+                getLog().info("Skipped: fencing.skip is set.");
+            } else {
+                run(selected);
             }
         } catch (ConfigurationException | DeclarationException wrong) {
             throw new MojoExecutionException(String.valueOf(wrong.getMessage()));
         }
     }
 
-    private void runInModules() throws MojoExecutionException, MojoFailureException {
-        EveryModule modules = modules();
-        if (!modules.startsOthers(project)) {
-            run();
-            return;
-        }
-        List<String> failures = new ArrayList<>();
-        try {
-            run();
-        } catch (MojoFailureException failed) {
-            failures.add(project.getArtifactId() + ": " + failed.getMessage());
-        }
-        failures.addAll(modules.runInOthers());
-        if (!failures.isEmpty()) {
-            throw new MojoFailureException(String.join("; ", failures));
-        }
-    }
-
-    private EveryModule modules() {
-        return new EveryModule(lifecycle, plugins, session, execution);
-    }
-
-    abstract void run() throws MojoFailureException;
-
-    /** Runs once after a goal named on the command line has succeeded in all modules; otherwise after each module. */
-    void afterAllModules() {}
-
-    /** Whether the top module of the build started this execution. */
-    final boolean isDelegated() {
-        return modules().isStartedByTop(project);
-    }
+    /**
+     * Does the goal's work.
+     *
+     * @param goals this goal as each module configures it: all selected modules if it is named on the command line, and
+     *     otherwise only the current one
+     */
+    abstract void run(List<AbstractFencingMojo> goals) throws MojoFailureException;
 
     final MavenSession session() {
         return session;
     }
 
-    final CheckConfig config() {
-        return config(true);
+    final MavenProject project() {
+        return project;
+    }
+
+    final String version() {
+        return plugin.getVersion();
+    }
+
+    final boolean searchesModules() {
+        return searchModules;
+    }
+
+    final Reactor reactor() {
+        return Reactor.of(session, builder, searchModules);
+    }
+
+    final ModuleGoals goals() {
+        return new ModuleGoals(plugins, session, execution);
+    }
+
+    private AbstractFencingMojo in(MavenProject module) {
+        return module.equals(project) ? this : (AbstractFencingMojo) goals().in(module);
+    }
+
+    /** Describes all modules of the build, with those of some goals first and as the ones to check. */
+    final List<ModuleConfig> build(List<AbstractFencingMojo> checked) {
+        return withOthers(checked.stream().map(goal -> goal.checkedModule(true)).toList(), goal -> false);
+    }
+
+    /** Describes this module, and after it all others. Those that will run the goal and pass a test are checked too. */
+    final List<ModuleConfig> build(ModuleConfig own, Predicate<AbstractFencingMojo> alsoChecked) {
+        return withOthers(List.of(own), alsoChecked);
+    }
+
+    private List<ModuleConfig> withOthers(List<ModuleConfig> first, Predicate<AbstractFencingMojo> alsoChecked) {
+        return Stream.concat(
+                        first.stream(),
+                        reactor().modules().stream()
+                                .filter(module -> first.stream()
+                                        .noneMatch(each -> each.name().equals(Reactor.name(module))))
+                                .map(module -> in(module).asOtherModule(alsoChecked)))
+                .toList();
     }
 
     /** @param complete whether a library that cannot be resolved is an error */
-    private CheckConfig config(boolean complete) {
+    final ModuleConfig checkedModule(boolean complete) {
+        return module(Role.CHECKED, tableOptions(), complete, getLog()::warn);
+    }
+
+    /** Its warnings and errors are left to its own turn. */
+    private ModuleConfig asOtherModule(Predicate<AbstractFencingMojo> alsoChecked) {
+        // A property that the module's own build sets has no value yet.
+        ModulePom.Tables known = tableOptions().isUnresolved()
+                        || given(tables).contains("")
+                        || given(claimTables).contains("")
+                ? new ModulePom.Tables("", "")
+                : tableOptions();
+        if (!skip && goals().runsIn(project) && session.getProjects().contains(project) && alsoChecked.test(this)) {
+            try {
+                return module(Role.CHECKED, known, false, warning -> {});
+            } catch (ConfigurationException wrong) {
+                getLog().debug("Cannot check " + project.getArtifactId() + " yet: " + wrong.getMessage());
+            }
+        }
+        boolean isEverChecked = !skip && (goals().isFromCommandLine() || ModuleGoals.isBoundIn(project));
+        return module(isEverChecked ? Role.LEFT_OUT : Role.SKIPPED, known, false, warning -> {});
+    }
+
+    private ModulePom.Tables tableOptions() {
+        return new ModulePom.Tables(String.join(",", given(tables)), String.join(",", given(claimTables)));
+    }
+
+    private ModuleConfig module(Role role, ModulePom.Tables own, boolean complete, Consumer<String> warnings) {
         ProjectLayout layout = ProjectLayout.of(project, session);
-        Reactor reactor = Reactor.of(session, builder, searchModules);
+        Reactor reactor = reactor();
         UsedModules used = UsedModules.of(project, reactor.modules());
+        Properties commandLine = session.getUserProperties();
+        String group = tableGroup == null ? new ModulePom(project).tableGroup(commandLine) : tableGroup;
+        TableIndexes libraries = role == Role.CHECKED
+                ? new DeclaringPlaces(project, session, resolver).beside(used, reactor, complete)
+                : TableIndexes.none();
         // A goal named on the command line runs in every module, whatever their POMs say.
-        boolean everywhere = execution.getSource() == MojoExecution.Source.CLI;
-        return new CheckConfig(
+        boolean everywhere = goals().isFromCommandLine();
+        CheckConfig config = new CheckConfig(
                 layout.root(),
                 layout.folder(),
-                String.join(",", given(tables)),
-                String.join(",", given(claimTables)),
+                own.fenced(),
+                own.claims(),
                 given(migrations),
                 given(mappers),
                 given(sources),
@@ -245,65 +295,33 @@ abstract class AbstractFencingMojo extends AbstractMojo {
                                 reactor.modules().stream()
                                         .map(MavenProject::getModel)
                                         .toList(),
-                                session.getUserProperties()),
-                used.sources(),
-                declaredElsewhere(reactor, used, complete),
+                                commandLine),
+                new BuildDeclarations(reactor, project, group, commandLine, warnings).addTo(libraries, own),
                 dialect,
                 CompilerRelease.of(project),
                 Optional.ofNullable(encoding).orElse("UTF-8"),
                 Optional.ofNullable(baseline),
                 reactor.modules().size() <= 1,
-                allowEmpty || layout.isAggregator() || isDelegated(),
-                Controls.parse(given(severities), given(excludes)),
+                allowEmpty || layout.isAggregator() || (everywhere && !project.equals(session.getTopLevelProject())),
+                role == Role.CHECKED ? Controls.parse(given(severities), given(excludes)) : Controls.NONE,
                 FrontEnd.MAVEN);
+        return new ModuleConfig(Reactor.name(project), config, group, used.inMainCode(), used.onlyInTests(), role);
     }
 
-    final Dependencies dependencies() {
-        Reactor reactor = Reactor.of(session, builder, searchModules);
+    /** The same as {@link #build(List)}, with the libraries of each module. */
+    final List<BuildModule> withDependencies(List<AbstractFencingMojo> checked) {
+        List<ModuleConfig> modules = build(checked);
+        return IntStream.range(0, modules.size())
+                .mapToObj(i -> new BuildModule(
+                        modules.get(i),
+                        () -> i < checked.size() ? checked.get(i).dependencies() : Dependencies.NONE))
+                .toList();
+    }
+
+    private Dependencies dependencies() {
+        Reactor reactor = reactor();
         DeclaringPlaces places = new DeclaringPlaces(project, session, resolver);
         return ModuleDependencies.of(project, reactor.modules(), module -> places.libraries(module, reactor));
-    }
-
-    private TableIndexes declaredElsewhere(Reactor reactor, UsedModules used, boolean complete) {
-        Properties commandLine = session.getUserProperties();
-        String group = tableGroup == null ? new ModulePom(project).tableGroup(commandLine) : tableGroup;
-        return new BuildDeclarations(reactor, project, group, commandLine, getLog()::warn)
-                .addTo(
-                        new DeclaringPlaces(project, session, resolver).beside(used, reactor, complete),
-                        new ModulePom.Tables(String.join(",", given(tables)), String.join(",", given(claimTables))));
-    }
-
-    /** Checks the module, writes its reports and those of the build, and fails if a finding reaches the threshold. */
-    final void check(String failOn) throws MojoFailureException {
-        Optional<AggregateReport> aggregate = AggregateReport.root(session)
-                .map(root -> new AggregateReport(
-                        session,
-                        root,
-                        Reactor.of(session, builder, searchModules).modules(),
-                        plugin.getVersion(),
-                        getLog()));
-        FailOn threshold;
-        Report report;
-        try {
-            threshold = FailOn.named(failOn);
-            // A run that cannot fail promises nothing, so it may go on without a library.
-            report = CheckRun.of(config(threshold != FailOn.NEVER), moduleLog());
-        } catch (ConfigurationException | DeclarationException wrong) {
-            aggregate.ifPresent(
-                    all -> all.addFailure(project, execution.getExecutionId(), String.valueOf(wrong.getMessage())));
-            throw wrong;
-        }
-        Outputs own = outputs(ProjectLayout.SARIF, ProjectLayout.HTML);
-        if (aggregate.isEmpty()) {
-            publish(report, threshold, own);
-            return;
-        }
-        aggregate.get().add(project, execution.getExecutionId(), report, own);
-        print(report, threshold.fails(report));
-        // The path of the merged report is printed once, at the end of the build.
-        if (threshold.fails(report)) {
-            throw new MojoFailureException(threshold.verdict(report));
-        }
     }
 
     /** Writes and prints a report that is not merged with others, and fails if a finding reaches the threshold. */
@@ -324,7 +342,7 @@ abstract class AbstractFencingMojo extends AbstractMojo {
     }
 
     /** Logs errors as warnings unless they fail the build. */
-    private void print(Report report, boolean fails) {
+    final void print(Report report, boolean fails) {
         if (ProjectLayout.of(project, session).isAggregator() && report.isEmpty()) {
             getLog().debug("Nothing to scan in this aggregator module.");
             return;

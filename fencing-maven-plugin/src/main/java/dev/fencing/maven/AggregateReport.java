@@ -112,7 +112,7 @@ final class AggregateReport {
         List<ModuleReport> reports = new ArrayList<>();
         for (MavenProject module : modules) {
             Map<String, Object> executions = results.get(Reactor.name(module));
-            boolean configured = module.getPlugin("dev.fencing:fencing-maven-plugin") != null;
+            boolean configured = module.getPlugin(ModulePom.PLUGIN) != null;
             if (executions != null) {
                 executions.values().forEach(result -> reports.add(ModuleReport.from(result)));
             } else if (configured || !module.getPackaging().equals("pom")) {
@@ -126,13 +126,10 @@ final class AggregateReport {
         String reason;
         if (!session.getProjects().contains(module)) {
             reason = "It was not selected for this build.";
-        } else if (!configured) {
+        } else if (!configured && !new ModulePom(module).isSkipped(session.getUserProperties())) {
             reason = "Its POM does not run the plugin.";
         } else if (session.getResult().getBuildSummary(module) instanceof BuildSuccess
-                || new ModulePom(module)
-                        .first("skip", session.getUserProperties())
-                        .filter(Boolean::parseBoolean)
-                        .isPresent()) {
+                || new ModulePom(module).isSkipped(session.getUserProperties())) {
             reason = "The check was skipped.";
         } else {
             return ModuleReport.missing(module.getArtifactId(), ModuleReport.State.FAILED, STOPPED);

@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import org.apache.maven.project.MavenProject;
 
 /**
- * Collects the tables that the rest of the build declares for one module. Only sources and POMs are read, so the result
- * does not depend on which modules have been built.
+ * Collects the tables that the POMs of the build declare for one module, and makes sure that its annotations can be
+ * read and agree. Only sources and POMs are read, so the result does not depend on which modules have been built.
  */
 final class BuildDeclarations {
 
@@ -52,7 +52,6 @@ final class BuildDeclarations {
             return classPath;
         }
         Declarations annotated = Declarations.none();
-        Declarations readByGoal = Declarations.none();
         List<Path> indexes = new ArrayList<>(classPath.built());
         for (MavenProject module : visible) {
             Declarations tables = annotated(module);
@@ -61,17 +60,9 @@ final class BuildDeclarations {
             } catch (DeclarationException conflict) {
                 throw new ConfigurationException(in(module) + conflict.getMessage() + SEPARATE);
             }
-            if (isRead(module)) {
-                readByGoal = readByGoal.and(tables);
-            }
             indexes.addAll(new ModulePom(module).checkedInFolders());
         }
-        return new TableIndexes(
-                indexes,
-                classPath.others(),
-                annotated.without(readByGoal),
-                configured(own, annotated),
-                classPath.unresolved());
+        return new TableIndexes(indexes, classPath.others(), configured(own, annotated), classPath.unresolved());
     }
 
     private Declarations annotated(MavenProject module) {

@@ -1,6 +1,5 @@
 package dev.fencing.maven;
 
-import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
@@ -11,14 +10,14 @@ import org.apache.maven.plugins.annotations.Parameter;
  */
 @Mojo(name = "check", defaultPhase = LifecyclePhase.VERIFY, threadSafe = true, requiresProject = false)
 @SuppressWarnings("NullAway.Init") // Maven fills the fields before it runs the goal.
-final class CheckMojo extends AbstractFencingMojo {
+final class CheckMojo extends AbstractCheckMojo {
 
     /** The least severe finding that fails the build: {@code error}, {@code warning}, or {@code never} for none. */
     @Parameter(property = "fencing.failOn", defaultValue = "error")
     private String failOn;
 
     @Override
-    void run() throws MojoFailureException {
-        check(failOn);
+    String failOn() {
+        return failOn;
     }
 }

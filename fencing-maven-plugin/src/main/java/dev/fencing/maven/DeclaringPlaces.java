@@ -18,6 +18,7 @@ import org.apache.maven.project.DependencyResolutionResult;
 import org.apache.maven.project.MavenProject;
 import org.apache.maven.project.ProjectDependenciesResolver;
 import org.eclipse.aether.graph.Dependency;
+import org.eclipse.aether.graph.DependencyFilter;
 
 /** Finds the table indexes that apply to a module: those of its libraries, and those that this run has compiled. */
 final class DeclaringPlaces {
@@ -48,13 +49,13 @@ final class DeclaringPlaces {
                 Stream.concat(Stream.of(project), used.modules().stream()).toList()) {
             // A current index adds what generated sources declare. The compiler plugin sets the artifact's file.
             ModulePom pom = new ModulePom(module);
-            if (module.getArtifact().getFile() != null && pom.compilesWithChecks()) {
+            if (module.getArtifact().getFile() != null && pom.compilesWithChecks() && pom.hasUnreadCode()) {
                 built.add(pom.classes());
             }
             // Maven cannot follow the dependencies of a module that is neither selected nor installed.
             boolean own = module.equals(project);
             if (own || !session.getProjects().contains(module)) {
-                DependencyResolutionResult result = complete ? dependencies(module, modules) : resolve(module);
+                DependencyResolutionResult result = complete ? dependencies(module, modules) : resolve(module, modules);
                 unresolved.addAll(missing(result.getUnresolvedDependencies(), modules));
                 if (!result.getCollectionErrors().isEmpty()) {
                     // If one POM cannot be read, Maven resolves no jar at all.
@@ -69,11 +70,7 @@ final class DeclaringPlaces {
             }
         }
         return new TableIndexes(
-                List.copyOf(built),
-                List.copyOf(libraries),
-                Declarations.none(),
-                Declarations.none(),
-                List.copyOf(unresolved));
+                List.copyOf(built), List.copyOf(libraries), Declarations.none(), List.copyOf(unresolved));
     }
 
     /** Returns the libraries on a module's class path. */
@@ -95,16 +92,21 @@ final class DeclaringPlaces {
 
     /** Modules of this build need no jar, because their sources are read. */
     private DependencyResolutionResult dependencies(MavenProject module, Set<String> modules) {
-        DependencyResolutionResult result = resolve(module);
+        DependencyResolutionResult result = resolve(module, modules);
         unknown(result.getUnresolvedDependencies(), modules).ifPresent(sentence -> {
             throw new ConfigurationException(sentence);
         });
         return result;
     }
 
-    private DependencyResolutionResult resolve(MavenProject module) {
+    /** Asks for no jar of this build. It may not be built yet, and Maven would look for it in remote repositories. */
+    private DependencyResolutionResult resolve(MavenProject module, Set<String> modules) {
+        DependencyFilter libraries = (node, parents) -> node.getArtifact() == null
+                || !modules.contains(node.getArtifact().getGroupId() + ":"
+                        + node.getArtifact().getArtifactId());
         try {
-            return resolver.resolve(new DefaultDependencyResolutionRequest(module, session.getRepositorySession()));
+            return resolver.resolve(new DefaultDependencyResolutionRequest(module, session.getRepositorySession())
+                    .setResolutionFilter(libraries));
         } catch (DependencyResolutionException e) {
             return e.getResult();
         }

@@ -6,7 +6,10 @@ import dev.fencing.driver.Outputs;
 import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.GuardScript;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.jspecify.annotations.Nullable;
@@ -37,9 +40,22 @@ final class GuardsMojo extends AbstractFencingMojo {
     private @Nullable String guardMode;
 
     @Override
-    void run() {
-        GuardScript script = GuardRun.of(
-                config(), dependencies(), MigrationOptions.mode(guardMode).orElse(GuardMode.ENFORCE));
+    void run(List<AbstractFencingMojo> goals) {
+        List<GuardsMojo> all = goals.stream().map(GuardsMojo.class::cast).toList();
+        all.stream()
+                .collect(Collectors.groupingBy(
+                        goal -> MigrationOptions.mode(goal.guardMode).orElse(GuardMode.ENFORCE),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .forEach((mode, same) -> {
+                    List<GuardScript> scripts = GuardRun.of(withDependencies(List.copyOf(same)), mode);
+                    for (int i = 0; i < same.size(); i++) {
+                        same.get(i).write(scripts.get(i));
+                    }
+                });
+    }
+
+    private void write(GuardScript script) {
         Path install = output("fencing.guards", guards, "guards.sql");
         Path undo = Optional.ofNullable(guardsUndo)
                 .map(named -> output("fencing.guardsUndo", named, ""))

@@ -2,13 +2,9 @@ package dev.fencing.maven;
 
 import dev.fencing.driver.MigrationOptions;
 import dev.fencing.driver.MigrationRun;
-import dev.fencing.driver.MigrationRun.BuildModule;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.jspecify.annotations.Nullable;
@@ -37,34 +33,11 @@ final class MigrationMojo extends AbstractFencingMojo {
     private @Nullable String existingTables;
 
     @Override
-    void run() {
-        BuildModule module = new BuildModule(config(), this::dependencies);
-        if (isDelegated() && pending().isEmpty()) {
-            // This module has its own plugin class loader, so the top module cannot use its configuration.
-            write(List.of(module));
-        } else {
-            pending().add(module);
-        }
-    }
-
-    /** Which module gets the migration depends on the migrations of all. */
-    @Override
-    void afterAllModules() {
-        List<BuildModule> modules = new ArrayList<>();
-        if (pending().drainTo(modules) > 0) {
-            write(modules);
-        }
-    }
-
-    private void write(List<BuildModule> modules) {
+    void run(List<AbstractFencingMojo> goals) {
         MigrationRun.of(
-                        modules,
+                        withDependencies(goals),
                         MigrationOptions.of(guardMode, guardTables, existingTables),
                         LocalDateTime.now(ZoneOffset.UTC))
                 .print(getLog()::info, getLog()::warn);
-    }
-
-    private BlockingQueue<BuildModule> pending() {
-        return SessionState.of(session(), MigrationMojo.class, LinkedBlockingQueue::new);
     }
 }

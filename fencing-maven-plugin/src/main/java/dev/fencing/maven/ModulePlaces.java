@@ -32,7 +32,7 @@ final class ModulePlaces {
             excluded.addAll(
                     List.of(pom.buildFolder(), pom.classes(), pom.folder().resolve("target")));
             if (!folder.startsWith(pom.folder())) {
-                boolean checksItself = everywhere || module.getPlugin("dev.fencing:fencing-maven-plugin") != null;
+                boolean checksItself = everywhere || module.getPlugin(ModulePom.PLUGIN) != null;
                 excluded.add(checksItself ? pom.folder() : pom.folder().resolve("src/test"));
             }
             inDefaultLocation |= isInDefaultLocation(project, module);

@@ -23,8 +23,11 @@ import org.jspecify.annotations.Nullable;
 /** What a module's effective POM says about tables and sources, whether or not the module has been built. */
 record ModulePom(MavenProject project) {
 
+    static final String PLUGIN = "dev.fencing:fencing-maven-plugin";
+
     private static final String FENCING = "fencing-maven-plugin";
     private static final String COMPILER = "maven-compiler-plugin";
+    private static final List<String> OTHER_LANGUAGES = List.of("src/main/kotlin", "src/main/groovy", "src/main/scala");
     private static final Pattern COMPILER_OPTION = Pattern.compile("-XepOpt:Fencing:(Claim)?Tables=(\\S+)");
 
     /** The values of a pair of table options. */
@@ -79,6 +82,10 @@ record ModulePom(MavenProject project) {
         return first("tableGroup", commandLine).orElse("");
     }
 
+    boolean isSkipped(Properties commandLine) {
+        return first("skip", commandLine).filter(Boolean::parseBoolean).isPresent();
+    }
+
     Charset encoding() {
         return Encoding.named(first("encoding", new Properties())
                 .orElse(project.getProperties().getProperty("project.build.sourceEncoding", "UTF-8")));
@@ -92,23 +99,41 @@ record ModulePom(MavenProject project) {
                 .anyMatch(value -> value.contains("fencing-checker"));
     }
 
+    /** Whether its build has compiled code that is in no Java source that the checks read. */
+    boolean hasUnreadCode() {
+        return List.copyOf(project.getCompileSourceRoots()).stream()
+                        .map(this::resolve)
+                        .anyMatch(root -> root.startsWith(buildFolder()) && hasEntries(root))
+                || OTHER_LANGUAGES.stream().map(this::resolve).anyMatch(Files::exists);
+    }
+
+    private static boolean hasEntries(Path folder) {
+        String[] entries = folder.toFile().list();
+        return entries != null && entries.length > 0;
+    }
+
     /** The source folders outside the build folder. Maven's own list of them grows while the module is built. */
     List<Path> sourceRoots() {
-        return Stream.of(
-                        Stream.of(
-                                project.getBuild().getSourceDirectory(),
-                                "src/main/kotlin",
-                                "src/main/groovy",
-                                "src/main/scala"),
+        return existing(Stream.of(
+                        Stream.of(project.getBuild().getSourceDirectory()),
+                        OTHER_LANGUAGES.stream(),
                         PomInputs.originalSources(project.getModel(), folder()).stream()
                                 .map(Path::toString),
                         configurations(COMPILER).flatMap(each -> values(each.getChild("compileSourceRoots"))),
-                        configurations("build-helper-maven-plugin").flatMap(each -> values(each.getChild("sources"))),
+                        addedSourceRoots().stream().map(Path::toString),
                         configurations(FENCING)
                                 .flatMap(each -> Stream.of(option(each, "sources", new Properties())
                                         .split(","))))
-                .flatMap(Function.identity())
-                .filter(name -> !name.isBlank())
+                .flatMap(Function.identity()));
+    }
+
+    /** The source folders that Maven learns of only when it builds the module. */
+    List<Path> addedSourceRoots() {
+        return existing(configurations("build-helper-maven-plugin").flatMap(each -> values(each.getChild("sources"))));
+    }
+
+    private List<Path> existing(Stream<String> folders) {
+        return folders.filter(name -> !name.isBlank())
                 .map(this::resolve)
                 .filter(root -> !root.startsWith(buildFolder()) && Files.exists(root))
                 .distinct()
@@ -148,15 +173,23 @@ record ModulePom(MavenProject project) {
 
     /** A plugin's configuration in each execution that is not for tests, then its general one, even if empty. */
     private Stream<Xpp3Dom> configurations(String artifactId) {
-        Plugin plugin = Stream.concat(
+        Plugin plugin = plugin(artifactId).orElseGet(Plugin::new);
+        return Stream.concat(plugin.getExecutions().stream().filter(each -> !isForTests(each)), Stream.of(plugin))
+                .map(each -> each.getConfiguration() instanceof Xpp3Dom found ? found : new Xpp3Dom("configuration"));
+    }
+
+    /** Returns the declaration of this plugin, or else the managed one. */
+    Optional<Plugin> plugin() {
+        return plugin(FENCING);
+    }
+
+    private Optional<Plugin> plugin(String artifactId) {
+        return Stream.concat(
                         project.getBuildPlugins().stream(),
                         Stream.ofNullable(project.getPluginManagement())
                                 .flatMap(managed -> managed.getPlugins().stream()))
                 .filter(each -> each.getArtifactId().equals(artifactId))
-                .findFirst()
-                .orElseGet(Plugin::new);
-        return Stream.concat(plugin.getExecutions().stream().filter(each -> !isForTests(each)), Stream.of(plugin))
-                .map(each -> each.getConfiguration() instanceof Xpp3Dom found ? found : new Xpp3Dom("configuration"));
+                .findFirst();
     }
 
     private static boolean isForTests(PluginExecution execution) {

@@ -115,7 +115,8 @@ public final class PomInputs {
                 .anyMatch(settings -> "false".equals(settings.get("useDefaultDelimiters")));
         Pattern tokens = Pattern.compile(onlyAt ? "@" + NAME + "@" : "(?:@|\\$\\{)" + NAME + "[@}]");
         List<ResourceDirectory> directories = new ArrayList<>();
-        for (Resource resource : pom.getBuild().getResources()) {
+        // A parallel build may be adding resources to the module.
+        for (Resource resource : List.copyOf(pom.getBuild().getResources())) {
             directories.add(new ResourceDirectory(
                     folder(pom).resolve(resource.getDirectory()).normalize(),
                     Objects.requireNonNullElse(resource.getTargetPath(), "")

@@ -93,10 +93,11 @@ record ProjectLayout(Path root, Path folder, Path output, List<Path> usualPlaces
 
         Path build = Path.of(project.getBuild().getDirectory());
         // Generated sources come from tools, or from sources that are read elsewhere.
-        project.getCompileSourceRoots().stream()
+        List.copyOf(project.getCompileSourceRoots()).stream()
                 .map(source -> folder.resolve(source).normalize())
                 .filter(source -> !source.startsWith(build))
                 .forEach(places::add);
+        places.addAll(new ModulePom(project).addedSourceRoots());
         places.addAll(PomInputs.defaultLocations(project.getModel()));
         return List.copyOf(places);
     }

@@ -4,9 +4,20 @@ import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.DatabaseRun;
 import dev.fencing.driver.FailOn;
 import dev.fencing.report.Report;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javax.inject.Inject;
+import org.apache.maven.model.Plugin;
+import org.apache.maven.plugin.BuildPluginManager;
+import org.apache.maven.plugin.InvalidPluginDescriptorException;
 import org.apache.maven.plugin.MojoFailureException;
+import org.apache.maven.plugin.PluginDescriptorParsingException;
+import org.apache.maven.plugin.PluginManagerException;
+import org.apache.maven.plugin.PluginNotFoundException;
+import org.apache.maven.plugin.PluginResolutionException;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.settings.Server;
@@ -48,6 +59,9 @@ final class VerifyDatabaseMojo extends AbstractFencingMojo {
     private Settings settings;
 
     @Inject
+    private BuildPluginManager realms;
+
+    @Inject
     private SettingsDecrypter decrypter;
 
     /** The least severe finding that fails the build: {@code error}, {@code warning}, or {@code never} for none. */
@@ -55,16 +69,69 @@ final class VerifyDatabaseMojo extends AbstractFencingMojo {
     private String failOn;
 
     @Override
-    void run() throws MojoFailureException {
-        FailOn threshold = FailOn.named(failOn);
-        if (url == null || url.isBlank()) {
+    void run(List<AbstractFencingMojo> goals) throws MojoFailureException {
+        Map<List<String>, List<AbstractFencingMojo>> byDatabase = new LinkedHashMap<>();
+        for (AbstractFencingMojo each : goals) {
+            VerifyDatabaseMojo goal = (VerifyDatabaseMojo) each;
+            if (goal.url != null && !goal.url.isBlank()) {
+                List<String> database = List.of(goal.url, String.valueOf(goal.user), String.valueOf(goal.serverId));
+                byDatabase.computeIfAbsent(database, key -> new ArrayList<>()).add(goal);
+            }
+        }
+        if (byDatabase.isEmpty()) {
             throw new ConfigurationException("No database is configured: set its JDBC URL with -Dfencing.url.");
         }
+        List<String> failures = new ArrayList<>();
+        for (Map.Entry<List<String>, List<AbstractFencingMojo>> database : byDatabase.entrySet()) {
+            try {
+                ((VerifyDatabaseMojo) database.getValue().get(0))
+                        .verify(database.getKey().get(0), database.getValue());
+            } catch (MojoFailureException failed) {
+                failures.add(String.valueOf(failed.getMessage()));
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw new MojoFailureException(String.join("; ", failures));
+        }
+    }
+
+    /** Asks one database about the tables of all modules that use it. */
+    private void verify(String address, List<AbstractFencingMojo> modules) throws MojoFailureException {
+        FailOn threshold = FailOn.named(failOn);
         Optional<Server> server = Optional.ofNullable(serverId).map(this::server);
         Optional<String> login = Optional.ofNullable(user).or(() -> server.map(Server::getUsername));
         Optional<String> secret = Optional.ofNullable(password).or(() -> server.map(Server::getPassword));
-        Report report = DatabaseRun.of(config(), VerifyDatabaseMojo.class.getClassLoader(), url, login, secret);
+        Report report = DatabaseRun.of(build(modules), drivers(modules), address, login, secret);
         publish(report, threshold, outputs("database.sarif", "database.html"));
+    }
+
+    /** Returns the class loader with the plugin's dependencies, which only one of the modules may declare. */
+    private ClassLoader drivers(List<AbstractFencingMojo> modules) {
+        for (AbstractFencingMojo module : modules) {
+            Optional<Plugin> declared = new ModulePom(module.project())
+                    .plugin()
+                    .filter(each -> !each.getDependencies().isEmpty());
+            if (declared.isPresent()) {
+                try {
+                    Plugin plugin = declared.get().clone();
+                    plugin.setVersion(version());
+                    return realms.getPluginRealm(
+                            module.session(),
+                            realms.loadPlugin(
+                                    plugin,
+                                    module.project().getRemotePluginRepositories(),
+                                    session().getRepositorySession()));
+                } catch (PluginNotFoundException
+                        | PluginResolutionException
+                        | PluginDescriptorParsingException
+                        | InvalidPluginDescriptorException
+                        | PluginManagerException unresolved) {
+                    throw new ConfigurationException("The plugin's dependencies in the module "
+                            + module.project().getArtifactId() + " cannot be loaded: " + unresolved.getMessage());
+                }
+            }
+        }
+        return VerifyDatabaseMojo.class.getClassLoader();
     }
 
     private Server server(String id) {

@@ -41,6 +41,11 @@ public record PlainScriptTarget(Path path) implements MigrationTarget {
                 .resolve(FOLDER));
     }
 
+    /** Whether a generated file is such a script. */
+    public static boolean isScript(Path file) {
+        return file.resolveSibling("").endsWith(FOLDER);
+    }
+
     @Override
     public boolean isConfigured() {
         return false;

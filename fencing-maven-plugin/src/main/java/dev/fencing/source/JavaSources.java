@@ -11,6 +11,7 @@ import dev.fencing.code.ProjectChecker;
 import dev.fencing.code.Surroundings;
 import dev.fencing.code.TableDeclarations;
 import dev.fencing.code.UnseenStatements;
+import dev.fencing.code.resolve.ModuleGraph;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;
@@ -38,7 +39,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The Java source files of a module. The types that they use need not be found.
+ * The Java source files of a program. The types that they use need not be found.
  *
  * <p>The findings are those of the compiler checks wherever the sources say enough to make them. A file that cannot be
  * parsed is a finding, because nothing is known of what it writes.
@@ -73,17 +74,25 @@ public final class JavaSources {
      */
     public static JavaSources read(
             List<JavaFile> files, List<JavaFile> others, List<MappedClass> mapped, OptionalInt release) {
-        return read(files, others, mapped, release, new ProjectClassPath(List.of()), SqlParser.detectingDialect());
+        return read(
+                files,
+                others,
+                mapped,
+                release,
+                new ProjectClassPath(List.of()),
+                SqlParser.detectingDialect(),
+                ModuleGraph.ONE_MODULE);
     }
 
-    /** The same, with a class path for the types that have no source, and a parser with the configured SQL dialect. */
+    /** The same for the files of several modules, with a class path, and a parser with the configured SQL dialect. */
     public static JavaSources read(
             List<JavaFile> files,
             List<JavaFile> others,
             List<MappedClass> mapped,
             OptionalInt release,
             ProjectClassPath classPath,
-            SqlParser sql) {
+            SqlParser sql,
+            ModuleGraph modules) {
         List<JavaFile> sources = Stream.concat(files.stream(), others.stream()).toList();
         // Loading the parser is a visible part of a run that checks only SQL.
         Optional<SourceParser> parser = sources.isEmpty() ? Optional.empty() : Optional.of(new SourceParser(release));
@@ -109,7 +118,7 @@ public final class JavaSources {
                 read,
                 others.stream().map(JavaFile::path).collect(Collectors.toSet()),
                 unreadable,
-                ConfiguredModule.of(all, all.isEmpty() ? Outside.unknown() : classPath.open(), mapped, sql),
+                ConfiguredModule.of(all, all.isEmpty() ? Outside.unknown() : classPath.open(), mapped, sql, modules),
                 parser);
     }
 

@@ -1,6 +1,7 @@
 package dev.fencing.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,6 +36,22 @@ class LiquibaseMigrationTest extends MigratedProject {
         resource("db/" + master, text.formatted((master.endsWith("json") ? "," : "") + line));
         assertSettled("postgresql", "h2");
         assertThat(migrate("postgresql", "h2").steps()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            master.xml  | <databaseChangeLog>%n<include file="db/changes/007-init.sql">%n</databaseChangeLog>
+            master.yaml | databaseChangeLog:%n- include: {file: db/changes/007-init.sql%n- x: [
+            master.json | {"databaseChangeLog": [%n{"include": {"file": "db/changes/007-init.sql"}
+            """)
+    void anInvalidChangelogIsNamedAndNothingIsWritten(String master, String text) throws IOException {
+        resource("db/" + master, text.formatted());
+        resource("db/changes/007-init.sql", INIT);
+
+        assertThatThrownBy(() -> migrate("postgresql"))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageMatching(".*db/" + master + ":[23]: This file cannot be parsed: .* Nothing was written\\.");
+        assertThat(folder.resolve(RESOURCES + "db/fencing")).doesNotExist();
     }
 
     @ParameterizedTest

@@ -2,14 +2,14 @@ package dev.fencing.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.input.file.Project;
+import dev.fencing.driver.ModuleConfig.Role;
 import dev.fencing.report.HtmlReport;
 import dev.fencing.report.Report;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,31 +52,23 @@ final class MapperCallersTest {
 
     @Test
     void theCallersInALaterModuleAreChecked() {
-        CheckConfig own = config().withMigrations("jobs");
-        Project project = new Project(
-                folder, List.of(), List.of(), List.of(folder.resolve("dao/resources")), Map.of(), List.of());
+        for (Role role : Role.values()) {
+            BuildRun run = BuildRun.of(
+                    List.of(
+                            new ModuleConfig("dao", config().withMigrations("dao"), "", Set.of(), Set.of(), role),
+                            new ModuleConfig(
+                                    "jobs",
+                                    config().withMigrations("jobs"),
+                                    "",
+                                    Set.of("dao"),
+                                    Set.of(),
+                                    Role.CHECKED)),
+                    line -> {});
 
-        assertThat(CheckRun.of(config().withMigrations("dao")).findings()).isEmpty();
-        assertUnfencedCallers(CheckRun.of(new CheckConfig(
-                own.root(),
-                own.folder(),
-                own.tables(),
-                own.claimTables(),
-                own.migrations(),
-                own.mappers(),
-                own.sources(),
-                own.usual(),
-                project,
-                List.of(folder.resolve("dao/java")),
-                own.declaring(),
-                own.dialect(),
-                own.release(),
-                own.encoding(),
-                own.baseline(),
-                own.complete(),
-                own.allowEmpty(),
-                own.controls(),
-                own.frontEnd())));
+            assertUnfencedCallers(run.report("jobs"));
+            assertThat(role != Role.CHECKED || run.report("dao").findings().isEmpty())
+                    .isTrue();
+        }
     }
 
     @Test

@@ -3,8 +3,12 @@ package dev.fencing.maven;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fencing.driver.CheckRun;
+import dev.fencing.driver.CheckConfig;
+import dev.fencing.driver.DeclaredTables;
+import dev.fencing.driver.ModuleConfig;
+import dev.fencing.driver.ModuleConfig.Role;
 import dev.fencing.driver.TableIndexes;
+import dev.fencing.input.file.Project;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableOptions;
 import java.io.IOException;
@@ -51,11 +55,24 @@ final class ReactorTest {
     }
 
     @Test
+    void whatIsReachedThroughTestScopeIsUsedOnlyInTests() throws Exception {
+        String uses =
+                "<dependencies><dependency><groupId>shop</groupId><artifactId>%s</artifactId><scope>%s</scope></dependency></dependencies>";
+        module("api", "");
+        MavenProject kit = module("kit", uses.formatted("api", "runtime"));
+        MavenProject app = module("app", uses.formatted("kit", "test"));
+
+        assertThat(UsedModules.of(kit, modules).inMainCode()).containsExactly("shop:api");
+        assertThat(UsedModules.of(app, modules).inMainCode()).isEmpty();
+        assertThat(UsedModules.of(app, modules).onlyInTests()).containsExactlyInAnyOrder("shop:api", "shop:kit");
+    }
+
+    @Test
     void theOriginalOfCopiedSourcesDeclaresTables() throws Exception {
         module("a", "").getBuild().setSourceDirectory("target/generated-sources/delombok");
         source("a", "Stock", "@FencedTable class Stock {}");
 
-        assertThat(CheckRun.names(declared(module("db", "")))).containsExactly("stock");
+        assertThat(declared(module("db", "")).names()).map(Object::toString).containsExactly("stock");
     }
 
     @Test
@@ -94,7 +111,9 @@ final class ReactorTest {
                         "testCompile",
                         "<compilerArgument>-XepOpt:Fencing:Tables=e</compilerArgument>"));
 
-        assertThat(CheckRun.names(declared(module("db", "")))).containsExactly("a1", "a2", "b1", "b2", "c", "d");
+        assertThat(declared(module("db", "")).names())
+                .map(Object::toString)
+                .containsExactlyInAnyOrder("a1", "a2", "b1", "b2", "c", "d");
     }
 
     @Test
@@ -168,12 +187,31 @@ final class ReactorTest {
     }
 
     private Declarations declared(MavenProject project) {
+        Reactor reactor = new Reactor(modules);
         Properties none = new Properties();
-        ModulePom pom = new ModulePom(project);
-        ModulePom.Tables own = pom.pluginTables(none).get(0);
-        return new BuildDeclarations(new Reactor(modules), project, pom.tableGroup(none), none, warnings::add)
-                .addTo(TableIndexes.none(), own)
-                .and(own.parse());
+        List<ModuleConfig> build = new ArrayList<>();
+        for (MavenProject module : modules) {
+            ModulePom pom = new ModulePom(module);
+            ModulePom.Tables own = pom.pluginTables(none).get(0);
+            boolean isChecked = module.equals(project);
+            TableIndexes others = isChecked
+                    ? new BuildDeclarations(reactor, module, pom.tableGroup(none), none, warnings::add)
+                            .addTo(TableIndexes.none(), own)
+                    : TableIndexes.none();
+            CheckConfig config = CheckConfig.in(folder)
+                    .withTables(isChecked ? own.fenced() : "", isChecked ? own.claims() : "")
+                    .withProject(Project.none(pom.folder()), pom.sourceRoots())
+                    .withDeclaring(others);
+            UsedModules used = UsedModules.of(module, modules);
+            build.add(new ModuleConfig(
+                    Reactor.name(module),
+                    config,
+                    pom.tableGroup(none),
+                    used.inMainCode(),
+                    used.onlyInTests(),
+                    isChecked ? Role.CHECKED : Role.LEFT_OUT));
+        }
+        return DeclaredTables.of(build);
     }
 
     private static String plugin(String artifactId, String goal, String configuration) {

@@ -50,8 +50,9 @@ record TemporaryProject(Path folder) {
 
     /** Looks for each declared table in the migrations. */
     List<Resolution> resolve(String dialect) {
-        Inputs inputs = CheckRun.inputs(config());
-        Declarations declarations = CheckRun.declarations(config(), inputs);
+        Build build = new Build(List.of(ModuleConfig.alone(config())));
+        Inputs inputs = build.modules().get(0).inputs();
+        Declarations declarations = build.declarations(build.modules().get(0));
         RealNames names = new RealNames(inputs.names(), declarations);
         return declarations.names().stream()
                 .map(table -> names.find(table, dialect, inputs.histories()))

@@ -86,11 +86,6 @@ public final class MapperFiles {
         return reader.statements;
     }
 
-    /** Reads the statements of the other modules in the build, so that the calls of their mappers can be checked. */
-    public static List<MapperStatement> ofOtherModules(InputLedger ledger, DialectChoice dialects) {
-        return statements(otherFiles(ledger), ledger, dialects);
-    }
-
     private static List<TextFile> otherFiles(InputLedger ledger) {
         return ledger.project().otherResources().stream()
                 .flatMap(folder -> FileTree.of(new Location(folder, false), ledger).stream())

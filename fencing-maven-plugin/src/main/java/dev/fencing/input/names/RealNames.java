@@ -61,19 +61,31 @@ public final class RealNames {
         RealName assumed = assumed(declared, dialect);
         Map<String, Created> matches = new LinkedHashMap<>();
         Map<String, Created> namesakes = new LinkedHashMap<>();
+        boolean areVariants = true;
         for (List<Step> history : histories) {
             List<Created> created = CreatedNames.after(Step.on(dialect, history), names, dialect, settings);
             created.forEach(table -> namesakes.putIfAbsent(key(table), table));
-            matching(declared, assumed, created).forEach(table -> matches.putIfAbsent(key(table), table));
+            List<Created> matching = matching(declared, assumed, created);
+            matching.forEach(table -> matches.putIfAbsent(key(table), table));
+            areVariants &= matching.size() <= 1;
+        }
+        // A schema that is shipped with and without the name of a database is guarded in the connection's own.
+        if (areVariants && matches.values().stream().anyMatch(RealNames::isUnqualified)) {
+            matches.values().removeIf(table -> !isUnqualified(table));
         }
         if (matches.size() > 1) {
-            return new Resolution.Ambiguous("The declared table " + declared + " matches " + listed(matches)
-                    + ". Declare it with its schema, and in quotes if its case matters.");
+            return new Resolution.Ambiguous(
+                    "The declared table " + declared + " matches " + listed(matches)
+                            + ". Declare it with its schema, and in quotes if its case matters, or exclude the scripts that do not apply.");
         }
         return matches.values().stream()
                 .<Resolution>map(table -> new Resolution.Found(table.name()))
                 .findFirst()
                 .orElseGet(() -> new Resolution.Missing(missing(declared, assumed, namesakes), assumed));
+    }
+
+    private static boolean isUnqualified(Created table) {
+        return table.name().qualified().schema().isEmpty();
     }
 
     private List<Created> matching(TableName declared, RealName assumed, List<Created> created) {

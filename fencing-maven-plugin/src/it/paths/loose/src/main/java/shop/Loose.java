@@ -1,0 +1,14 @@
+package shop;
+
+import dev.fencing.annotations.FencedJob;
+import org.springframework.stereotype.Service;
+
+@Service
+public class Loose {
+    Accounts accounts;
+
+    @FencedJob("reset")
+    public void reset() {
+        accounts.reset();
+    }
+}

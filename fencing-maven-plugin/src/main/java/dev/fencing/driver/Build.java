@@ -1,0 +1,128 @@
+package dev.fencing.driver;
+
+import dev.fencing.table.DeclarationException;
+import dev.fencing.table.Declarations;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** The modules of a build, each read once, and the tables that they declare under the names that all of them use. */
+final class Build implements AutoCloseable {
+
+    private final List<LoadedModule> modules = new ArrayList<>();
+    private final Map<String, ConfigurationException> failures = new LinkedHashMap<>();
+    private final List<Program> programs;
+    private final Map<Program, Declarations> declarations = new HashMap<>();
+    private final Map<String, DeclaredNames> names = new HashMap<>();
+
+    /** Reads the modules. One with a wrong option is not checked, but still counts for the others. */
+    Build(List<ModuleConfig> configs) {
+        for (ModuleConfig module : configs) {
+            try {
+                modules.add(new LoadedModule(module));
+            } catch (ConfigurationException wrong) {
+                if (configs.size() == 1) {
+                    throw wrong;
+                } else if (module.checked()) {
+                    failures.put(module.name(), wrong);
+                }
+                modules.add(new LoadedModule(module.withDefaultInputs()));
+            }
+        }
+        this.programs = declaring(() -> Programs.of(modules));
+    }
+
+    /**
+     * Reads the modules for a goal that needs all the checked ones.
+     *
+     * @throws ConfigurationException if one of them has a wrong option
+     */
+    static Build complete(List<ModuleConfig> configs) {
+        Build build = new Build(configs);
+        for (ConfigurationException wrong : build.failures.values()) {
+            throw wrong;
+        }
+        return build;
+    }
+
+    /** Returns the modules in the order in which they were given. */
+    List<LoadedModule> modules() {
+        return modules;
+    }
+
+    List<LoadedModule> checked() {
+        return modules.stream().filter(each -> each.module().checked()).toList();
+    }
+
+    /** Returns the errors of the modules that should have been checked, by name. */
+    Map<String, ConfigurationException> failures() {
+        return failures;
+    }
+
+    List<Program> programs() {
+        return programs;
+    }
+
+    /** Returns the modules that use one database. */
+    List<LoadedModule> inGroup(String tableGroup) {
+        return modules.stream()
+                .filter(each -> each.module().tableGroup().equals(tableGroup))
+                .toList();
+    }
+
+    DeclaredNames names(String tableGroup) {
+        return names.computeIfAbsent(tableGroup, group -> new DeclaredNames(inGroup(group)));
+    }
+
+    Declarations declarations(LoadedModule module) {
+        return declarations(programs.stream()
+                .filter(each -> each.own().contains(module))
+                .findFirst()
+                .orElseThrow());
+    }
+
+    /**
+     * Returns the tables that apply to a program, with their real names.
+     *
+     * @throws ConfigurationException if a declaration is invalid, or two of them disagree
+     */
+    Declarations declarations(Program program) {
+        return declarations.computeIfAbsent(
+                program, key -> declaring(() -> names(program.tableGroup()).of(declared(program))));
+    }
+
+    private Declarations declared(Program program) {
+        Declarations all = Declarations.none();
+        for (LoadedModule module : program.own()) {
+            all = all.and(module.options());
+        }
+        all = all.and(program.annotated());
+        for (Program other : programs) {
+            if (!other.equals(program)
+                    && other.tableGroup().equals(program.tableGroup())
+                    && other.own().stream().anyMatch(LoadedModule::mayDeclareTables)) {
+                all = all.and(other.annotated());
+            }
+        }
+        return TableIndexes.of(program.own().stream()
+                        .map(each -> each.config().declaring())
+                        .toList())
+                .and(all);
+    }
+
+    private static <T> T declaring(Supplier<T> work) {
+        try {
+            return work.get();
+        } catch (DeclarationException wrong) {
+            throw new ConfigurationException(String.valueOf(wrong.getMessage()));
+        }
+    }
+
+    @Override
+    public void close() {
+        programs.forEach(Program::close);
+    }
+}

@@ -1,0 +1,171 @@
+package dev.fencing.driver;
+
+import dev.fencing.baseline.Baseline;
+import dev.fencing.baseline.BaselineEntry;
+import dev.fencing.report.Report;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Checks all modules of a build at once, and keeps a report for each. It needs no module to be compiled. */
+public final class BuildRun {
+
+    private final List<CheckedModule> checked = new ArrayList<>();
+    private final Map<String, ConfigurationException> failures = new LinkedHashMap<>();
+    private final Map<String, Report> reports = new HashMap<>();
+
+    private BuildRun() {}
+
+    /**
+     * Reads the modules and checks those whose role says so.
+     *
+     * @param progress gets a line every ten seconds, from another thread
+     * @throws ConfigurationException if an error concerns the whole build, such as an invalid declaration
+     */
+    public static BuildRun of(List<ModuleConfig> modules, Consumer<String> progress) {
+        BuildRun run = new BuildRun();
+        Map<Path, Baseline> baselines = run.baselines(modules);
+        run.check(modules, progress);
+        Map<Path, Report> byRoot = new HashMap<>();
+        for (CheckedModule module : run.checked) {
+            Report together = byRoot.computeIfAbsent(
+                    module.config().root(),
+                    root -> CheckedModule.together(run.checked.stream()
+                                    .filter(each -> each.config().root().equals(root))
+                                    .toList())
+                            .suppressing(baselines.getOrDefault(root, Baseline.empty())));
+            Report report = module.suppressedAs(together);
+            run.reports.put(
+                    module.module().name(),
+                    report.stale().isEmpty() ? report : report.withStaleOnly(module.scope(together)::owns));
+        }
+        return run;
+    }
+
+    /**
+     * Returns the reports of the checked modules without any baseline.
+     *
+     * @throws ConfigurationException if one of them cannot be checked
+     */
+    static List<CheckedModule> withoutBaseline(List<ModuleConfig> modules, Consumer<String> progress) {
+        BuildRun run = new BuildRun();
+        run.check(modules, progress);
+        for (ConfigurationException wrong : run.failures.values()) {
+            throw wrong;
+        }
+        return run.checked;
+    }
+
+    /** Whether a module was among those to check. */
+    public boolean has(String module) {
+        return reports.containsKey(module) || failures.containsKey(module);
+    }
+
+    /**
+     * Returns the report of a checked module.
+     *
+     * @throws ConfigurationException if one of its options is invalid, no table is declared, or it has no input
+     */
+    public Report report(String module) {
+        ConfigurationException failure = failures.get(module);
+        if (failure != null) {
+            throw failure;
+        }
+        return Objects.requireNonNull(reports.get(module), module);
+    }
+
+    /**
+     * Whether a module has a report that is still valid. Its own build may have generated or formatted its files since,
+     * or set one of its options.
+     */
+    public boolean isCurrent(ModuleConfig module) {
+        Report report = reports.get(module.name());
+        if (report == null || failures.containsKey(module.name())) {
+            return false;
+        }
+        // Generated classes can declare tables, or explain code that was reported as unknown.
+        List<Path> built = module.config().declaring().built();
+        boolean needsClasses = !built.isEmpty()
+                && (!report.findings().isEmpty()
+                        || !report.coverage().tables().containsAll(DeclaredNames.sorted(DeclaredElsewhere.in(built))));
+        InputState now = InputState.of(module.config(), LoadedModule.read(module.config()));
+        return !needsClasses
+                && checked.stream()
+                        .anyMatch(each -> each.module().name().equals(module.name())
+                                && each.state().covers(now));
+    }
+
+    /** Returns the entries of all baseline files, by the folder that their paths are relative to. */
+    private Map<Path, Baseline> baselines(List<ModuleConfig> modules) {
+        Map<Path, Map<Path, Baseline>> files = new HashMap<>();
+        for (ModuleConfig module : modules) {
+            try {
+                files.computeIfAbsent(module.config().root(), root -> new HashMap<>())
+                        .computeIfAbsent(Baselines.source(module.config()), Baselines::read);
+            } catch (ConfigurationException wrong) {
+                if (modules.size() == 1) {
+                    throw wrong;
+                } else if (module.checked()) {
+                    failures.put(module.name(), wrong);
+                }
+            }
+        }
+        Map<Path, Baseline> byRoot = new HashMap<>();
+        files.forEach((root, own) -> {
+            List<BaselineEntry> entries = new ArrayList<>();
+            own.values().forEach(each -> entries.addAll(each.entries()));
+            byRoot.put(root, new Baseline(entries));
+        });
+        return byRoot;
+    }
+
+    private void check(List<ModuleConfig> modules, Consumer<String> output) {
+        try (Progress progress = new Progress(output, Progress.INTERVAL)) {
+            readAndCheck(modules, progress);
+        } catch (OutOfMemoryError exhausted) {
+            // The inputs can be garbage collected by now, so there is memory for the message.
+            throw HeapLimit.exceeded(modules.stream()
+                    .filter(ModuleConfig::checked)
+                    .map(ModuleConfig::config)
+                    .toList());
+        }
+    }
+
+    private void readAndCheck(List<ModuleConfig> modules, Progress progress) {
+        LocalDate today = LocalDate.now(ZoneId.systemDefault());
+        try (Build build = new Build(modules)) {
+            failures.putAll(build.failures());
+            for (Program program : build.programs()) {
+                if (!program.checked().isEmpty()) {
+                    Map<LoadedModule, ProgramCheck.Found> found =
+                            new ProgramCheck(build, program, today, progress).run();
+                    progress.now("preparing the report");
+                    ModuleReports reporter = new ModuleReports(build, program, today);
+                    found.forEach((module, own) -> add(module, program, () -> reporter.of(module, own), modules));
+                    program.close();
+                }
+            }
+        }
+    }
+
+    private void add(LoadedModule module, Program program, Supplier<Report> report, List<ModuleConfig> modules) {
+        try {
+            checked.add(new CheckedModule(
+                    module.module(),
+                    report.get(),
+                    program.hasAllPaths(),
+                    // Hashing is a visible part of a run on large scripts, and only a later module reuses a report.
+                    modules.size() == 1 ? InputState.UNKNOWN : InputState.of(module.config(), module.inputs())));
+        } catch (ConfigurationException wrong) {
+            failures.put(module.name(), wrong);
+        }
+    }
+}

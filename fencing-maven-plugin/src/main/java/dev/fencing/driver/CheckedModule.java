@@ -1,0 +1,58 @@
+package dev.fencing.driver;
+
+import dev.fencing.report.Report;
+import dev.fencing.report.ReportedFinding;
+import dev.fencing.rule.Finding;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A module with its report, before any baseline is applied.
+ *
+ * @param allPaths whether this run has judged every module through which a path to its writes can lead
+ * @param state what the report was computed from
+ */
+record CheckedModule(ModuleConfig module, Report report, boolean allPaths, InputState state) {
+
+    CheckConfig config() {
+        return module.config();
+    }
+
+    /**
+     * Returns the findings of some modules as one report. A baseline applies to them together, because an entry may
+     * name another place on a path than its finding does.
+     */
+    static Report together(List<CheckedModule> all) {
+        Set<Finding> seen = new HashSet<>();
+        List<ReportedFinding> findings = all.stream()
+                .flatMap(each -> each.report().findings().stream())
+                // Two modules can read the same file.
+                .filter(each -> seen.add(each.finding()))
+                .toList();
+        return new Report(
+                findings, List.of(), List.of(), List.of(), all.get(0).report().coverage());
+    }
+
+    /** Returns the module's report, with the findings suppressed that are so in the report of all modules. */
+    Report suppressedAs(Report together) {
+        Set<Finding> suppressed = new HashSet<>();
+        together.baselined().forEach(each -> suppressed.add(each.finding()));
+        return new Report(
+                report.findings().stream()
+                        .filter(each -> !suppressed.contains(each.finding()))
+                        .toList(),
+                report.findings().stream()
+                        .filter(each -> suppressed.contains(each.finding()))
+                        .toList(),
+                together.stale(),
+                report.sites(),
+                report.coverage(),
+                report.entryPoints());
+    }
+
+    /** Returns the entries that this run has checked, given the report of all modules with their baseline applied. */
+    BaselineScope scope(Report together) {
+        return new BaselineScope(config(), suppressedAs(together), allPaths);
+    }
+}

@@ -1,0 +1,102 @@
+package dev.fencing.driver;
+
+import dev.fencing.driver.FrontEnd.Option;
+import dev.fencing.input.InputReader;
+import dev.fencing.input.Inputs;
+import dev.fencing.input.format.TextFile;
+import dev.fencing.report.Overrides;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.TableOptions;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** A module whose files have been read. Two instances are never equal. */
+final class LoadedModule {
+
+    private static final Pattern PACKAGE = Pattern.compile("(?m)^[ \\t]*+package\\s++([^;\\s]++)");
+
+    private final ModuleConfig module;
+    private final Inputs inputs;
+    private final Overrides overrides;
+    private @Nullable Map<String, Path> classes;
+
+    /** @throws ConfigurationException if an option is invalid */
+    LoadedModule(ModuleConfig module) {
+        this.module = module;
+        this.inputs = read(module.config());
+        this.overrides = module.config()
+                .controls()
+                .resolve(inputs, module.config().root(), module.config().folder());
+    }
+
+    static Inputs read(CheckConfig config) {
+        return InputReader.read(
+                Locations.of(config),
+                config.project(),
+                config.root(),
+                Encoding.named(config.encoding()),
+                DialectOption.of(config.dialect()));
+    }
+
+    ModuleConfig module() {
+        return module;
+    }
+
+    String name() {
+        return module.name();
+    }
+
+    CheckConfig config() {
+        return module.config();
+    }
+
+    /** Includes excluded files, because they may declare tables, define constants or change the schema. */
+    Inputs inputs() {
+        return inputs;
+    }
+
+    Overrides overrides() {
+        return overrides;
+    }
+
+    /** Returns the tables that its own options declare. */
+    Declarations options() {
+        FrontEnd frontEnd = config().frontEnd();
+        return TableOptions.parse(
+                frontEnd.name(Option.TABLES), config().tables(),
+                frontEnd.name(Option.CLAIM_TABLES), config().claimTables());
+    }
+
+    boolean mayDeclareTables() {
+        return mentions("FencedTable") || mentions("ClaimTable");
+    }
+
+    boolean hasMainMethod() {
+        return mentions("void main(");
+    }
+
+    private boolean mentions(String text) {
+        return inputs.sources().stream().anyMatch(file -> file.chars().indexOf(text, 0) >= 0);
+    }
+
+    /** Returns the file of each top-level class, by package and file name. */
+    Map<String, Path> classes() {
+        if (classes == null) {
+            classes = new HashMap<>();
+            for (TextFile file : inputs.sources()) {
+                if (!file.name().endsWith("-info.java")) {
+                    String in = PACKAGE.matcher(file.chars())
+                            .results()
+                            .findFirst()
+                            .map(found -> found.group(1))
+                            .orElse("");
+                    classes.put(in + "." + file.name(), file.file());
+                }
+            }
+        }
+        return classes;
+    }
+}

@@ -1,0 +1,45 @@
+package dev.fencing.driver;
+
+import java.util.Set;
+
+/**
+ * A module and its place in a build.
+ *
+ * @param name unique in the build
+ * @param tableGroup the same for all modules that use one database
+ * @param uses the names of the modules that its main code depends on, directly or not
+ * @param usesInTests the names of the modules that only its tests depend on
+ */
+public record ModuleConfig(
+        String name, CheckConfig config, String tableGroup, Set<String> uses, Set<String> usesInTests, Role role) {
+
+    /** Whether a run judges a module. The others are still read, for their tables, migrations and calls. */
+    public enum Role {
+        CHECKED,
+        /** Another run checks it, as when it is not selected. */
+        LEFT_OUT,
+        /** No run checks it. */
+        SKIPPED
+    }
+
+    public ModuleConfig {
+        uses = Set.copyOf(uses);
+        usesInTests = Set.copyOf(usesInTests);
+    }
+
+    /** Returns a module that is a whole build. */
+    public static ModuleConfig alone(CheckConfig config) {
+        String name = config.project().folder().toString();
+        return new ModuleConfig(name, config, name, Set.of(), Set.of(), Role.CHECKED);
+    }
+
+    public boolean checked() {
+        return role == Role.CHECKED;
+    }
+
+    /** Returns the module as one that is only read, without the options that may have prevented that. */
+    ModuleConfig withDefaultInputs() {
+        CheckConfig plain = config.withMigrations().withMappers().withSources().withDialect("auto");
+        return new ModuleConfig(name, plain, tableGroup, uses, usesInTests, checked() ? Role.LEFT_OUT : role);
+    }
+}

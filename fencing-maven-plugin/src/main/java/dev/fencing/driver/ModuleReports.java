@@ -1,0 +1,129 @@
+package dev.fencing.driver;
+
+import dev.fencing.driver.FrontEnd.Option;
+import dev.fencing.input.Inputs;
+import dev.fencing.input.format.TextFile;
+import dev.fencing.report.Coverage;
+import dev.fencing.report.Report;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.check.UnreadPartCheck;
+import dev.fencing.source.JavaSources;
+import dev.fencing.sql.Chars;
+import dev.fencing.table.Declarations;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Completes what the check of a program has found in a module: what was not read, and what the guards will refuse. */
+final class ModuleReports {
+
+    private final Build build;
+    private final Program program;
+    private final JavaSources sources;
+    private final Declarations declarations;
+    private final LocalDate today;
+
+    /** A path may lead through the files of any module. */
+    private final Map<String, Chars> texts = new HashMap<>();
+
+    ModuleReports(Build build, Program program, LocalDate today) {
+        this.build = build;
+        this.program = program;
+        this.sources = program.sources();
+        this.declarations = build.declarations(program);
+        this.today = today;
+        for (LoadedModule module : program.read()) {
+            module.inputs().sources().forEach(file -> texts.put(program.path(module, file), file.chars()));
+        }
+    }
+
+    /**
+     * Returns a module's report, without a baseline.
+     *
+     * @throws ConfigurationException if no table is declared, or the module has no input
+     */
+    Report of(LoadedModule module, ProgramCheck.Found found) {
+        CheckConfig config = module.config();
+        Inputs inputs = module.inputs().withoutScripts(module.overrides().excludedPaths());
+        InputAccount account = new InputAccount(
+                inputs, found.result(), sources.ofUnknownEntities(inputs.entityWrites(), declarations, today));
+        BrokenGuards guards = BrokenGuards.in(inputs, declarations);
+        CheckResult foreign = ForeignDeclarations.in(inputs, declarations);
+        RefusedWrites refused = RefusedWrites.in(config, inputs, others(module), declarations, found.result());
+        CheckResult result = UnreadPartCheck.addTo(found.result(), account.toReport(), declarations, today)
+                .and(refused.result())
+                .and(foreign)
+                .and(guards.result());
+        Set<String> own = inputs.sources().stream().map(TextFile::path).collect(Collectors.toSet());
+        Coverage coverage = account.coverage(
+                        result,
+                        DeclaredNames.sorted(declarations),
+                        MissingEpochColumns.in(
+                                result,
+                                declarations,
+                                found.schema(),
+                                module.inputs().scripts()),
+                        sources.unreadable().stream().filter(own::contains).toList(),
+                        notes(module, found),
+                        module.overrides())
+                .withGuards(guards.status());
+        if (!config.allowEmpty()) {
+            requireSomething(coverage, foreign);
+        }
+        texts.putAll(refused.texts());
+        return Report.of(result, texts, coverage).withEntryPoints(found.entryPoints(), texts);
+    }
+
+    private List<Inputs> others(LoadedModule module) {
+        return build.inGroup(program.tableGroup()).stream()
+                .filter(each -> !each.equals(module))
+                .map(LoadedModule::inputs)
+                .toList();
+    }
+
+    private List<String> notes(LoadedModule module, ProgramCheck.Found found) {
+        CheckConfig config = module.config();
+        DeclaredNames names = build.names(program.tableGroup());
+        List<String> notes = new ArrayList<>(names.warnings(module.inputs(), declarations));
+        config.declaring().warning().ifPresent(notes::add);
+        module.inputs().sources().stream()
+                .filter(file -> file.malformed().isPresent())
+                .forEach(file -> notes.add(file.path() + " is not valid " + file.encoding() + ": set its encoding with "
+                        + config.frontEnd().argument(Option.ENCODING) + "."));
+        if (config.complete()) {
+            notes.addAll(UnseenTables.in(
+                    names.of(module.options().and(program.annotated())),
+                    declarations,
+                    sources.fencedWrites(),
+                    module.inputs().texts().values(),
+                    config.frontEnd()));
+        }
+        notes.addAll(ClaimColumns.unknown(declarations, found.schema(), config.frontEnd()));
+        return notes;
+    }
+
+    private void requireSomething(Coverage coverage, CheckResult foreign) {
+        if (declarations.isEmpty()) {
+            String unread = foreign.findings().stream()
+                    .map(finding ->
+                            " The declaration in " + finding.path() + " is not read, because it is not in Java.")
+                    .findFirst()
+                    .orElse("");
+            throw new ConfigurationException(
+                    frontEnd -> DeclaredNames.nothingDeclared(frontEnd) + orAllowEmpty(frontEnd) + unread);
+        }
+        if (coverage.nothing()) {
+            throw new ConfigurationException(
+                    frontEnd -> "No SQL, mapper or Java file was found: correct or add paths with "
+                            + frontEnd.pathArguments() + orAllowEmpty(frontEnd));
+        }
+    }
+
+    private static String orAllowEmpty(FrontEnd frontEnd) {
+        return frontEnd.choose(" (or set -Dfencing.allowEmpty=true).", ".");
+    }
+}

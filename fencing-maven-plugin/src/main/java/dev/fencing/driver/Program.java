@@ -1,0 +1,162 @@
+package dev.fencing.driver;
+
+import dev.fencing.code.resolve.ModuleGraph;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.input.file.ReportPath;
+import dev.fencing.input.format.TextFile;
+import dev.fencing.rule.parse.SqlParser;
+import dev.fencing.source.JavaFile;
+import dev.fencing.source.JavaSources;
+import dev.fencing.source.ProjectClassPath;
+import dev.fencing.table.Declarations;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Modules whose Java sources are analysed together, so that paths are followed from any of them into any other. */
+final class Program implements AutoCloseable, ModuleGraph {
+
+    private final List<LoadedModule> own;
+    private final List<LoadedModule> read;
+    private final ModuleRelations relations;
+    private final Map<String, LoadedModule> moduleOfFile = new HashMap<>();
+    private @Nullable ProjectClassPath classPath;
+    private @Nullable JavaSources sources;
+    private @Nullable Declarations annotated;
+
+    /**
+     * @param own the modules that are judged in this program, if they are checked at all
+     * @param read these, and the other modules whose sources they may call or be called by
+     */
+    Program(List<LoadedModule> own, List<LoadedModule> read, ModuleRelations relations) {
+        this.own = List.copyOf(own);
+        this.read = read;
+        this.relations = relations;
+    }
+
+    List<LoadedModule> own() {
+        return own;
+    }
+
+    List<LoadedModule> read() {
+        return read;
+    }
+
+    List<LoadedModule> checked() {
+        return own.stream().filter(each -> each.module().checked()).toList();
+    }
+
+    /** Returns the options that all its own modules share: the root, the dialect and the front end. */
+    CheckConfig config() {
+        return own.get(0).config();
+    }
+
+    String tableGroup() {
+        return own.get(0).module().tableGroup();
+    }
+
+    /** Whether no module with sources that is connected to these is left to another run. */
+    boolean hasAllPaths() {
+        return relations.connectedTo(own.get(0)).stream()
+                .noneMatch(each -> each.module().role() == ModuleConfig.Role.LEFT_OUT
+                        && !each.inputs().sources().isEmpty());
+    }
+
+    boolean servesTests() {
+        return relations.servesTests(own.get(0));
+    }
+
+    /** Returns the tables that annotations declare in the modules that it reads. */
+    Declarations annotated() {
+        if (annotated == null) {
+            annotated = read.stream().anyMatch(LoadedModule::mayDeclareTables)
+                    ? sources().declared()
+                    : Declarations.none();
+        }
+        return annotated;
+    }
+
+    /** Parses the sources. An excluded file is treated like one of an unchecked module: it is known, but not judged. */
+    JavaSources sources() {
+        if (sources == null) {
+            Set<String> judged = new HashSet<>();
+            for (LoadedModule module : checked()) {
+                Set<String> excluded = module.overrides().excludedPaths();
+                module.inputs().sources().stream()
+                        .map(TextFile::path)
+                        .filter(path -> !excluded.contains(path))
+                        .forEach(judged::add);
+            }
+            Map<String, JavaFile> files = new LinkedHashMap<>();
+            for (LoadedModule module : read) {
+                for (TextFile file : module.inputs().sources()) {
+                    String path = path(module, file);
+                    files.putIfAbsent(path, new JavaFile(path, file.text()));
+                    moduleOfFile.putIfAbsent(path, module);
+                }
+            }
+            classPath = new ProjectClassPath(read.stream()
+                    .map(each -> each.config().declaring())
+                    .flatMap(each -> Stream.concat(each.built().stream(), each.others().stream()))
+                    .distinct()
+                    .toList());
+            sources = JavaSources.read(
+                    files.values().stream()
+                            .filter(file -> judged.contains(file.path()))
+                            .toList(),
+                    files.values().stream()
+                            .filter(file -> !judged.contains(file.path()))
+                            .toList(),
+                    read.stream()
+                            .flatMap(each -> each.inputs().mapped().stream())
+                            .toList(),
+                    read.stream()
+                            .flatMapToInt(each -> each.config().release().stream())
+                            .max(),
+                    classPath,
+                    SqlParser.forDialect(config().dialect()),
+                    this);
+        }
+        return sources;
+    }
+
+    /** Returns the path of a source of any module, as the reports of this program show it. */
+    String path(LoadedModule module, TextFile file) {
+        return module.config().root().equals(config().root())
+                ? file.path()
+                : ReportPath.of(config().root(), file.file());
+    }
+
+    @Override
+    public boolean sees(SourceFile user, SourceFile used) {
+        return holds(user, used, (one, other) -> relations.withUsed(one).contains(other));
+    }
+
+    @Override
+    public boolean runTogether(SourceFile one, SourceFile other) {
+        return holds(one, other, relations::runTogether);
+    }
+
+    /** A compiled class has no module, and is related to all. */
+    private boolean holds(SourceFile one, SourceFile other, BiPredicate<LoadedModule, LoadedModule> relation) {
+        LoadedModule first = moduleOfFile.get(one.path());
+        LoadedModule second = moduleOfFile.get(other.path());
+        return first == null || second == null || first.equals(second) || relation.test(first, second);
+    }
+
+    /** Frees the syntax trees and the class path. */
+    @Override
+    public void close() {
+        sources = null;
+        if (classPath != null) {
+            classPath.close();
+            classPath = null;
+        }
+    }
+}

@@ -1,0 +1,194 @@
+package dev.fencing.driver;
+
+import dev.fencing.input.Inputs;
+import dev.fencing.input.format.TextFile;
+import dev.fencing.input.mybatis.MapperStatement;
+import dev.fencing.report.Counted;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.EntryPoint;
+import dev.fencing.rule.FenceChecker;
+import dev.fencing.rule.JavaPlace;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.result.ResultMerger;
+import dev.fencing.schema.Schema;
+import dev.fencing.source.JavaSources;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
+import dev.fencing.table.TableName;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Checks the SQL of each module of a program, and then all their Java sources at once. */
+final class ProgramCheck {
+
+    /**
+     * What was found in the files of one module.
+     *
+     * @param schema the schema after the module's own migrations
+     */
+    record Found(CheckResult result, List<EntryPoint> entryPoints, Schema schema) {}
+
+    private final Program program;
+    private final List<LoadedModule> group;
+    private final JavaSources sources;
+    private final Declarations declarations;
+    private final LocalDate today;
+    private final Progress progress;
+    private final Map<LoadedModule, Schema> schemas = new HashMap<>();
+
+    ProgramCheck(Build build, Program program, LocalDate today, Progress progress) {
+        int files = program.read().stream()
+                .mapToInt(each -> each.inputs().sources().size())
+                .sum();
+        progress.now("parsing " + Counted.of(files, "Java file"));
+        this.program = program;
+        this.group = build.inGroup(program.tableGroup());
+        this.sources = program.sources();
+        this.declarations = build.declarations(program);
+        this.today = today;
+        this.progress = progress;
+    }
+
+    Map<LoadedModule, Found> run() {
+        FenceChecker checker = new FenceChecker(declarations, today);
+        progress.now("reading the schema from migrations");
+        for (LoadedModule module : program.checked()) {
+            schemas.put(module, new MigrationCheck(module.inputs(), checker).schema());
+        }
+        Schema shared = sharedSchema(checker);
+        return checker.acrossStatements(each -> check(each, shared));
+    }
+
+    /** Java code runs on the schema that the migrations of all modules leave. */
+    private Schema sharedSchema(FenceChecker checker) {
+        Schema schema = Schema.unknown();
+        boolean isFirst = true;
+        for (LoadedModule module : program.read()) {
+            if (!module.inputs().histories().isEmpty()) {
+                Schema own = isFirst ? schemas.get(module) : null;
+                schema = own != null ? own : new MigrationCheck(module.inputs(), checker).after(schema);
+                isFirst = false;
+            }
+        }
+        return schema;
+    }
+
+    private Map<LoadedModule, Found> check(FenceChecker checker, Schema shared) {
+        Map<String, JavaPlace> methods =
+                group.stream().allMatch(each -> each.inputs().statements().isEmpty())
+                        ? Map.of()
+                        : sources.mapperMethods();
+        Map<LoadedModule, List<CheckResult>> results = new LinkedHashMap<>();
+        List<MapperCheck.Result> mappers = new ArrayList<>();
+        for (LoadedModule module : program.checked()) {
+            FenceChecker afterwards = checker.knowing(schema(module));
+            MapperCheck.Result own = new MapperCheck(afterwards, declarations, methods, sources.checkedTypes())
+                    .check(module.inputs().statements(), List.of());
+            mappers.add(own);
+            results.put(module, otherThanJava(module, checker, afterwards, own.found()));
+        }
+        mappers.add(new MapperCheck(checker.knowing(shared), declarations, methods, Set.of())
+                .check(List.of(), otherStatements()));
+        JavaSources.Checked java = java(checker.knowing(shared), mappers);
+        Map<LoadedModule, Found> found = new LinkedHashMap<>();
+        results.forEach((module, own) -> {
+            Set<String> paths =
+                    module.inputs().sources().stream().map(TextFile::path).collect(Collectors.toSet());
+            own.add(migrations(module, checker).inHistory(in(paths, java.result())));
+            found.put(
+                    module,
+                    new Found(
+                            TemplateStatements.resolve(
+                                    ResultMerger.all(own), module.inputs().texts()),
+                            java.entryPoints().stream()
+                                    .filter(each -> paths.contains(each.path()))
+                                    .toList(),
+                            schema(module)));
+        });
+        return found;
+    }
+
+    /** @param afterwards a checker that knows the schema after the module's migrations */
+    private List<CheckResult> otherThanJava(
+            LoadedModule module, FenceChecker checker, FenceChecker afterwards, CheckResult mappers) {
+        Inputs inputs = module.inputs().withoutScripts(module.overrides().excludedPaths());
+        List<CheckResult> results = new ArrayList<>();
+        progress.now("checking migrations");
+        results.add(migrations(module, checker).sql());
+        results.add(ScriptCheck.of(
+                inputs.scripts(),
+                afterwards,
+                progress.counting("script", inputs.scripts().size())));
+        progress.now("checking mappers and queries");
+        results.add(mappers);
+        results.add(sources.checkQueries(inputs.entityWrites(), declarations, today));
+        results.add(sources.checkLookedUp(inputs.lookedUp(), declarations, afterwards, today));
+        results.add(sources.checkRelations(inputs.mapped(), declarations, today));
+        return results;
+    }
+
+    private JavaSources.Checked java(FenceChecker checker, List<MapperCheck.Result> mappers) {
+        Set<String> withUpdateCount = new HashSet<>();
+        Map<String, List<TableName>> leftToCallers = new HashMap<>();
+        for (MapperCheck.Result each : mappers) {
+            withUpdateCount.addAll(each.methodsWithUpdateCount());
+            each.leftToCallers()
+                    .forEach((method, tables) -> leftToCallers
+                            .computeIfAbsent(method, key -> new ArrayList<>())
+                            .addAll(tables));
+        }
+        CheckResult unseen = sources.checkMappers(group.stream()
+                .flatMap(each -> each.inputs().statements().stream())
+                .map(MapperStatement::method)
+                .collect(Collectors.toSet()));
+        JavaSources.Checked java = sources.check(
+                declarations,
+                checker,
+                today,
+                withUpdateCount,
+                leftToCallers,
+                progress.counting("Java file", sources.size()));
+        return new JavaSources.Checked(unseen.and(java.result()), java.entryPoints());
+    }
+
+    /** Only for a table without an epoch column does it matter who calls the mapper of an unchecked module. */
+    private List<MapperStatement> otherStatements() {
+        List<LoadedModule> checked = program.checked();
+        return declarations.fenced().stream().allMatch(FencedTable::hasEpochColumn)
+                ? List.of()
+                : Stream.concat(group.stream(), program.read().stream())
+                        .distinct()
+                        .filter(each -> !checked.contains(each))
+                        .flatMap(each -> each.inputs().statements().stream())
+                        .toList();
+    }
+
+    /** Returns the part of a result that is in some files. The unseen callers of a test kit are tests. */
+    private CheckResult in(Set<String> paths, CheckResult result) {
+        boolean servesTests = program.servesTests();
+        return new CheckResult(
+                result.findings().stream()
+                        .filter(each -> paths.contains(each.path()))
+                        .filter(each -> !servesTests || each.rule() != Rule.UnknownEntryPoint)
+                        .toList(),
+                result.sites().stream()
+                        .filter(each -> paths.contains(each.path()))
+                        .toList());
+    }
+
+    private Schema schema(LoadedModule module) {
+        return schemas.getOrDefault(module, Schema.unknown());
+    }
+
+    private static MigrationCheck migrations(LoadedModule module, FenceChecker checker) {
+        return new MigrationCheck(module.inputs(), checker, module.config().dialect());
+    }
+}
