@@ -1,15 +1,15 @@
 package dev.fencing.database;
 
 import dev.fencing.guard.GuardDialect;
-import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.GuardTrigger;
 import dev.fencing.guard.GuardVersion;
 import dev.fencing.guard.GuardedTable;
-import dev.fencing.guard.ObservedWrites;
 import dev.fencing.guard.UnguardedDialectException;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,7 +19,7 @@ import java.util.function.Function;
 /** Compares the triggers on a live table with the guards that would be generated from the table's declaration. */
 final class InstalledGuards {
 
-    private static final String REMEDY = "Apply the migration that fencing:guards generates";
+    static final String REMEDY = "Apply the migration that fencing:guards generates";
 
     private final List<String> notes = new ArrayList<>();
     private final List<Finding> findings = new ArrayList<>();
@@ -41,9 +41,9 @@ final class InstalledGuards {
      * Compares a table's triggers with its expected guards, and records a note or a finding if they differ.
      *
      * @param triggers the table's triggers, or an empty {@code Optional} if the user may not read them
-     * @return the mode of the guards, if they are intact
+     * @return the version of the guards, if they are intact
      */
-    Optional<GuardMode> compare(
+    Optional<GuardVersion> compare(
             GuardedTable declared, LiveTable table, String dialect, Optional<List<GuardTrigger>> triggers) {
         if (triggers.isEmpty()) {
             note(table, "may or may not be guarded: this user cannot read its triggers");
@@ -61,18 +61,18 @@ final class InstalledGuards {
                 .toList();
         Function<GuardVersion, List<String>> from =
                 version -> differences(installed, guards.triggers(declared, version));
-        GuardMode mode = installed.stream().anyMatch(trigger -> trigger.body().contains(ObservedWrites.TABLE))
-                ? GuardMode.OBSERVE
-                : GuardMode.ENFORCE;
-        List<String> differences = from.apply(mode.version());
+        GuardVersion closest = Collections.min(
+                List.of(GuardVersion.values()),
+                Comparator.comparingInt(version -> from.apply(version).size()));
+        List<String> differences = from.apply(closest);
         if (differences.isEmpty()) {
-            return Optional.of(mode);
+            if (closest == GuardVersion.JOBS_ONLY) {
+                note(table, "has the guards of an earlier release, which fence jobs but refuse NonJobWrite. " + REMEDY);
+            }
+            return Optional.of(closest);
         }
         if (installed.isEmpty()) {
             note(table, "has no guards, so any session can write it unfenced. " + REMEDY);
-        } else if (from.apply(GuardVersion.JOBS_ONLY).isEmpty()) {
-            note(table, "has the guards of an earlier release, which fence jobs but refuse NonJobWrite. " + REMEDY);
-            return Optional.of(GuardMode.ENFORCE);
         } else {
             findings.add(new Finding(
                     Rule.BrokenGuard,

@@ -1,6 +1,9 @@
 package dev.fencing.database;
 
 import dev.fencing.guard.GuardMode;
+import dev.fencing.guard.GuardVersion;
+import dev.fencing.guard.GuardedTable;
+import dev.fencing.guard.ModeTable;
 import dev.fencing.guard.ObservedWrites;
 import dev.fencing.table.TableName;
 import java.sql.Connection;
@@ -20,6 +23,11 @@ import java.util.function.Consumer;
  *     cannot be read
  */
 public record LiveGuards(TableName table, GuardMode mode, Optional<List<Writes>> records) {
+
+    /** Class 42 covers a missing table and a missing privilege. H2 has its own code for the latter. */
+    private static final String MISSING_OR_DENIED = "42...|90096";
+
+    private static final String MISSING = "42P01|42S0.";
 
     private static final String RECORDS = """
             SELECT operation, db_user, client, MAX(CASE WHEN shared THEN 1 ELSE 0 END), SUM(writes), MAX(last_utc)
@@ -44,14 +52,26 @@ public record LiveGuards(TableName table, GuardMode mode, Optional<List<Writes>>
             String unit,
             Instant last) {}
 
-    /** @param problem receives the reason why the records cannot be read, worded to follow the table's name */
-    static LiveGuards read(
-            Connection connection, Catalogue catalogue, LiveTable table, GuardMode mode, Consumer<String> problem)
+    /**
+     * Returns the guards' state, or empty if their mode cannot be read.
+     *
+     * @param problem receives what is missing or unreadable, worded to follow the table's name
+     */
+    static Optional<LiveGuards> read(
+            Connection connection,
+            Catalogue catalogue,
+            GuardedTable declared,
+            LiveTable table,
+            GuardVersion version,
+            Consumer<String> problem)
             throws SQLException {
+        String schema = LiveColumn.quoted(catalogue.recordsSchema(connection, table), table.quote()) + ".";
+        Optional<GuardMode> mode = version.fixedMode().isPresent()
+                ? version.fixedMode()
+                : storedMode(connection, schema + ModeTable.TABLE, declared, problem);
         Optional<List<Writes>> records = Optional.empty();
-        if (mode == GuardMode.OBSERVE) {
-            String name = LiveColumn.quoted(catalogue.recordsSchema(connection, table), table.quote()) + "."
-                    + ObservedWrites.TABLE;
+        if (mode.equals(Optional.of(GuardMode.OBSERVE))) {
+            String name = schema + ObservedWrites.TABLE;
             try {
                 records = Optional.of(Query.rows(
                         connection,
@@ -59,15 +79,47 @@ public record LiveGuards(TableName table, GuardMode mode, Optional<List<Writes>>
                         row -> writes(row, catalogue.recordedUnit()),
                         table.tableName().name()));
             } catch (SQLException e) {
-                // Class 42 covers a missing table and a missing privilege. H2 has its own code for the latter.
-                if (!String.valueOf(e.getSQLState()).matches("42...|90096")) {
+                if (!isIn(e, MISSING_OR_DENIED)) {
                     throw e;
                 }
                 problem.accept("has observing guards, but it is unknown whether they can enforce safely: " + name
                         + " is missing, or this user lacks SELECT on it");
             }
         }
-        return new LiveGuards(table.tableName(), mode, records);
+        return mode.isEmpty() ? Optional.empty() : Optional.of(new LiveGuards(table.tableName(), mode.get(), records));
+    }
+
+    private static Optional<GuardMode> storedMode(
+            Connection connection, String modes, GuardedTable declared, Consumer<String> problem) throws SQLException {
+        List<String> rows = List.of();
+        try {
+            rows = Query.rows(
+                    connection,
+                    "SELECT mode FROM " + modes + " WHERE table_name = ?",
+                    row -> row.getString(1),
+                    declared.name().name());
+        } catch (SQLException e) {
+            if (!isIn(e, MISSING_OR_DENIED)) {
+                throw e;
+            }
+            if (!isIn(e, MISSING)) {
+                problem.accept("has intact guards, but their mode is unknown: this user lacks SELECT on " + modes);
+                return Optional.empty();
+            }
+        }
+        if (rows.isEmpty()) {
+            problem.accept("has no row in " + modes + ", so its guards enforce and no UPDATE can switch them. "
+                    + InstalledGuards.REMEDY);
+        }
+        // MySQL compares the value without regard to case, in the guards as well.
+        return Optional.of(
+                rows.stream().anyMatch(GuardMode.OBSERVE.id()::equalsIgnoreCase)
+                        ? GuardMode.OBSERVE
+                        : GuardMode.ENFORCE);
+    }
+
+    private static boolean isIn(SQLException e, String states) {
+        return String.valueOf(e.getSQLState()).matches(states);
     }
 
     private static Writes writes(ResultSet row, String unit) throws SQLException {

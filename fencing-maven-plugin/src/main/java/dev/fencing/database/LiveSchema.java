@@ -1,6 +1,6 @@
 package dev.fencing.database;
 
-import dev.fencing.guard.GuardMode;
+import dev.fencing.guard.GuardVersion;
 import dev.fencing.guard.GuardedTable;
 import dev.fencing.rule.Finding;
 import dev.fencing.sql.Dialect;
@@ -72,11 +72,17 @@ public final class LiveSchema {
             for (LiveTable table : found) {
                 definitions.add(table.definition());
                 schemas.add(table.schema());
-                Optional<GuardMode> mode = guards.compare(
+                Optional<GuardVersion> version = guards.compare(
                         declared, table, catalogue.dialect().id(), catalogue.triggers(connection, table));
-                if (mode.isPresent()) {
-                    modes.add(LiveGuards.read(
-                            connection, catalogue, table, mode.get(), note -> guards.note(table, note)));
+                if (version.isPresent()) {
+                    LiveGuards.read(
+                                    connection,
+                                    catalogue,
+                                    declared,
+                                    table,
+                                    version.get(),
+                                    note -> guards.note(table, note))
+                            .ifPresent(modes::add);
                 }
                 catalogue
                         .nonTransactionalEngine(connection, table)

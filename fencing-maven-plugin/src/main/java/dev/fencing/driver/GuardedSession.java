@@ -89,9 +89,7 @@ final class GuardedSession {
                 marks.read(statement, read, statement.end());
             }
             marks.end(statement);
-            if (!step.changes().isEmpty()) {
-                guards = guards.then(script.path(), step.changes());
-            }
+            guards = guards.then(script.path(), statement, step.changes());
         });
     }
 

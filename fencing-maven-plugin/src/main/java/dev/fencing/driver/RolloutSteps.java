@@ -2,6 +2,7 @@ package dev.fencing.driver;
 
 import dev.fencing.driver.FrontEnd.Option;
 import dev.fencing.guard.GuardMode;
+import dev.fencing.guard.ModeTable;
 import dev.fencing.migration.Changes;
 import dev.fencing.migration.GuardChanges.Transition;
 import dev.fencing.rule.Rule;
@@ -43,12 +44,18 @@ final class RolloutSteps {
                                 && each.before().equals(Optional.of(GuardMode.OBSERVE)))
                 .ifPresent(tables -> steps.add("Deploy this only when every instance runs with Fencing, and " + verify
                         + " shows no recent unfenced write to " + tables + ". To go back, run this again with " + mode
-                        + "=observe."));
+                        + "=observe, or set their rows in " + ModeTable.TABLE + " to 'observe'."));
         tables(changes, each -> each.after() == GuardMode.OBSERVE)
                 .ifPresent(tables -> steps.add("The guards of " + tables
                         + " refuse nothing yet. Deploy them. When every"
                         + " instance runs with Fencing and " + verify + " shows no recent unfenced write, run this"
                         + " again with " + mode + "=enforce." + page));
+        if (changes.stream()
+                .anyMatch(each -> List.of("mysql", "mariadb").contains(each.dialect())
+                        && !each.guards().locked().isEmpty())) {
+            steps.add("On MySQL and MariaDB, creating triggers can fail concurrent transactions with a deadlock, so apply"
+                    + " this when traffic is low. Switching the mode later creates no trigger.");
+        }
         changes.stream()
                 .filter(each -> each.dialect().equals("postgresql"))
                 .flatMap(each -> each.lease().indexAhead().stream())

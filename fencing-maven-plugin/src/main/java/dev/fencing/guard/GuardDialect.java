@@ -37,8 +37,14 @@ public sealed interface GuardDialect permits PostgreSqlGuards, MySqlGuards, H2Gu
     /** Returns the same for guards in the given mode. */
     default GuardScript scripts(List<GuardedTable> tables, GuardMode mode) {
         LockWait wait = lockWait(tables, true, delimiter());
-        String install = (mode == GuardMode.OBSERVE ? createRecords(tables) : "")
-                + tables.stream().map(table -> install(table, mode.version())).collect(Collectors.joining());
+        String install = createTables(tables)
+                + tables.stream().map(table -> addMode(table, mode)).collect(Collectors.joining())
+                + ModeTable.switches(this, tables, mode).stream()
+                        .map(update -> "\n" + update + delimiter() + "\n")
+                        .collect(Collectors.joining())
+                + tables.stream()
+                        .map(table -> install(table, GuardVersion.CURRENT))
+                        .collect(Collectors.joining());
         // An undo script also runs when a table is gone, so it cannot lock the tables by name.
         return new GuardScript(
                 GuardScript.header(product()) + asScript(wait.around(install)),
@@ -59,19 +65,33 @@ public sealed interface GuardDialect permits PostgreSqlGuards, MySqlGuards, H2Gu
      */
     LockWait lockWait(List<GuardedTable> tables, boolean exclusive, String delimiter);
 
-    /** Returns the statements that create {@link ObservedWrites} in a table's schema, unless it exists. */
-    String createRecords(GuardedTable table);
+    /**
+     * Returns the statements that create {@link ModeTable} and {@link ObservedWrites} in a table's schema, unless they
+     * exist.
+     */
+    String createTables(GuardedTable table);
 
     /** Returns the same for the schemas of several tables. */
-    default String createRecords(List<GuardedTable> tables) {
-        return tables.stream().map(this::createRecords).distinct().collect(Collectors.joining());
+    default String createTables(List<GuardedTable> tables) {
+        return tables.stream().map(this::createTables).distinct().collect(Collectors.joining());
     }
 
+    /** Returns the statement that gives a table a row in {@link ModeTable}, unless it has one. */
+    String addMode(GuardedTable table, GuardMode mode);
+
+    /** Returns the key of that row as a string literal. */
+    default String modeKey(GuardedTable table) {
+        return "'" + table.name().name().replace("'", "''") + "'";
+    }
+
+    /** Returns the name of one of Fencing's tables in the schema of a guarded table, as SQL. */
+    String beside(GuardedTable table, String name);
+
     /**
-     * Returns the statements that put intact guards into another mode without locking the table, or empty if the
-     * triggers have to be replaced for that.
+     * Returns the statements that turn intact {@link GuardVersion#ENFORCING} or {@link GuardVersion#OBSERVING} guards
+     * into current ones without locking the table, or empty if the triggers have to be replaced for that.
      */
-    default Optional<String> switchTo(GuardedTable table, GuardMode mode) {
+    default Optional<String> upgrade(GuardedTable table) {
         return Optional.empty();
     }
 

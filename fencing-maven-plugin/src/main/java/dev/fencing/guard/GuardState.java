@@ -6,6 +6,7 @@ import dev.fencing.schema.SchemaChange;
 import dev.fencing.schema.SchemaChanges;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sql.Tokens;
 import dev.fencing.sql.dialect.Dialects;
 import dev.fencing.sql.script.Statement;
 import dev.fencing.sql.script.Statements;
@@ -49,6 +50,7 @@ public final class GuardState {
     private final List<ScriptedGuard> guards = new ArrayList<>();
     private final List<GuardFunction> functions = new ArrayList<>();
     private final Set<TableName> removedTables = new HashSet<>();
+    private ModeRows modes = ModeRows.NONE;
 
     private GuardState() {}
 
@@ -69,7 +71,7 @@ public final class GuardState {
         return after(List.of(new SqlSource("", script, Dialects.named(dialect))));
     }
 
-    /** Whether a script may create, change or drop a guard. */
+    /** Whether a script may create, change or drop a guard, or switch its mode. */
     public static boolean mentionsGuard(SqlSource script) {
         return script.text().chars().indexOf(GuardName.PREFIX, 0) >= 0;
     }
@@ -91,10 +93,20 @@ public final class GuardState {
         List<ScriptedGuard> own = guards.stream()
                 .filter(guard -> guard.exists() && table.matches(guard.table()))
                 .toList();
-        boolean observes = own.stream()
-                .anyMatch(guard ->
-                        functionDefinition(guard).orElse(guard.definition()).contains(ObservedWrites.TABLE));
-        return own.isEmpty() ? Optional.empty() : Optional.of(observes ? GuardMode.OBSERVE : GuardMode.ENFORCE);
+        return own.stream().map(guard -> mode(guard, table)).sorted().findFirst();
+    }
+
+    private GuardMode mode(ScriptedGuard guard, TableName table) {
+        String code = functionDefinition(guard).orElse(guard.definition());
+        if (code.contains(ModeTable.TABLE + "where")) {
+            return modes.of(table).orElse(GuardMode.ENFORCE);
+        }
+        return code.contains(ObservedWrites.TABLE) ? GuardMode.OBSERVE : GuardMode.ENFORCE;
+    }
+
+    /** Whether a table has a row in {@link ModeTable}. */
+    public boolean hasModeRow(TableName table) {
+        return modes.of(table).isPresent();
     }
 
     /** Whether this state has all the guards of {@code expected}, each of them enabled and with the same definition. */
@@ -125,7 +137,11 @@ public final class GuardState {
     }
 
     private void run(SqlSource script) {
+        boolean mayChangeModes = mentionsGuard(script);
         for (Statement statement : Statements.split(script.text(), script.dialect())) {
+            if (mayChangeModes) {
+                modes = modes.after(statement.tokens().asWritten());
+            }
             if (!statement.dataOnly()) {
                 SchemaChanges.in(statement, script.dialect())
                         .forEach(change -> apply(change, action -> new Cause(script.path(), change.at(), action)));
@@ -134,8 +150,13 @@ public final class GuardState {
     }
 
     /** Returns the guards after one more statement, which makes these changes. */
-    public GuardState then(String path, List<SchemaChange> changes) {
+    public GuardState then(String path, Tokens statement, List<SchemaChange> changes) {
+        ModeRows nextModes = modes.after(statement.asWritten());
+        if (changes.isEmpty() && nextModes.equals(modes)) {
+            return this;
+        }
         GuardState next = new GuardState();
+        next.modes = nextModes;
         next.guards.addAll(guards);
         next.functions.addAll(functions);
         next.removedTables.addAll(removedTables);
@@ -226,6 +247,7 @@ public final class GuardState {
         guards.removeIf(guard -> moved.stream().anyMatch(guard::isSameTrigger));
         guards.addAll(moved);
         removedTables.removeIf(rename.to()::matches);
+        modes = modes.renamed(rename.from(), rename.to());
     }
 
     private void remove(TableName table, Cause cause) {

@@ -1,13 +1,24 @@
 package dev.fencing.guard;
 
-/** The versions of the generated guards. A database may still have the guards of an earlier release. */
+import java.util.Optional;
+
+/** The versions of the generated guards, newest first. A database may still have the guards of an earlier release. */
 public enum GuardVersion {
-    /**
-     * The guards that an earlier release generated. They refuse the same stale writes as the current guards, but also
-     * refuse non-job writers, which the current guards accept.
-     */
-    JOBS_ONLY,
+    /** Guards that read their mode from {@link ModeTable}. */
     CURRENT,
-    /** Guards with the current conditions that record a write in {@link ObservedWrites} instead of refusing it. */
-    OBSERVING
+    /** Guards of earlier releases, with the same conditions, that always refuse. */
+    ENFORCING,
+    /** Guards of earlier releases, with the same conditions, that always accept and record. */
+    OBSERVING,
+    /** The guards of the first release. They refuse the same stale writes, but also refuse non-job writers. */
+    JOBS_ONLY;
+
+    /** Returns the mode that is built into these guards, or empty if they read it from the table. */
+    public Optional<GuardMode> fixedMode() {
+        return switch (this) {
+            case CURRENT -> Optional.empty();
+            case OBSERVING -> Optional.of(GuardMode.OBSERVE);
+            case ENFORCING, JOBS_ONLY -> Optional.of(GuardMode.ENFORCE);
+        };
+    }
 }

@@ -93,8 +93,21 @@ final class H2Guards implements GuardDialect {
     }
 
     @Override
-    public String createRecords(GuardedTable table) {
-        return H2Recording.create(TRIGGERS.schema(table) + ObservedWrites.TABLE);
+    public String createTables(GuardedTable table) {
+        String modes = beside(table, ModeTable.TABLE);
+        return "\n" + ModeTable.create(modes) + ";\nGRANT SELECT ON " + modes + " TO PUBLIC;\n"
+                + H2Recording.create(beside(table, ObservedWrites.TABLE));
+    }
+
+    @Override
+    public String addMode(GuardedTable table, GuardMode mode) {
+        return "\nINSERT INTO %1$s SELECT %2$s, '%3$s' WHERE NOT EXISTS (SELECT 1 FROM %1$s WHERE table_name = %2$s);\n"
+                .formatted(beside(table, ModeTable.TABLE), modeKey(table), mode.id());
+    }
+
+    @Override
+    public String beside(GuardedTable table, String name) {
+        return TRIGGERS.schema(table) + name;
     }
 
     /**
@@ -126,8 +139,12 @@ final class H2Guards implements GuardDialect {
 
     private static String source(GuardedTable table, RowEvent event, GuardVersion version) {
         String nonJob = version != GuardVersion.JOBS_ONLY && table.isFenced() ? nonJobChecks(table, event) : "";
-        return (version == GuardVersion.OBSERVING ? H2Recording.SOURCE : SOURCE)
-                .replace("{checks}", (nonJob + jobChecks(table, event)).indent(12))
+        String source = switch (version) {
+            case CURRENT -> H2Recording.SWITCHABLE;
+            case OBSERVING -> H2Recording.OBSERVING;
+            case ENFORCING, JOBS_ONLY -> SOURCE;
+        };
+        return source.replace("{checks}", (nonJob + jobChecks(table, event)).indent(12))
                 .replace("{operation}", event.name())
                 .replace("{table}", escapeJava(table.name().name()))
                 .replace("{epoch}", escapeJava(table.exactEpoch()))

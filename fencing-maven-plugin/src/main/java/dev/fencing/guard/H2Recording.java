@@ -1,7 +1,7 @@
 package dev.fencing.guard;
 
 /**
- * The Java source of an observing guard on H2, which records a row in {@link ObservedWrites}.
+ * The Java source of a guard on H2 that can record a row in {@link ObservedWrites}.
  *
  * <p>H2 has no named locks, so each trigger remembers which open session uses which lane. A trigger has only the
  * writer's privileges, so every user may write the records.
@@ -15,7 +15,7 @@ final class H2Recording {
             + " SET shared = shared OR db_user <> ?5, db_user = ?5, writes = writes + 1, last_utc = ?6"
             + " WHEN NOT MATCHED THEN INSERT VALUES (s.lane, ?3, ?4, s.writer_hash, ?5, ?7, FALSE, 1, ?6)";
 
-    static final String SOURCE = """
+    private static final String SOURCE = """
             import java.sql.*;
             @CODE
             org.h2.api.Trigger create() {
@@ -24,11 +24,11 @@ final class H2Recording {
                     private final int[] ownerIds = new int[1000];
 
                     @Override
-                    public void fire(Connection session, ResultSet old, ResultSet now) {
+                    public void fire(Connection session, ResultSet old, ResultSet now){throws} {
                         try {
                             check(session, old, now);
                         } catch (SQLException refused) {
-                            try {
+            {refuse}                try {
                                 count(session);
                             } catch (SQLException | RuntimeException notRecorded) {
                                 // The write goes ahead without a record.
@@ -72,6 +72,26 @@ final class H2Recording {
             """.replace("{merge}", MERGE)
             .replace("{writer}", "SELECT SESSION_ID(), CURRENT_USER")
             .replace("{writers}", String.valueOf(ObservedWrites.WRITERS));
+
+    private static final String REFUSE_UNLESS_OBSERVING = """
+            try (PreparedStatement modes = session.prepareStatement("SELECT 1 FROM \\"" + schemaName.replace("\\"", "\\"\\"")
+                    + "\\".%s WHERE table_name = ? AND mode = ?")) {
+                modes.setString(1, "{table}");
+                modes.setString(2, "observe");
+                if (!modes.executeQuery().next()) {
+                    throw refused;
+                }
+            } catch (SQLException notObserving) {
+                throw refused;
+            }
+            """.formatted(ModeTable.TABLE);
+
+    /** The source of {@link GuardVersion#CURRENT}. */
+    static final String SWITCHABLE =
+            SOURCE.replace("{throws}", " throws SQLException").replace("{refuse}", REFUSE_UNLESS_OBSERVING.indent(16));
+
+    /** The source of {@link GuardVersion#OBSERVING}. */
+    static final String OBSERVING = SOURCE.replace("{throws}", "").replace("{refuse}", "");
 
     private H2Recording() {}
 

@@ -33,6 +33,24 @@ final class MySqlGuards implements GuardDialect {
             {action}    END IF;
             END""";
 
+    /**
+     * The first read takes no lock, so that a switch and a writer never wait for each other. The second one finds a row
+     * that is newer than the transaction's snapshot. Error 1146 means that the table is missing.
+     */
+    private static final String REFUSE_UNLESS_OBSERVING = """
+            BEGIN
+                DECLARE observing BOOLEAN;
+                DECLARE CONTINUE HANDLER FOR 1146 SET observing = FALSE;
+                SELECT MAX(mode = 'observe') INTO observing FROM %1$s WHERE table_name = %2$s;
+                IF observing IS NULL THEN
+                    SELECT MAX(mode = 'observe') INTO observing FROM %1$s WHERE table_name = %2$s LOCK IN SHARE MODE;
+                END IF;
+                IF observing IS NOT TRUE THEN
+                    %3$s
+                END IF;
+            END;
+            """;
+
     @Override
     public String product() {
         return "MySQL and MariaDB";
@@ -55,8 +73,25 @@ final class MySqlGuards implements GuardDialect {
     }
 
     @Override
-    public String createRecords(GuardedTable table) {
-        return MySqlRecording.create(TRIGGERS.schema(table) + ObservedWrites.TABLE, delimiter());
+    public String createTables(GuardedTable table) {
+        return "\n" + ModeTable.create(beside(table, ModeTable.TABLE)) + " ENGINE = InnoDB CHARACTER SET utf8mb4"
+                + delimiter() + "\n" + MySqlRecording.create(beside(table, ObservedWrites.TABLE), delimiter());
+    }
+
+    @Override
+    public String addMode(GuardedTable table, GuardMode mode) {
+        return "\nINSERT INTO " + beside(table, ModeTable.TABLE) + " VALUES (" + modeKey(table) + ", '" + mode.id()
+                + "') ON DUPLICATE KEY UPDATE mode = mode" + delimiter() + "\n";
+    }
+
+    @Override
+    public String modeKey(GuardedTable table) {
+        return "'" + literal(table.name().name()) + "'";
+    }
+
+    @Override
+    public String beside(GuardedTable table, String name) {
+        return TRIGGERS.schema(table) + name;
     }
 
     @Override
@@ -99,11 +134,15 @@ final class MySqlGuards implements GuardDialect {
                 .toList();
     }
 
-    private static String action(GuardedTable table, RowEvent event, GuardVersion version) {
-        return version == GuardVersion.OBSERVING
-                ? MySqlRecording.block(literal(table.name().name()), event)
-                : "SIGNAL SQLSTATE '" + SQL_STATE + "' SET MESSAGE_TEXT = '"
-                        + literal(new GuardMessage(table).of(event)) + "';";
+    private String action(GuardedTable table, RowEvent event, GuardVersion version) {
+        String record = MySqlRecording.block(literal(table.name().name()), event);
+        String signal = "SIGNAL SQLSTATE '" + SQL_STATE + "' SET MESSAGE_TEXT = '"
+                + literal(new GuardMessage(table).of(event)) + "';";
+        return switch (version) {
+            case CURRENT -> REFUSE_UNLESS_OBSERVING.formatted(ModeTable.TABLE, modeKey(table), signal) + record;
+            case OBSERVING -> record;
+            case ENFORCING, JOBS_ONLY -> signal;
+        };
     }
 
     private static String quoted(String name) {

@@ -29,6 +29,33 @@ final class PostgreSqlGuards implements GuardDialect {
             "current_setting('fencing.non_job', true) = 'on'",
             "NEW.%1$s IS DISTINCT FROM OLD.%1$s");
 
+    private static final String RAISE = "RAISE EXCEPTION USING ERRCODE = '" + SQL_STATE + "', MESSAGE = TG_ARGV[0];";
+
+    /**
+     * Temporary tables go to the end of the search path, so that no writer can supply its own mode.
+     *
+     * <p>Above {@code READ COMMITTED}, a transaction that began before the migration cannot see the row. It is refused
+     * only if its snapshot has a guard that refuses, so that installing observing guards fails no request.
+     */
+    private static final String REFUSE_UNLESS_OBSERVING = """
+            DECLARE
+                observing boolean;
+            BEGIN
+                PERFORM pg_catalog.set_config('search_path', pg_catalog.current_setting('search_path') || ', pg_temp', true);
+                BEGIN
+                    observing := (SELECT mode = 'observe' FROM {modes} WHERE table_name = {table});
+                EXCEPTION WHEN undefined_table THEN NULL;
+                END;
+                IF observing IS NULL THEN
+                    observing := NOT EXISTS (SELECT 1 FROM pg_trigger t JOIN pg_proc p ON p.oid = t.tgfoid
+                        WHERE t.tgrelid = TG_RELID AND t.tgname = TG_NAME AND strpos(p.prosrc, '{state}') > 0);
+                END IF;
+                IF NOT observing THEN
+                    {raise}
+                END IF;
+            END;
+            """;
+
     /** The PL/pgSQL functions that the guard triggers call, each with the suffix of its name and its body. */
     private enum Routine {
         REFUSE("", """
@@ -61,16 +88,23 @@ final class PostgreSqlGuards implements GuardDialect {
         }
 
         boolean records(GuardVersion version) {
-            return version == GuardVersion.OBSERVING && this != STORED;
+            return (version == GuardVersion.CURRENT || version == GuardVersion.OBSERVING) && this != STORED;
         }
 
         String body(GuardedTable table, GuardVersion version) {
-            if (!records(version)) {
-                return template.replace(
-                        "{action}", "RAISE EXCEPTION USING ERRCODE = '" + SQL_STATE + "', MESSAGE = TG_ARGV[0];");
-            }
-            String action = PostgreSqlRecording.block(table)
-                    + "IF TG_OP = 'DELETE' THEN\n    RETURN OLD;\nEND IF;\nRETURN NEW;";
+            // The startup check of earlier releases takes a trigger with "RETURN OLD" for one that swallows updates.
+            String action = switch (version) {
+                case CURRENT ->
+                    REFUSE_UNLESS_OBSERVING
+                                    .replace("{raise}", RAISE)
+                                    .replace("{state}", SQL_STATE)
+                                    .replace("{modes}", ModeTable.TABLE)
+                                    .replace("{table}", new PostgreSqlGuards().modeKey(table))
+                            + PostgreSqlRecording.block(table) + "RETURN COALESCE(NEW, OLD);";
+                case OBSERVING ->
+                    PostgreSqlRecording.block(table) + "IF TG_OP = 'DELETE' THEN\n    RETURN OLD;\nEND IF;\nRETURN NEW;";
+                case ENFORCING, JOBS_ONLY -> RAISE;
+            };
             return template.replace(
                     "{action}", action.indent(this == REFUSE ? 4 : 8).strip());
         }
@@ -89,14 +123,27 @@ final class PostgreSqlGuards implements GuardDialect {
     }
 
     @Override
-    public String createRecords(GuardedTable table) {
-        return "\n" + ObservedWrites.create(inSchema(table, ObservedWrites.TABLE), "TIMESTAMP(3)") + ";\n";
+    public String createTables(GuardedTable table) {
+        String modes = beside(table, ModeTable.TABLE);
+        return "\n" + ModeTable.create(modes) + ";\nGRANT SELECT ON " + modes + " TO PUBLIC;\n\n"
+                + ObservedWrites.create(inSchema(table, ObservedWrites.TABLE), "TIMESTAMP(3)") + ";\n";
     }
 
-    /** Both modes have the same triggers, and differ only in the functions. */
     @Override
-    public Optional<String> switchTo(GuardedTable table, GuardMode mode) {
-        return Optional.of(functions(table, mode.version()));
+    public String addMode(GuardedTable table, GuardMode mode) {
+        return "\nINSERT INTO " + beside(table, ModeTable.TABLE) + " VALUES (" + modeKey(table) + ", '" + mode.id()
+                + "') ON CONFLICT DO NOTHING;\n";
+    }
+
+    @Override
+    public String beside(GuardedTable table, String name) {
+        return prefix(table) + name;
+    }
+
+    /** These versions have the same triggers, and differ only in the functions. */
+    @Override
+    public Optional<String> upgrade(GuardedTable table) {
+        return Optional.of(functions(table, GuardVersion.CURRENT));
     }
 
     @Override
@@ -211,7 +258,11 @@ final class PostgreSqlGuards implements GuardDialect {
     }
 
     private static String inSchema(GuardedTable table, String name) {
-        return schema(table).map(schema -> schema + ".").orElse("") + quoted(name);
+        return prefix(table) + quoted(name);
+    }
+
+    private static String prefix(GuardedTable table) {
+        return schema(table).map(schema -> schema + ".").orElse("");
     }
 
     static Optional<String> schema(GuardedTable table) {

@@ -2,6 +2,7 @@ package dev.fencing.migration;
 
 import dev.fencing.guard.GuardDialect;
 import dev.fencing.guard.GuardedTable;
+import dev.fencing.guard.LockWait;
 import dev.fencing.input.file.Step;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -73,10 +74,11 @@ public record Changes(
                 ? ""
                 : "\n" + generator().asScript(guards.sql()).stripLeading();
         // The index comes last, because its lock stops renewals until the commit.
-        return MigrationTarget.HEADER
-                + generator()
-                        .lockWait(locked, guards.exclusive() || !altered.isEmpty(), ";")
-                        .around(tables + guardScript + lease.index());
+        String schemaChanges = tables + guardScript + lease.index();
+        LockWait wait = schemaChanges.isEmpty()
+                ? LockWait.NONE
+                : generator().lockWait(locked, guards.exclusive() || !altered.isEmpty(), ";");
+        return MigrationTarget.HEADER + wait.around(schemaChanges) + guards.switches();
     }
 
     /** Returns the lease table's index, for a transaction of its own. */

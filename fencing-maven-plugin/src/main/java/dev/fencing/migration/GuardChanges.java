@@ -3,19 +3,24 @@ package dev.fencing.migration;
 import dev.fencing.guard.GuardDialect;
 import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.GuardState;
+import dev.fencing.guard.GuardVersion;
 import dev.fencing.guard.GuardedTable;
+import dev.fencing.guard.ModeTable;
 import dev.fencing.guard.ScriptedGuard;
 import dev.fencing.input.file.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The guards that one database lacks after the existing migrations, or has in the wrong mode, or no longer needs.
+ * The guards that one database lacks after the existing migrations, or has in the wrong mode or version, or no longer needs.
  *
  * @param sql the statements, each ending with the dialect's delimiter
+ * @param switches the statements that switch modes, each ending with a semicolon, if nothing else changes
  * @param transitions an entry for each declared table, even if its guards stay as they are
  * @param locked the tables whose triggers are created
  * @param exclusive whether existing triggers may be dropped
@@ -24,6 +29,7 @@ import java.util.stream.Collectors;
  */
 public record GuardChanges(
         String sql,
+        String switches,
         List<Transition> transitions,
         List<GuardedTable> locked,
         boolean exclusive,
@@ -48,9 +54,11 @@ public record GuardChanges(
                 .map(history -> GuardState.after(
                         history.stream().flatMap(step -> step.texts().stream()).toList()))
                 .toList();
-        StringBuilder sql = new StringBuilder();
+        StringBuilder rows = new StringBuilder();
+        StringBuilder triggers = new StringBuilder();
         List<Transition> transitions = new ArrayList<>();
-        List<GuardedTable> recording = new ArrayList<>();
+        List<GuardedTable> needRows = new ArrayList<>();
+        Map<GuardMode, List<GuardedTable>> switched = new EnumMap<>(GuardMode.class);
         List<GuardedTable> locked = new ArrayList<>();
         List<String> summary = new ArrayList<>();
         for (GuardedTable table : declared) {
@@ -58,24 +66,32 @@ public record GuardChanges(
             GuardMode mode = modes.of(table.name()).or(() -> before).orElse(GuardMode.ENFORCE);
             Transition transition = new Transition(table, before, mode);
             transitions.add(transition);
-            List<GuardedTable> spellings = spellings(table, states);
-            // Earlier releases did not qualify a table in the usual schema, and their guards remain valid.
-            List<GuardedTable> released = table.isRelocated()
-                    ? List.of()
-                    : List.of(table.at(Optional.empty(), table.spelling().table()));
-            if (has(states, spellings, dialect, mode) || has(states, released, dialect, mode)) {
+            Optional<GuardedTable> current = intact(table, states, dialect, GuardVersion.CURRENT);
+            boolean keepsMode = before.equals(Optional.of(mode));
+            if (current.isPresent() && keepsMode) {
                 continue;
             }
-            Optional<String> switched = before.filter(old -> has(states, spellings, dialect, old))
-                    .flatMap(old -> generator.switchTo(table, mode));
-            sql.append(switched.orElseGet(() -> generator.install(table, mode.version())));
-            if (switched.isEmpty()) {
+            Optional<GuardedTable> earlier = intact(table, states, dialect, GuardVersion.ENFORCING)
+                    .or(() -> intact(table, states, dialect, GuardVersion.OBSERVING));
+            Optional<GuardedTable> upgraded =
+                    earlier.filter(each -> generator.upgrade(each).isPresent());
+            GuardedTable placed = current.or(() -> upgraded).orElse(table);
+            if (current.isEmpty() && upgraded.isEmpty()) {
+                triggers.append(generator.install(table, GuardVersion.CURRENT));
                 locked.add(table);
+            } else if (current.isEmpty()) {
+                triggers.append(generator.upgrade(placed).orElseThrow());
             }
-            if (mode == GuardMode.OBSERVE) {
-                recording.add(table);
+            if (current.isEmpty() || states.stream().noneMatch(state -> state.hasModeRow(table.name()))) {
+                needRows.add(placed);
+                rows.append(generator.addMode(placed, mode));
             }
-            summary.add(transition.phrase());
+            // Replacing guards must not undo a switch that an operator has made in the database.
+            if (!keepsMode || modes.of(table.name()).isPresent()) {
+                switched.computeIfAbsent(mode, any -> new ArrayList<>()).add(placed);
+            }
+            summary.add(
+                    keepsMode && earlier.isPresent() ? "upgrades the guards of " + table.name() : transition.phrase());
         }
         List<ScriptedGuard> obsolete = obsolete(dialect, declared, states);
         obsolete.stream()
@@ -90,8 +106,15 @@ public record GuardChanges(
                 .map(guard -> "\n" + guard.drop() + generator.delimiter() + "\n")
                 .distinct()
                 .collect(Collectors.joining());
+        boolean onlySwitches = drops.isEmpty() && needRows.isEmpty();
+        String updates = switched.entrySet().stream()
+                .flatMap(each -> ModeTable.switches(generator, each.getValue(), each.getKey()).stream())
+                .map(update -> "\n" + update + (onlySwitches ? ";" : generator.delimiter()) + "\n")
+                .collect(Collectors.joining());
+        // A trigger must find its mode as soon as it exists, and MySQL commits each statement.
         return new GuardChanges(
-                drops + generator.createRecords(recording) + sql,
+                onlySwitches ? "" : drops + generator.createTables(needRows) + rows + updates + triggers,
+                onlySwitches ? updates : "",
                 List.copyOf(transitions),
                 List.copyOf(locked),
                 // A plain script has no history, and may run on a database that has guards.
@@ -113,6 +136,17 @@ public record GuardChanges(
                 .min(Comparator.naturalOrder());
     }
 
+    /** Returns the table as its guards name it, if they are intact and of this version. */
+    private static Optional<GuardedTable> intact(
+            GuardedTable table, List<GuardState> states, String dialect, GuardVersion version) {
+        if (has(states, spellings(table, states), dialect, version)) {
+            return Optional.of(table);
+        }
+        // Earlier releases did not qualify a table in the usual schema, and their guards remain valid.
+        return Optional.of(table.at(Optional.empty(), table.spelling().table()))
+                .filter(released -> !table.isRelocated() && has(states, List.of(released), dialect, version));
+    }
+
     /** Returns the ways in which existing guards may name the table. A placeholder's value varies with the profile. */
     private static List<GuardedTable> spellings(GuardedTable table, List<GuardState> states) {
         if (table.schemaSql().filter(schema -> schema.contains("${")).isEmpty()) {
@@ -127,16 +161,16 @@ public record GuardChanges(
                 .toList();
     }
 
-    private static boolean has(List<GuardState> states, List<GuardedTable> spellings, String dialect, GuardMode mode) {
+    private static boolean has(List<GuardState> states, List<GuardedTable> spellings, String dialect, GuardVersion version) {
         return spellings.stream()
-                .map(table -> GuardState.generated(table, dialect, mode.version()))
+                .map(table -> GuardState.generated(table, dialect, version))
                 .anyMatch(expected -> states.stream().anyMatch(state -> state.includes(expected)));
     }
 
     /** Returns the guards that would go on refusing writes although no declaration needs them. */
     private static List<ScriptedGuard> obsolete(String dialect, List<GuardedTable> declared, List<GuardState> states) {
         List<ScriptedGuard> needed = declared.stream()
-                .flatMap(table -> GuardState.generated(table, dialect, GuardMode.ENFORCE.version()).guards().stream())
+                .flatMap(table -> GuardState.generated(table, dialect, GuardVersion.CURRENT).guards().stream())
                 .toList();
         return states.stream()
                 .flatMap(state -> state.guards().stream())

@@ -167,6 +167,10 @@ public final class LiquibaseTarget implements MigrationTarget {
                                 "guards", driverSplits ? "splitStatements:false" : "endDelimiter:" + delimiter))
                         .append(each.guardsAlone().stripLeading());
             }
+            if (!each.guards().switches().isEmpty()) {
+                text.append(changeSet.formatted("mode", "splitStatements:" + !driverSplits))
+                        .append(each.guards().switches().stripLeading());
+            }
             if (!each.lease().index().isEmpty()) {
                 text.append(changeSet.formatted("index", "splitStatements:" + !driverSplits))
                         .append(each.indexAlone().stripLeading());

@@ -1,8 +1,11 @@
 package dev.fencing.migration;
 
+import dev.fencing.guard.GuardDialect;
+import dev.fencing.guard.ModeTable;
 import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ResourceDirectory;
 import dev.fencing.input.file.Step;
+import dev.fencing.migration.GuardChanges.Transition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -72,9 +75,26 @@ public record PlainScriptTarget(Path path) implements MigrationTarget {
             if (!text(path.resolve(name)).equals(each.asScript())) {
                 files.put(path.resolve(name), each.asScript());
             }
-            steps.add(step(each.dialect(), FOLDER + "/" + name));
+            steps.add(step(each.dialect(), FOLDER + "/" + name) + switchInstead(each));
         }
         return new Plan(files, steps);
+    }
+
+    /** The script replaces the triggers, which can fail requests. H2 runs it at startup. */
+    private static String switchInstead(Changes changes) {
+        return changes.guards()
+                .requested()
+                .filter(mode -> !changes.dialect().equals("h2"))
+                .map(mode -> ModeTable.switches(
+                        GuardDialect.named(changes.dialect()),
+                        changes.guards().transitions().stream()
+                                .filter(each -> each.after() == mode)
+                                .map(Transition::table)
+                                .toList(),
+                        mode))
+                .map(updates -> " If the database already has these guards and the table " + ModeTable.TABLE
+                        + ", run only this:\n" + String.join(";\n", updates) + ";")
+                .orElse("");
     }
 
     private static String step(String dialect, String script) {

@@ -111,7 +111,7 @@ class FlywayMigrationTest extends MigratedProject {
 
         assertThat(written(migrate("postgresql"))).containsExactly("db/migration/V5__fencing.sql");
         assertThat(read("db/migration/V5__fencing.sql"))
-                .doesNotContain("CREATE TABLE")
+                .doesNotContain("CREATE TABLE IF NOT EXISTS fencing_lease")
                 .contains("fencing_lease_held");
     }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The migration goal with {@code fencing.guardMode}. */
@@ -49,14 +50,48 @@ final class GuardModeTest extends MigratedProject {
         assertThat(printed(migrate("postgresql"))).contains("Nothing remains");
     }
 
-    @Test
-    void postgreSqlSwitchesWithoutLockingTheTable() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"postgresql", "mysql-connector-j", "h2"})
+    void aSwitchIsOneUpdate(String driver) throws IOException {
+        resource("db/migration/V1__init.sql", CREATE + " CREATE TABLE stock (sku INT);");
+        tables += ",stock:-:TRANSACTION";
+        run(driver, "observe", null);
+
+        assertThat(printed(run(driver, "enforce", null))).doesNotContain("SUPER", "deadlock");
+
+        assertThat(read("db/migration/V3__fencing.sql").lines().filter(line -> !line.matches("--.*|")))
+                .containsExactly(
+                        "UPDATE fencing_guard_mode SET mode = 'enforce' WHERE table_name IN ('account', 'stock');");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            enforce | UPDATE fencing_guard_mode SET mode = 'observe'                               | observe
+            enforce | update "fencing_guard_mode" set mode='observe' where table_name = 'account'  | observe
+            enforce | UPDATE fencing_guard_mode SET mode = 'observe' WHERE table_name = 'other'    | enforce
+            enforce | UPDATE fencing_guard_mode SET mode = 'observe' WHERE table_name LIKE 'a%'    | observe
+            observe | UPDATE public.fencing_guard_mode SET mode = 'enforce'                        | enforce
+            observe | UPDATE fencing_guard_mode SET mode = 'enforce' WHERE table_name <> 'account' | observe
+            observe | DELETE FROM fencing_guard_mode WHERE table_name IN ('other', 'account')      | enforce
+            observe | DROP TABLE IF EXISTS fencing_guard_mode                                      | enforce
+            """)
+    void aMigrationOfTheUserSwitchesTheMode(String before, String statement, String after) throws IOException {
         resource("db/migration/V1__init.sql", CREATE);
+        run("postgresql", before, null);
+
+        resource("db/migration/V3__switch.sql", statement + ";");
+
+        assertThat(observed().isEmpty() ? "enforce" : "observe").isEqualTo(after);
         run("postgresql", "observe", null);
+        assertThat(observed()).containsExactly("account");
+        assertSettled("postgresql");
+    }
 
-        run("postgresql", "enforce", null);
+    @Test
+    void theFirstInstallationOnMySqlWarnsOfDeadlocks() throws IOException {
+        resource("db/migration/V1__init.sql", CREATE);
 
-        assertThat(read("db/migration/V3__fencing.sql")).contains("45FEN").doesNotContain("TRIGGER", "LOCK TABLE");
+        assertThat(printed(run("mysql-connector-j", "observe", null))).contains("deadlock", "SUPER");
     }
 
     @Test
@@ -68,6 +103,8 @@ final class GuardModeTest extends MigratedProject {
 
         migrate("postgresql");
 
+        // An operator may have switched the mode in the database.
+        assertThat(read("db/migration/V4__fencing.sql")).doesNotContain("SET mode");
         assertSettled("postgresql");
         assertThat(observed()).containsExactly("account");
     }
@@ -84,6 +121,7 @@ final class GuardModeTest extends MigratedProject {
         MigrationRun.Result back = run("postgresql", "observe", null);
         assertThat(back.written()).isEmpty();
         assertThat(back.steps()).anyMatch(step -> step.startsWith("Run db/fencing/postgresql-observe.sql"));
+        assertThat(printed(back)).contains("UPDATE fencing_guard_mode SET mode = 'observe'");
 
         tables += ",stock:-:TRANSACTION";
         assertThat(written(run("postgresql", "observe", null))).containsExactly("db/fencing/postgresql-observe-2.sql");

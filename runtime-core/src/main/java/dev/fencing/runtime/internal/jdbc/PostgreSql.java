@@ -103,6 +103,7 @@ public final class PostgreSql implements Dialect {
     /**
      * Finds BEFORE row triggers that can return NULL, BEFORE UPDATE triggers that can return OLD, and INSTEAD rules.
      * Returning OLD is not reported for a trigger that also fires on DELETE, where it is the normal result.
+     * The observing guards of earlier releases share one function between their triggers, and swallow nothing.
      */
     @Override
     public Optional<String> swallowingTriggers() {
@@ -112,7 +113,7 @@ public final class PostgreSql implements Dialect {
                   FROM checked
                   JOIN pg_trigger t ON t.tgrelid = checked.oid
                   JOIN pg_proc p ON p.oid = t.tgfoid
-                 WHERE NOT t.tgisinternal AND t.tgenabled <> 'D'
+                 WHERE NOT t.tgisinternal AND t.tgenabled <> 'D' AND strpos(t.tgname, 'zz_fencing_guard_') <> 1
                    AND t.tgtype & 3 = 3
                    AND (p.prosrc ~* 'return\\s+null' OR t.tgtype & 24 = 16 AND p.prosrc ~* 'return\\s+old')
                  UNION ALL
