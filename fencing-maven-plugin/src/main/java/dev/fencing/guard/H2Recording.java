@@ -74,8 +74,9 @@ final class H2Recording {
             .replace("{writers}", String.valueOf(ObservedWrites.WRITERS));
 
     private static final String REFUSE_UNLESS_OBSERVING = """
-            try (PreparedStatement modes = session.prepareStatement("SELECT 1 FROM \\"" + schemaName.replace("\\"", "\\"\\"")
-                    + "\\".%s WHERE table_name = ? AND mode = ?")) {
+            try (Statement names = session.createStatement();
+                    PreparedStatement modes = session.prepareStatement("SELECT 1 FROM "
+                            + names.enquoteIdentifier(schemaName, true) + ".%s WHERE table_name = ? AND mode = ?")) {
                 modes.setString(1, "{table}");
                 modes.setString(2, "observe");
                 if (!modes.executeQuery().next()) {
