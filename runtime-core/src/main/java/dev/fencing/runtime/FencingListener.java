@@ -39,6 +39,9 @@ public interface FencingListener {
     /** A job was {@linkplain NamedLeases#declare declared}. It may not have run yet. */
     default void declared(String job) {}
 
+    /** A job has taken its named lease and begins to run. {@link #ran} follows, with a duration that is not zero. */
+    default void started(String job) {}
+
     /** A call of a job under a named lease has ended. */
     default void ran(JobRun run) {}
 }

@@ -6,14 +6,14 @@ import java.time.Duration;
  * One call of a job under a named lease, as a {@link FencingListener} receives it.
  *
  * @param job the name under which the job was {@linkplain NamedLeases#declare declared}, or else that of its lease
- * @param duration how long the job ran; zero if it was skipped
+ * @param duration how long the job ran; zero if it was skipped, or failed to take its lease
  */
 public record JobRun(String job, Outcome outcome, Duration duration) {
 
     /** How a call has ended. */
     public enum Outcome {
         SUCCEEDED,
-        /** The job has thrown, or has failed, released or postponed its claim. */
+        /** The job has thrown, has failed, released or postponed its claim, or could not ask for its lease. */
         FAILED,
         /** The job has lost its lease. */
         CANCELLED,

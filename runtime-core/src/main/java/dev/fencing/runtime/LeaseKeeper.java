@@ -3,11 +3,13 @@ package dev.fencing.runtime;
 import dev.fencing.runtime.internal.claim.Cancellation;
 import dev.fencing.runtime.internal.claim.ClaimState;
 import dev.fencing.runtime.internal.claim.NameClaimer;
+import dev.fencing.runtime.internal.claim.SkipLog;
 import dev.fencing.runtime.internal.claim.Waits;
 import dev.fencing.runtime.internal.jdbc.Failures;
 import dev.fencing.runtime.internal.renewal.CommitCheck;
 import dev.fencing.runtime.internal.renewal.RenewalConnections;
 import dev.fencing.runtime.internal.renewal.Renewals;
+import dev.fencing.runtime.internal.standby.Standbys;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -39,6 +41,8 @@ public final class LeaseKeeper implements AutoCloseable {
     private final Renewals renewals;
     private final Waits waits;
     private final NameClaimer names;
+    private final Standbys standbys;
+    private final SkipLog skips;
     private final AtomicInteger running = new AtomicInteger();
     private volatile boolean isClosed;
 
@@ -47,6 +51,8 @@ public final class LeaseKeeper implements AutoCloseable {
         this.renewals = new Renewals(arbiter.acknowledger(), arbiter.takeover(), renewalPool, () -> isClosed);
         this.names = new NameClaimer(arbiter.claimer());
         this.waits = new Waits(names);
+        this.standbys = new Standbys(names, waits, renewals);
+        this.skips = new SkipLog(names);
     }
 
     /**
@@ -122,6 +128,7 @@ public final class LeaseKeeper implements AutoCloseable {
      */
     public void stopWaiting() {
         waits.stop();
+        standbys.stop();
     }
 
     /** Stops the renewals. Handlers that still run are cancelled when their leases lapse. */
@@ -142,6 +149,14 @@ public final class LeaseKeeper implements AutoCloseable {
 
     Waits waits() {
         return waits;
+    }
+
+    Standbys standbys() {
+        return standbys;
+    }
+
+    SkipLog skips() {
+        return skips;
     }
 
     Arbiter arbiter() {

@@ -2,14 +2,14 @@ package dev.fencing.runtime;
 
 import dev.fencing.runtime.internal.claim.ClaimState;
 import dev.fencing.runtime.internal.claim.Lease;
-import dev.fencing.runtime.internal.claim.NameClaimer;
 import dev.fencing.runtime.internal.jdbc.Failures;
+import dev.fencing.runtime.internal.standby.Origin;
 import dev.fencing.runtime.internal.store.ClaimRequest;
-import dev.fencing.runtime.internal.store.NameRows;
 import dev.fencing.runtime.internal.store.Purge;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Leases for work that recurs, such as a scheduled method or a leader's duties. A name has one holder at a time and can
@@ -26,8 +26,17 @@ import java.util.Optional;
  */
 public final class NamedLeases {
 
-    /** What a call does if its name is held. With a limit of zero, it only returns. */
-    private record IfHeld(Duration limit, boolean standsBy) {}
+    /**
+     * What a call does if its name is held. With a limit of zero, it only returns.
+     *
+     * @param origin empty if a call that stands by is repeated by running its task on a new thread
+     */
+    private record IfHeld(Duration limit, boolean standsBy, Optional<Origin> origin) {
+
+        IfHeld(Duration limit, boolean standsBy) {
+            this(limit, standsBy && !limit.isZero(), Optional.empty());
+        }
+    }
 
     private final LeaseKeeper keeper;
     private final Arbiter arbiter;
@@ -100,9 +109,11 @@ public final class NamedLeases {
 
     /**
      * Returns a copy whose {@link #runIfFree} stands by if the name is held. The call still returns false at once, and
-     * another thread waits for the holder, for at most this time. If the holder succeeds, nothing happens. If it dies,
-     * pauses past its lease or fails, one of the instances that stand by runs its task on that thread, and logs any
-     * exception. This suits scheduled jobs that must not wait for their next firing. It replaces {@link #withWait}.
+     * the keeper watches the name for at most this time. If the holder succeeds, nothing happens. If it dies, pauses
+     * past its lease or fails, one of the instances that stand by runs the task of its latest call on another thread,
+     * and logs any exception. A run gets five attempts in all, with growing pauses. A call that cannot reach the
+     * database throws, and stands by as well. This suits scheduled jobs that must not wait for their next firing. It
+     * replaces {@link #withWait}.
      *
      * @throws IllegalArgumentException if the duration is negative
      */
@@ -146,23 +157,20 @@ public final class NamedLeases {
      * @throws Exception as {@link LeaseKeeper#run}
      */
     public boolean runIfFree(String name, String worker, Duration lease, Task task) throws Exception {
-        ClaimRequest request = request(name, worker, lease, minInterval, false);
-        NameClaimer.Attempt attempt = keeper.names().acquire(request, lease);
-        Optional<Lease> claim = attempt.claim();
-        if (claim.isEmpty() && !ifHeld.limit().isZero()) {
-            if (!ifHeld.standsBy()) {
-                claim = keeper.waits().await(request, lease, ifHeld.limit());
-            } else if (attempt.state() == NameRows.State.HELD) {
-                keeper.waits()
-                        .standBy(
-                                request(name, worker, lease, minInterval, true),
-                                lease,
-                                ifHeld.limit(),
-                                successor -> run(successor, task));
-            }
+        String job = declaredJob.orElse(name);
+        Optional<Lease> claim;
+        try {
+            claim = acquire(name, worker, lease, task);
+        } catch (SQLException | RuntimeException e) {
+            arbiter.listener().ran(new JobRun(job, JobRun.Outcome.FAILED, Duration.ZERO));
+            throw e;
         }
         if (claim.isEmpty()) {
-            arbiter.listener().ran(new JobRun(declaredJob.orElse(name), JobRun.Outcome.SKIPPED, Duration.ZERO));
+            // A repeated call was counted when it was first made, if it was made here at all.
+            if (!(ifHeld.origin().orElse(null) instanceof Origin.Resumed)) {
+                arbiter.listener().ran(new JobRun(job, JobRun.Outcome.SKIPPED, Duration.ZERO));
+                keeper.skips().skipped(job, JobId.of(name));
+            }
             return false;
         }
         run(claim.get(), task);
@@ -200,8 +208,43 @@ public final class NamedLeases {
         return new Purge(arbiter.dataSource(), arbiter.dialect(), arbiter.schema()).run(notNegative("age", age));
     }
 
+    NamedLeases from(Origin origin) {
+        return new NamedLeases(
+                keeper,
+                maxRunTime,
+                minInterval,
+                new IfHeld(ifHeld.limit(), ifHeld.standsBy(), Optional.of(origin)),
+                declaredJob);
+    }
+
+    void watch(String name, Duration lease, Origin.Schedule schedule) {
+        if (ifHeld.standsBy()) {
+            keeper.standbys().watch(JobId.of(name), schedule, lease, ifHeld.limit());
+        }
+    }
+
+    void stopStandingBy() {
+        keeper.standbys().stop();
+    }
+
+    private Optional<Lease> acquire(String name, String worker, Duration lease, Task task) throws SQLException {
+        ClaimRequest request = request(name, worker, lease, minInterval, ifHeld.standsBy());
+        if (ifHeld.standsBy()) {
+            Origin origin = ifHeld.origin()
+                    .orElseGet(() -> new Origin.Repeatable(resumption -> resumption.runOnNewThread(
+                            () -> from(new Origin.Resumed(resumption)).runIfFree(name, worker, lease, task))));
+            return keeper.standbys().acquire(request, lease, ifHeld.limit(), origin);
+        }
+        Optional<Lease> claim = keeper.names().acquire(request, lease).claim();
+        return claim.isPresent() || ifHeld.limit().isZero()
+                ? claim
+                : keeper.waits().await(request, lease, ifHeld.limit());
+    }
+
     private void run(Lease claim, Task task) throws Exception {
         FencingToken token = claim.token();
+        String job = declaredJob.orElse(token.jobId().toString());
+        arbiter.listener().started(job);
         long start = System.nanoTime();
         JobRun.Outcome outcome = JobRun.Outcome.FAILED;
         try {
@@ -226,18 +269,17 @@ public final class NamedLeases {
             }
             throw failure;
         } finally {
-            String job = declaredJob.orElse(token.jobId().toString());
-            arbiter.listener().ran(new JobRun(job, outcome, Duration.ofNanos(System.nanoTime() - start)));
+            arbiter.listener().ran(new JobRun(job, outcome, Duration.ofNanos(Math.max(1, System.nanoTime() - start))));
         }
     }
 
     private static ClaimRequest request(
-            String name, String worker, Duration lease, Duration interval, boolean unlessDone) {
+            String name, String worker, Duration lease, Duration interval, boolean standsBy) {
         return ClaimRequest.ofJob(
                 JobId.of(name),
                 worker,
                 ClaimRequest.micros(lease),
-                Optional.of(new ClaimRequest.NameTerms(interval, unlessDone)));
+                Optional.of(new ClaimRequest.NameTerms(interval, standsBy, OptionalLong.empty())));
     }
 
     private static Duration notNegative(String what, Duration duration) {

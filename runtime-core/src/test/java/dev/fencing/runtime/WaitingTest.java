@@ -2,7 +2,9 @@ package dev.fencing.runtime;
 
 import static dev.fencing.runtime.JobService.MINUTE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,6 +45,56 @@ class WaitingTest {
         }
         assertThat(ranOn).containsExactly("fencing-standby");
         assertThat(service.number("SELECT lease_epoch FROM fencing_lease")).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theRowSpacesAndBoundsTheAttemptsAndKeepsTheStart(TestDatabase database) throws Exception {
+        JobService service = JobService.withShippedTables(database);
+        try (Instance instance = new Instance(service, 3)) {
+            NamedLeases leases = instance.leases.withMinInterval(MINUTE).withStandby(MINUTE);
+            assertThat(leases.tryAcquire("bonus", "dead", MINUTE)).isPresent();
+            assertThat(leases.runIfFree("bonus", "w", MINUTE, execution -> {
+                        task.run(execution);
+                        execution.release();
+                    }))
+                    .isFalse();
+            String longAgo = "'2021-01-01 00:00:00'";
+            service.execute("UPDATE fencing_lease SET worker = 'dead (attempt 3)', run_at = " + longAgo
+                    + ", lease_expires_at = " + longAgo);
+            String ended = "SELECT COUNT(*) FROM fencing_lease WHERE status = 'pending' AND run_at = " + longAgo
+                    + " AND lease_expires_at > run_at AND worker = 'w (attempt %d)'";
+            for (int attempt = 4; attempt <= 5; attempt++) {
+                String query = ended.formatted(attempt);
+                Instance.await(() -> service.number(query) == 1);
+                Thread.sleep(900);
+                assertThat(ranOn).as("before the pause has ended").hasSize(attempt - 3);
+                service.execute("UPDATE fencing_lease SET lease_expires_at = " + longAgo);
+            }
+            Thread.sleep(900);
+        }
+        assertThat(ranOn).hasSize(2);
+    }
+
+    @Test
+    void oneOfTheCallsThatCouldNotReachTheDatabaseRunsWhenItIsBack() throws Exception {
+        JobService service = JobService.withShippedTables(TestDatabase.POSTGRESQL);
+        try (Instance first = new Instance(service, 3);
+                Instance second = new Instance(service, 3)) {
+            assertThat(first.leases.runIfFree("bonus", "w", MINUTE, execution -> {}))
+                    .isTrue();
+            service.execute("ALTER TABLE fencing_lease RENAME TO away");
+            for (Instance instance : List.of(first, second)) {
+                NamedLeases leases = instance.leases.withMinInterval(MINUTE).withStandby(MINUTE);
+                assertThatThrownBy(() -> leases.runIfFree("bonus", "w", MINUTE, task))
+                        .isInstanceOf(SQLException.class);
+                assertThat(instance.runs).contains(new JobRun("bonus", JobRun.Outcome.FAILED, Duration.ZERO));
+            }
+            service.execute("ALTER TABLE away RENAME TO fencing_lease");
+            Instance.await(() -> !ranOn.isEmpty());
+            Thread.sleep(2500);
+        }
+        assertThat(ranOn).hasSize(1);
     }
 
     @Test

@@ -118,9 +118,18 @@ public final class FencingMetrics implements FencingListener, MeterBinder {
     }
 
     @Override
+    public void started(String job) {
+        declaredOrOther(job).started();
+    }
+
+    @Override
     public void ran(JobRun run) {
-        JobMeters declared = jobs.get(run.job());
-        (declared != null ? declared : meters("other")).record(run);
+        declaredOrOther(run.job()).record(run);
+    }
+
+    private JobMeters declaredOrOther(String job) {
+        JobMeters declared = jobs.get(job);
+        return declared != null ? declared : meters("other");
     }
 
     private synchronized JobMeters meters(String job) {

@@ -2,6 +2,7 @@ package dev.fencing.runtime.micrometer;
 
 import dev.fencing.runtime.JobRun;
 import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.Timer;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 
 /** The meters of one job in this instance. Thread-safe. */
@@ -18,6 +20,7 @@ final class JobMeters {
 
     private final String job;
     private final LongAdder skips = new LongAdder();
+    private final AtomicInteger running = new AtomicInteger();
     private final List<Durations> timers = new CopyOnWriteArrayList<>();
 
     /** It starts at the job's declaration, so that an alert also fires for a job that never succeeds. */
@@ -42,6 +45,10 @@ final class JobMeters {
                 .description("Calls that did not run a job, because its name was taken")
                 .tag("job.name", job)
                 .register(registry);
+        Gauge.builder("fencing.job.running", running, AtomicInteger::doubleValue)
+                .description("Runs of a job that are going on in this instance")
+                .tag("job.name", job)
+                .register(registry);
         TimeGauge.builder(
                         "fencing.job.since.success",
                         this,
@@ -52,7 +59,14 @@ final class JobMeters {
                 .register(registry);
     }
 
+    void started() {
+        running.incrementAndGet();
+    }
+
     void record(JobRun run) {
+        if (!run.duration().isZero()) {
+            running.updateAndGet(count -> Math.max(0, count - 1));
+        }
         if (run.outcome() == JobRun.Outcome.SKIPPED) {
             skips.increment();
         } else if (run.outcome() == JobRun.Outcome.SUCCEEDED) {

@@ -18,6 +18,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -28,6 +29,9 @@ public record Acknowledger(
         DataSource dataSource, Dialect dialect, JobSchema jobs, JobStatements statements, FencingListener listener) {
 
     private static final String SERIALIZATION_FAILURE = "40001";
+
+    private static final Map<String, String> RECORDING_END =
+            Map.of(JobStatements.FAIL, JobStatements.FAIL_NOW, JobStatements.RELEASE, JobStatements.RELEASE_NOW);
 
     public Acknowledgement send(String statement, FencingToken token, Object... values) throws SQLException {
         AtomicBoolean isSent = new AtomicBoolean();
@@ -183,10 +187,14 @@ public record Acknowledger(
         if (statement.equals(JobStatements.COMPLETE)) {
             Completion completion = completion(token);
             return statements.acknowledge(
-                    connection, completion.statement(), token, completion.values().toArray());
+                    connection,
+                    completion.statement(),
+                    token,
+                    completion.values().toArray());
         }
         ClaimState.of(token).isCompletion(false);
-        return statements.acknowledge(connection, statement, token, values);
+        String sql = ClaimState.of(token).recordsEnd() ? RECORDING_END.getOrDefault(statement, statement) : statement;
+        return statements.acknowledge(connection, sql, token, values);
     }
 
     private List<Acknowledgement> completeAll(Connection connection, List<FencingToken> tokens) throws SQLException {

@@ -6,6 +6,7 @@ import dev.fencing.runtime.internal.jdbc.Deadline;
 import dev.fencing.runtime.internal.jdbc.RestrictedConnection;
 import dev.fencing.runtime.internal.jdbc.Route;
 import dev.fencing.runtime.internal.jdbc.TableHome;
+import dev.fencing.runtime.internal.store.ClaimRequest;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -55,6 +56,7 @@ public final class ClaimState {
     private volatile Deadline expiry = Deadline.after(Duration.ZERO);
     private volatile boolean isNamedLease;
     private volatile boolean isCompletion;
+    private volatile boolean recordsEnd;
     private volatile Duration minInterval = Duration.ZERO;
     private volatile Optional<Route> route = Optional.empty();
     private volatile Optional<TableHome> home = Optional.empty();
@@ -106,8 +108,14 @@ public final class ClaimState {
         return minInterval;
     }
 
-    public void markAsNamedLease(Duration interval) {
-        minInterval = interval;
+    /** Whether a release or failure leaves its time in the row. */
+    boolean recordsEnd() {
+        return recordsEnd;
+    }
+
+    public void markAsNamedLease(ClaimRequest.NameTerms terms) {
+        minInterval = terms.minInterval();
+        recordsEnd = terms.recordsEnd();
         isNamedLease = true;
     }
 

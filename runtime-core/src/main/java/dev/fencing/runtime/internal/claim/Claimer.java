@@ -166,7 +166,7 @@ public record Claimer(
             ClaimState state = ClaimState.of(claim.token());
             state.leased(lease, deadline);
             state.claimedAt(route.get(0), home.get(0));
-            request.name().ifPresent(terms -> state.markAsNamedLease(terms.minInterval()));
+            request.name().ifPresent(state::markAsNamedLease);
             listener.claimed(claim.token());
         }
         return claims;

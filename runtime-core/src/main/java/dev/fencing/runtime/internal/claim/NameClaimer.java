@@ -6,11 +6,16 @@ import dev.fencing.runtime.internal.jdbc.JobSchema;
 import dev.fencing.runtime.internal.jdbc.OwnWork;
 import dev.fencing.runtime.internal.jdbc.Route;
 import dev.fencing.runtime.internal.store.ClaimRequest;
+import dev.fencing.runtime.internal.store.LastRun;
 import dev.fencing.runtime.internal.store.NameRows;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,6 +26,7 @@ public final class NameClaimer {
     /** A claim, or the reason why there is none. */
     public record Attempt(Optional<Lease> claim, NameRows.State state) {}
 
+    private static final Logger LOGGER = System.getLogger("dev.fencing.runtime.NamedLeases");
     private static final String VALUE_TOO_LONG = "22001";
     private static final int MAX_KNOWN = 4096;
 
@@ -73,8 +79,14 @@ public final class NameClaimer {
         }
     }
 
-    public NameRows.State state(JobId name) throws SQLException {
-        return OwnWork.inOwnStatement(claimer.dataSource(), connection -> rows.state(connection, name));
+    public LastRun lastRun(JobId name) throws SQLException {
+        return Objects.requireNonNull(
+                OwnWork.inOwnStatement(claimer.dataSource(), connection -> rows.lastRuns(connection, List.of(name)))
+                        .get(name));
+    }
+
+    public NameRows rows() {
+        return rows;
     }
 
     /** Returns the database that this thread reaches. */
@@ -84,9 +96,8 @@ public final class NameClaimer {
 
     private Attempt readThenClaim(ClaimRequest request, Duration lease) throws SQLException {
         JobId name = request.job().orElseThrow();
-        NameRows.State state = state(name);
-        boolean unlessDone = request.name().orElseThrow().unlessDone();
-        if (unlessDone && (state == NameRows.State.SUCCEEDED || state == NameRows.State.ABSENT)) {
+        NameRows.State state = OwnWork.inOwnStatement(claimer.dataSource(), connection -> rows.state(connection, name));
+        if (request.isResuming() && (state == NameRows.State.SUCCEEDED || state == NameRows.State.ABSENT)) {
             return new Attempt(Optional.empty(), state);
         }
         return switch (state) {
@@ -100,13 +111,19 @@ public final class NameClaimer {
     /** The row of a free name can still be locked, by a purge or by a late write of its last run. */
     private Optional<Lease> claimFree(ClaimRequest request, Duration lease) throws SQLException {
         Optional<Lease> claim = claimer.claimOne(request, lease);
-        return claim.isEmpty() && !request.name().orElseThrow().unlessDone() ? create(request, lease) : claim;
+        return claim.isEmpty() && !request.isResuming() ? create(request, lease) : claim;
     }
 
     private Optional<Lease> takeOver(ClaimRequest request, Duration lease) throws SQLException {
-        return claimer.takeover().makeClaimable(request.job().orElseThrow())
+        Optional<Lease> claim = claimer.takeover().makeClaimable(request.job().orElseThrow())
                 ? claimer.claimAtOnce(request.takingOver(), lease)
                 : Optional.empty();
+        if (claim.isPresent() && !request.isResuming()) {
+            LOGGER.log(
+                    Level.INFO,
+                    "Running " + claim.get().token() + ". The run before it did not end, and its lease has expired.");
+        }
+        return claim;
     }
 
     private Optional<Lease> create(ClaimRequest request, Duration lease) throws SQLException {

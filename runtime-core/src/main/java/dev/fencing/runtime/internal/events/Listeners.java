@@ -78,6 +78,11 @@ public final class Listeners {
         }
 
         @Override
+        public void started(String job) {
+            dispatch(listener -> listener.started(job));
+        }
+
+        @Override
         public void ran(JobRun run) {
             dispatch(listener -> listener.ran(run));
         }

@@ -16,6 +16,8 @@ import dev.fencing.runtime.internal.store.ClaimMark;
 import dev.fencing.runtime.internal.store.ClaimRequest;
 import dev.fencing.runtime.internal.store.JobStatements;
 import dev.fencing.runtime.internal.store.SideRenewals;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
@@ -47,6 +49,8 @@ public final class Renewal {
         ROW_LOCKED,
         FAILED
     }
+
+    private static final Logger LOGGER = System.getLogger("dev.fencing.runtime.LeaseKeeper");
 
     private final ClaimMark mark;
     private final JobStatements statements;
@@ -131,6 +135,12 @@ public final class Renewal {
 
     public void cancelAsOverdue(Duration maxRunTime) {
         if (isNeeded()) {
+            // A job that hangs throws no exception, so this may be the only trace of it.
+            LOGGER.log(
+                    Level.WARNING,
+                    "Cancelling " + token + ", because it has run for longer than its maximum run time of "
+                            + maxRunTime.toMillis() + " ms. Its lease is no longer renewed. If it ignores the"
+                            + " interrupt, it keeps its thread: take a thread dump, and restart this instance.");
             cancellation.cancel(InternalAccess.leaseLapsed(
                     token, "it has run for longer than its maximum run time of " + maxRunTime.toMillis() + " ms"));
         }

@@ -70,6 +70,22 @@ public final class Renewals {
         isLeaseTable = true;
     }
 
+    /** Runs a task on a worker thread as often as the watch looks, until {@link #stop}. Its runs may overlap. */
+    public void withEachLook(Runnable task) {
+        long interval = ExpiryWatch.INTERVAL.toMillis();
+        var unused =
+                timer.scheduleWithFixedDelay(() -> workers.execute(task), interval, interval, TimeUnit.MILLISECONDS);
+    }
+
+    /** The connections to the database that the keeper's own threads reach. */
+    public RenewalConnections defaultConnections() {
+        return defaultConnections;
+    }
+
+    public Routes routes() {
+        return routes;
+    }
+
     /** Starts to renew a claim whose handler runs on this thread. Prepare its connections next. */
     public Running begin(Lease claim) {
         Cancellation cancellation = new Cancellation(acknowledger.listener(), Thread.currentThread());

@@ -49,12 +49,18 @@ public final class Routes {
                 .orElse(shared);
     }
 
+    /** Whether a job has run in a database that the keeper's own threads do not reach. */
+    public boolean hasTenants() {
+        return !tenants.isEmpty();
+    }
+
     public void releaseIfIdle() {
         shared.releaseIfIdle();
         tenants.values().forEach(TenantConnection::releaseIfIdle);
     }
 
-    private boolean isDefaultRoute(Route route) {
+    /** Whether the keeper's own threads reach this database. */
+    public boolean isDefaultRoute(Route route) {
         try {
             return defaultRoute.leadsTo(route);
         } catch (ExecutionException earlier) {

@@ -5,6 +5,7 @@ import dev.fencing.runtime.JobId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The parameters of a claim.
@@ -33,9 +34,10 @@ public record ClaimRequest(
      * The terms on which a name is acquired.
      *
      * @param minInterval how long after this claim a success keeps the name taken
-     * @param unlessDone whether to leave the name alone if its last run has succeeded, however long ago
+     * @param recordsEnd whether a run that does not succeed leaves the time of its end in the row
+     * @param resumes the epoch of the unfinished run that this claim continues; no other row is claimed then
      */
-    public record NameTerms(Duration minInterval, boolean unlessDone) {}
+    public record NameTerms(Duration minInterval, boolean recordsEnd, OptionalLong resumes) {}
 
     public static ClaimRequest ofJob(JobId job, String worker, long leaseMicros, Optional<NameTerms> name) {
         return new ClaimRequest(
@@ -78,6 +80,23 @@ public record ClaimRequest(
         return new ClaimRequest(job, limit, worker, leaseMicros, scanStart, done, filter, true, name);
     }
 
+    /** Returns a copy of this request for a name, on other terms. */
+    public ClaimRequest on(NameTerms terms, String newWorker) {
+        return ofJob(job.orElseThrow(), newWorker, leaseMicros, Optional.of(terms));
+    }
+
+    /** Returns a copy that claims the name only to continue this run, as the given attempt. */
+    public ClaimRequest resuming(LastRun run, int attempt) {
+        NameTerms terms = name.orElseThrow();
+        return on(
+                new NameTerms(terms.minInterval(), terms.recordsEnd(), OptionalLong.of(run.epoch())),
+                LastRun.worker(worker, attempt));
+    }
+
+    public boolean isResuming() {
+        return name.filter(terms -> terms.resumes().isPresent()).isPresent();
+    }
+
     public boolean isNamedLease() {
         return name.isPresent();
     }
@@ -88,19 +107,32 @@ public record ClaimRequest(
     }
 
     /**
-     * Fills in a statement that claims by id: {@code {unclaimed}} tests the status, and {@code {start}} continues the
-     * assignments. A name, unlike a job, can be claimed again after it has ended.
+     * Fills in a statement that claims by id: {@code {unclaimed}} tests the status, {@code {if resumed}} continues the
+     * condition, and {@code {start}} the assignments. A name, unlike a job, can be claimed again after it has ended.
      */
     public String applyTo(String statement) {
-        String unclaimed = name.map(
-                        terms -> terms.unlessDone() ? "IN ({pending}, {failed})" : "IN ({pending}, {done}, {failed})")
-                .orElse("= {pending}");
-        // A takeover record is kept for as long as possible, because the old holder may stay paused for several runs.
-        String start =
-                hasInterval() ? "{now}" : "CASE WHEN " + ExpiredClaims.HAS_RECORD + " THEN {run_at} ELSE {now} END";
+        String unclaimed = isResuming() ? "IN ({pending}, {failed})" : "IN ({pending}, {done}, {failed})";
         return statement
-                .replace("{unclaimed}", unclaimed)
-                .replace("{start}", isNamedLease() ? ", {run_at} = " + start : "");
+                .replace("{unclaimed}", isNamedLease() ? unclaimed : "= {pending}")
+                .replace(
+                        " {if resumed}",
+                        isResuming()
+                                ? " AND {epoch} = "
+                                        + name.orElseThrow().resumes().getAsLong()
+                                : "")
+                .replace("{start}", isNamedLease() ? ", {run_at} = " + start() : "");
+    }
+
+    /**
+     * A resumed run keeps its start, so that its minimum interval does not reach into the next period. A takeover
+     * record is kept for as long as possible, because the old holder may stay paused for several runs.
+     */
+    private String start() {
+        return "CASE WHEN %s THEN %s ELSE %s END"
+                .formatted(
+                        ExpiredClaims.HAS_RECORD,
+                        hasInterval() ? "{now}" : "{run_at}",
+                        isResuming() ? "{run_at}" : "{now}");
     }
 
     public static long micros(Duration lease) {

@@ -41,6 +41,8 @@ public record ExpiredClaims(Dialect dialect, JobSchema jobs) {
     /** Whether the due time is the record of a takeover, all of which lie before this date. */
     static final String HAS_RECORD = "{run_at} < TIMESTAMP '2020-01-01 00:00:00'";
 
+    static final Instant RECORD_END = Instant.parse("2020-01-01T00:00:00Z");
+
     private static final Instant RECORD_START = Instant.parse("2000-01-01T00:00:00Z");
     private static final long RECORD_SECONDS = 600_000_000;
 

@@ -42,6 +42,12 @@ public final class JobStatements {
             "UPDATE {jobs} SET {status} = {pending}, {run_at} = {later}, {lease} = NULL" + HELD;
     public static final String RELEASE = "UPDATE {jobs} SET {status} = {pending}, {lease} = NULL" + HELD;
 
+    /** As {@link #FAIL}, and keeps the time of the end, from which the pause before the next attempt counts. */
+    public static final String FAIL_NOW = "UPDATE {jobs} SET {status} = {failed}, {lease} = {now}" + HELD;
+
+    /** As {@link #RELEASE}, and keeps the time of the end. */
+    public static final String RELEASE_NOW = "UPDATE {jobs} SET {status} = {pending}, {lease} = {now}" + HELD;
+
     /** Changes the row as little as possible; see {@link Dialect#clusterStep}. */
     private static final String TOUCH = "UPDATE {jobs} SET {run_at} = {after}({run_at}) WHERE {id} = ? AND {epoch} = ?";
 

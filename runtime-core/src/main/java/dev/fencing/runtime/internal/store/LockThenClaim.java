@@ -19,7 +19,7 @@ final class LockThenClaim {
     private static final String LOCK_ONE = """
             SELECT {id}, {epoch}, CASE WHEN {status} = {claimed} THEN {epoch} END
               FROM {jobs}
-             WHERE {id} = ?
+             WHERE {id} = ? {if resumed}
                AND ({status} {unclaimed} AND {run_at} <= {now} OR {status} = {claimed} AND {lease} < {now})
                FOR UPDATE SKIP LOCKED
             """;

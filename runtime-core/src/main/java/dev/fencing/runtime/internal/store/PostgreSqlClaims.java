@@ -27,7 +27,7 @@ record PostgreSqlClaims(Dialect dialect) implements Claims {
             WITH free AS MATERIALIZED (
                 SELECT {id} AS job, CASE WHEN {status} = {claimed} THEN {epoch} END AS replaced
                   FROM {jobs}
-                 WHERE {id} = ?
+                 WHERE {id} = ? {if resumed}
                    AND (CONCAT({status}, '') {unclaimed} AND {run_at} <= clock_timestamp()
                         OR CONCAT({status}, '') = {claimed} AND {lease} < clock_timestamp() AND {may take over})
                    FOR NO KEY UPDATE SKIP LOCKED

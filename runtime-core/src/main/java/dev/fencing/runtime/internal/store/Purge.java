@@ -37,7 +37,7 @@ public record Purge(DataSource dataSource, Dialect dialect, JobSchema jobs) {
     /** How long to leave the statements that began before there was a floor to lock. */
     private static final Duration FIRST_FLOOR_DELAY = Duration.ofSeconds(1);
 
-    /** Its parameter is the negative age. The only unclaimed rows with a lease are {@link SideRenewals}. */
+    /** Its parameter is the negative age. The only unclaimed rows with a valid lease are {@link SideRenewals}. */
     private static final String UNUSED = """
             CONCAT({status}, '') <> {claimed} AND {run_at} <= {later} AND ({lease} IS NULL OR {lease} < {now})""";
 
