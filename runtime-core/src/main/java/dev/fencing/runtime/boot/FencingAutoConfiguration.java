@@ -76,9 +76,12 @@ public final class FencingAutoConfiguration {
             Environment environment)
             throws SQLException {
         boolean isTest = FencingInitializer.allowsFixtures(environment);
-        JobTable table = leaseTable(pool(dataSource), properties, environment, isTest);
-        check(pool(dataSource), table, properties, isTest);
-        Arbiter arbiter = Arbiter.of(pool(dataSource), table).withSessionTermination(properties.sessionTermination());
+        Optional<StartupPool> forTenants = StartupPool.ifNeeded(pool(dataSource));
+        DataSource pool = forTenants.isPresent() ? forTenants.get() : pool(dataSource);
+        JobTable table = leaseTable(pool, properties, environment, isTest);
+        check(pool, table, properties, isTest);
+        Arbiter arbiter = Arbiter.of(pool, table).withSessionTermination(properties.sessionTermination());
+        forTenants.ifPresent(StartupPool::started);
         for (FencingListener listener : listeners.orderedStream().toList()) {
             arbiter = arbiter.withListener(listener);
         }

@@ -15,6 +15,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.HeuristicCompletionException;
@@ -54,8 +55,16 @@ public final class FencedTransactions {
     public static FencedTransactions of(PlatformTransactionManager manager, DataSource dataSource) {
         SpringTransaction transaction =
                 new SpringTransaction(manager, dataSource, Isolation.DEFAULT, TransactionDefinition.TIMEOUT_DEFAULT);
-        boolean isWrapped =
-                Boolean.TRUE.equals(new TransactionTemplate(manager).execute(status -> transaction.isWrapped()));
+        boolean isWrapped;
+        try {
+            isWrapped =
+                    Boolean.TRUE.equals(new TransactionTemplate(manager).execute(status -> transaction.isWrapped()));
+        } catch (RuntimeException e) {
+            if (!isWrappedRouter(dataSource)) {
+                throw e;
+            }
+            isWrapped = true;
+        }
         FencedTransactions transactions = new FencedTransactions(transaction, isWrapped, null);
         if (!isWrapped && manager instanceof ConfigurableTransactionManager configurable) {
             configurable.addListener(transactions.nonJobScope);
@@ -203,6 +212,17 @@ public final class FencedTransactions {
                 && TransactionSynchronizationManager.isActualTransactionActive()
                 && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
                 && TransactionSynchronizationManager.hasResource(transaction.dataSource());
+    }
+
+    /** A pool that routes by tenant and has no default gives the starting thread no connection to test. */
+    private static boolean isWrappedRouter(DataSource pool) {
+        try {
+            return pool.isWrapperFor(AbstractRoutingDataSource.class)
+                    && pool.unwrap(AbstractRoutingDataSource.class).getResolvedDefaultDataSource() == null
+                    && pool.isWrapperFor(FencingDataSource.class);
+        } catch (SQLException | RuntimeException e) {
+            return false;
+        }
     }
 
     static void requireNoTransaction() {
