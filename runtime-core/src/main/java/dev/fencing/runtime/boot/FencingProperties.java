@@ -3,6 +3,8 @@ package dev.fencing.runtime.boot;
 import dev.fencing.runtime.FencedRows;
 import dev.fencing.runtime.JobTable;
 import dev.fencing.runtime.StartupFinding;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
@@ -55,7 +57,25 @@ record FencingProperties(
     }
 
     String workerName() {
-        return worker != null ? worker : "pid-" + ProcessHandle.current().pid();
+        // Containers all have the same process id. The host name of a pod has at most 63 characters.
+        return worker != null
+                ? worker
+                : "pid-%s@%.63s".formatted(ProcessHandle.current().pid(), host());
+    }
+
+    /** Prefers the environment, because the other way asks the name service, which can take seconds. */
+    private static String host() {
+        for (String variable : List.of("HOSTNAME", "COMPUTERNAME")) {
+            String name = System.getenv(variable);
+            if (name != null && !name.isBlank()) {
+                return name;
+            }
+        }
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException e) {
+            return "unknown";
+        }
     }
 
     List<FencedRows> rows() {
