@@ -25,13 +25,15 @@ public @interface FencedJob {
 
     /**
      * The name of the lease. Runs with the same name exclude each other. It may contain {@code ${property}}
-     * placeholders, and expressions over the method's arguments, as in {@code invoice-#{#order.id}}.
+     * placeholders, and expressions over the method's arguments, as in {@code invoice-#{#order.id}}, or over beans, as
+     * in <code>tidy-#{&#64;tenants.current()}</code>. Calls that do different work need different names.
      */
     String value();
 
     /**
      * How long after the start of a successful run the name stays taken, by the database's clock. By default, it is
-     * free when the run ends. A run that fails can be repeated at once.
+     * free when the run ends. A run that fails can be repeated at once. A run that {@link IfTaken#STAND_BY} resumes
+     * keeps the start of its first attempt.
      */
     String minInterval() default "";
 
@@ -46,7 +48,8 @@ public @interface FencedJob {
 
     /**
      * How long a call waits or stands by for a name that is taken. The default is twice the lease plus five seconds for
-     * a call that waits, and one day for {@link IfTaken#STAND_BY}. With {@code 0}, it does neither.
+     * a call that waits, and one day for {@link IfTaken#STAND_BY}. With {@code 0}, it does neither. It is also how long
+     * after its start an unfinished run is resumed.
      */
     String maxWait() default "";
 
@@ -94,9 +97,11 @@ public @interface FencedJob {
         WAIT,
 
         /**
-         * Returns at once, as {@link #SKIP} does, and watches the run that holds the name from another thread. If that
-         * run succeeds, nothing happens. If it dies, pauses past its lease or fails, one instance runs the method on
-         * that thread. This suits scheduled jobs that must not wait for their next firing.
+         * Returns at once, as {@link #SKIP} does, and sees to it that the run is finished. If that run dies, pauses
+         * past its lease or throws, one instance calls the method again, through its scheduler and the bean's proxy.
+         * That may be any instance that has the method on a {@code @Scheduled} timer, or whose own call was skipped. A
+         * run gets five attempts, with growing pauses. A call from the application's main thread waits for the run
+         * instead, because the process may exit afterwards. This suits jobs that must not wait for their next firing.
          */
         STAND_BY
     }

@@ -81,6 +81,7 @@ final class AheadOfTimeHints implements BeanFactoryInitializationAotProcessor {
                         loader,
                         "org.springframework.orm.jpa.AbstractEntityManagerFactoryBean",
                         MemberCategory.DECLARED_FIELDS);
+        hints.reflection().registerTypeIfPresent(loader, ScheduledTasks.WRAPPER, MemberCategory.DECLARED_FIELDS);
         for (Class<?> type : JDBC_TYPES) {
             hints.proxies().registerJdkProxy(type);
             hints.reflection().registerType(type, MemberCategory.INVOKE_PUBLIC_METHODS);

@@ -3,11 +3,13 @@ package dev.fencing.runtime.spring;
 import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.aop.framework.AopProxyUtils;
@@ -38,6 +40,10 @@ public final class FencedJobPostProcessor
     private final ConfigurableListableBeanFactory beans;
     private final SingletonSupplier<FencedJobs> jobs;
     private final EarlyProxies earlyProxies;
+    private final JobRecovery recovery;
+
+    /** The methods whose warnings have been logged, since a class may have many beans. */
+    private final Set<Method> checked = ConcurrentHashMap.newKeySet();
 
     /** Creates the post-processor. It looks up {@code FencedJobs} later, because it is created before other beans. */
     public FencedJobPostProcessor(ConfigurableApplicationContext context, ObjectProvider<FencedJobs> jobs) {
@@ -45,6 +51,7 @@ public final class FencedJobPostProcessor
         this.beans = context.getBeanFactory();
         this.jobs = SingletonSupplier.of(jobs::getObject);
         this.earlyProxies = new EarlyProxies(beans);
+        this.recovery = new JobRecovery(context);
     }
 
     /** Returns whether the class declares or inherits a {@code @FencedJob} method. */
@@ -83,15 +90,15 @@ public final class FencedJobPostProcessor
      */
     @Override
     public void afterSingletonsInstantiated() {
-        boolean hasJobs = false;
+        Set<BeanJob> declared = new LinkedHashSet<>();
         for (String name : beans.getSingletonNames()) {
             Object bean = beans.getSingleton(name);
             if (bean == null || !isJob(bean)) {
                 continue;
             }
             if (JobProxy.hasJobAdvice(bean)) {
-                hasJobs = true;
-                JobProxy.interceptor(bean).ifPresent(JobInterceptor::declareJobs);
+                JobProxy.restoreEntry(bean);
+                declared.addAll(JobProxy.interceptor(bean).orElseThrow().jobs());
             } else {
                 throw new IllegalStateException(
                         "The @FencedJob methods of the bean " + name + " would run unfenced, because"
@@ -99,7 +106,10 @@ public final class FencedJobPostProcessor
                                 + " Define it as an ordinary bean, and let post-processors inject it with @Lazy.");
             }
         }
-        if (hasJobs && !jobs.obtain().transactions().isWrapped()) {
+        // Tell the listeners about the jobs before their first run, so that a job that never runs has metrics too.
+        declared.forEach(BeanJob::runner);
+        recovery.start(List.copyOf(declared), allowsFixtures());
+        if (!declared.isEmpty() && !jobs.obtain().transactions().isWrapped()) {
             new LogAccessor(getClass())
                     .warn("Only the one transaction of each @FencedJob is fenced, and jobs with Transactions.EACH will"
                             + " fail, because the pool is not wrapped. " + FencedTransactions.WRAP_THE_POOL);
@@ -126,14 +136,21 @@ public final class FencedJobPostProcessor
             }
         }
         JobProxy proxy = namingMethodOnFailure(annotated.iterator().next(), () -> JobProxy.of(bean));
-        Map<Method, JobMethod> methods = new HashMap<>();
+        Map<Method, BeanJob> methods = new HashMap<>();
         for (Method method : annotated) {
-            methods.put(
-                    method,
-                    namingMethodOnFailure(
-                            method, () -> JobMethod.of(method, this::resolve, proxy.transaction(method, type))));
+            JobMethod job = namingMethodOnFailure(
+                    method, () -> JobMethod.of(method, this::resolve, proxy.transaction(method, type)));
+            for (String referenced : job.name().beans()) {
+                if (!beans.containsBean(referenced)) {
+                    throw invalid(method, "Its name refers to the bean " + referenced + ", which does not exist.");
+                }
+            }
+            if (checked.add(method)) {
+                NameWarnings.log(job);
+            }
+            methods.put(method, new BeanJob(name, bean, job, jobs::obtain));
         }
-        proxy.add(new JobInterceptor(type, methods, jobs::obtain, this::joinsTestTransaction));
+        proxy.add(new JobInterceptor(type, methods, beans, recovery, this::joinsTestTransaction));
         return proxy.bean();
     }
 
@@ -186,8 +203,11 @@ public final class FencedJobPostProcessor
 
     /** The search for the bean comes last, because it visits every bean of the application. */
     private boolean joinsTestTransaction() {
-        return TestFrameworks.isInTestTransaction()
-                && beans.getBeanNamesForType(FixtureWritesPostProcessor.class, false, false).length > 0;
+        return TestFrameworks.isInTestTransaction() && allowsFixtures();
+    }
+
+    private boolean allowsFixtures() {
+        return beans.getBeanNamesForType(FixtureWritesPostProcessor.class, false, false).length > 0;
     }
 
     private static <T> T namingMethodOnFailure(Method method, Supplier<T> step) {

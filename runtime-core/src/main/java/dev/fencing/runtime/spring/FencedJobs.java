@@ -7,6 +7,9 @@ import dev.fencing.runtime.FencedTransaction;
 import dev.fencing.runtime.FencingDataSource;
 import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.NamedLeases;
+import dev.fencing.runtime.StandbyAccess;
+import dev.fencing.runtime.internal.standby.Origin;
+import dev.fencing.runtime.internal.store.LastRun;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
@@ -96,6 +99,22 @@ public final class FencedJobs {
 
     boolean isRunningHere(String name) {
         return leases.isRunningHere(name);
+    }
+
+    FencedJobs from(Origin origin) {
+        return new FencedJobs(StandbyAccess.from(leases, origin), transactions, worker, lease);
+    }
+
+    void watch(String name, Origin.Schedule schedule) {
+        StandbyAccess.watch(leases, name, lease, schedule);
+    }
+
+    void stopStandingBy() {
+        StandbyAccess.stop(leases);
+    }
+
+    FencedJobs withWorkerNote(String note) {
+        return new FencedJobs(leases, transactions, LastRun.worker(worker, note), lease);
     }
 
     FencedJobs withTimeout(int seconds) {

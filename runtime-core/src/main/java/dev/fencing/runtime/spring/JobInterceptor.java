@@ -1,80 +1,85 @@
 package dev.fencing.runtime.spring;
 
-import dev.fencing.runtime.JobId;
+import dev.fencing.runtime.internal.standby.Origin;
 import java.lang.reflect.Method;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.interceptor.ExposeInvocationInterceptor;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.core.log.LogAccessor;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Runs the {@code @FencedJob} methods of one bean under their leases, and passes other calls through. */
 final class JobInterceptor implements MethodInterceptor {
 
-    private static final LogAccessor LOGGER = new LogAccessor(FencedJobs.class);
-
     private final Class<?> type;
-    private final Map<Method, JobMethod> methods;
-    private final Supplier<FencedJobs> defaults;
-    private final Map<Method, FencedJobs> runners = new ConcurrentHashMap<>();
+    private final Map<Method, BeanJob> methods;
+    private final BeanFactory beans;
+    private final JobRecovery recovery;
     private final BooleanSupplier joinsTestTransaction;
 
     JobInterceptor(
             Class<?> type,
-            Map<Method, JobMethod> methods,
-            Supplier<FencedJobs> defaults,
+            Map<Method, BeanJob> methods,
+            BeanFactory beans,
+            JobRecovery recovery,
             BooleanSupplier joinsTestTransaction) {
         this.type = type;
         this.methods = Map.copyOf(methods);
-        this.defaults = defaults;
+        this.beans = beans;
+        this.recovery = recovery;
         this.joinsTestTransaction = joinsTestTransaction;
     }
 
     @Override
     public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
-        JobMethod job = methods.get(AopUtils.getMostSpecificMethod(invocation.getMethod(), type));
-        if (job == null) {
+        BeanJob declared = methods.get(AopUtils.getMostSpecificMethod(invocation.getMethod(), type));
+        if (declared == null) {
             return invocation.proceed();
         }
-        String name = job.name().evaluate(invocation.getArguments());
-        FencedJobs jobs = runner(job);
-        if (job.throwsAtOnce(jobs, name)) {
+        JobMethod job = declared.method();
+        String name = job.name().evaluate(invocation.getArguments(), beans);
+        FencedJobs jobs = declared.runner();
+        Origin origin = job.standsBy() ? recovery.originOf(declared, name, invocation) : null;
+        if (origin != null) {
+            jobs = jobs.from(origin);
+        } else if (job.throwsAtOnce(jobs, name)) {
             jobs = jobs.withWait(Duration.ZERO);
         }
-        Call call = new Call(invocation);
-        if (run(job, jobs, name, call)) {
-            return call.result;
+        try (OwnRuns.Call own = declared.ownRuns().open(name, invocation)) {
+            Call call = new Call(invocation, own);
+            if (run(job, jobs, name, call)) {
+                own.succeed();
+                return call.result;
+            }
+            boolean skips = switch (job.ifTaken()) {
+                case SKIP -> true;
+                case STAND_BY -> !(origin instanceof Origin.MainThread) || jobs.isDone(name);
+                case THROW -> false;
+                case THROW_UNLESS_DONE, WAIT -> job.minInterval().isPresent() && jobs.isDone(name);
+            };
+            if (!skips) {
+                throw new LeaseTakenException(name);
+            }
+            if (!(origin instanceof Origin.Resumed)) {
+                own.skip();
+            }
         }
-        boolean skips = switch (job.ifTaken()) {
-            case SKIP, STAND_BY -> true;
-            case THROW -> false;
-            case THROW_UNLESS_DONE, WAIT -> job.minInterval().isPresent() && jobs.isDone(name);
-        };
-        if (!skips) {
-            throw new LeaseTakenException(name);
+        if (job.ifTaken() == JobMethod.IfTaken.SKIP) {
+            recovery.warnIfLastCall(declared, name);
         }
-        LOGGER.debug(() -> "Skipped the job " + JobId.of(name).printable() + ", because its name is taken.");
         return job.skippedResult();
     }
 
-    /** Tells the listeners about the jobs before their first run, so that a job that never runs has metrics too. */
-    void declareJobs() {
-        methods.values().forEach(this::runner);
-    }
-
-    private FencedJobs runner(JobMethod job) {
-        FencedJobs base = defaults.get();
-        return runners.computeIfAbsent(job.method(), unused -> job.configure(base));
+    Collection<BeanJob> jobs() {
+        return methods.values();
     }
 
     private boolean run(JobMethod job, FencedJobs jobs, String name, Call call) throws Exception {
@@ -97,20 +102,19 @@ final class JobInterceptor implements MethodInterceptor {
     private static final class Call {
 
         private final MethodInvocation invocation;
-        private final Thread caller = Thread.currentThread();
+        private final OwnRuns.Call own;
         private @Nullable Object result;
         private @Nullable SQLException sqlFailure;
 
-        Call(MethodInvocation invocation) {
+        Call(MethodInvocation invocation, OwnRuns.Call own) {
             this.invocation = invocation;
+            this.own = own;
         }
 
         void run() throws Exception {
+            own.begin();
             try {
-                // On a standby thread, aspects need the invocation to be exposed again.
-                result = Thread.currentThread() == caller
-                        ? invocation.proceed()
-                        : ExposeInvocationInterceptor.INSTANCE.invoke(invocation);
+                result = invocation.proceed();
             } catch (SQLException e) {
                 sqlFailure = e;
                 throw e;

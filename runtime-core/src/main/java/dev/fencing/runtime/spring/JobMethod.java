@@ -60,8 +60,7 @@ record JobMethod(
                     "maxWait has no effect with ifTaken = " + ifTaken + ". Use WAIT or STAND_BY.");
         }
         Class<?> type = method.getReturnType();
-        boolean maySkip = ifTaken == IfTaken.WAIT ? minInterval.isPresent() : ifTaken != IfTaken.THROW;
-        if (maySkip && type != void.class && type != Void.class && skippedResult(type) == null) {
+        if (maySkip(ifTaken, minInterval) && type != void.class && type != Void.class && skippedResult(type) == null) {
             throw new IllegalArgumentException("A skipped run has no " + type.getSimpleName()
                     + " to return. Return void, boolean or Optional, or set ifTaken = THROW.");
         }
@@ -73,6 +72,19 @@ record JobMethod(
                     "The propagation of its @Transactional asks for no transaction, but a job"
                             + " runs in one by default. Set transactions = FencedJob.Transactions.EACH.");
         }
+    }
+
+    boolean maySkip() {
+        return maySkip(ifTaken, minInterval);
+    }
+
+    /** Whether a call is skipped without knowing that the other run succeeds. */
+    boolean returnsAtOnce() {
+        return ifTaken == IfTaken.SKIP || ifTaken == IfTaken.STAND_BY;
+    }
+
+    boolean standsBy() {
+        return ifTaken == IfTaken.STAND_BY && maxWait.filter(Duration::isZero).isEmpty();
     }
 
     /** Whether a transaction of the method's caller is suspended, as Spring would do without the job. */
@@ -141,6 +153,10 @@ record JobMethod(
     @Nullable
     Object skippedResult() {
         return skippedResult(method.getReturnType());
+    }
+
+    private static boolean maySkip(IfTaken ifTaken, Optional<Duration> minInterval) {
+        return ifTaken == IfTaken.WAIT ? minInterval.isPresent() : ifTaken != IfTaken.THROW;
     }
 
     private static @Nullable Object skippedResult(Class<?> type) {

@@ -1,25 +1,29 @@
 package dev.fencing.runtime.spring;
 
 import java.lang.reflect.Method;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.context.expression.BeanFactoryResolver;
 import org.springframework.core.DefaultParameterNameDiscoverer;
-import org.springframework.expression.EvaluationContext;
 import org.springframework.expression.Expression;
 import org.springframework.expression.ParserContext;
 import org.springframework.expression.common.CompositeStringExpression;
 import org.springframework.expression.spel.SpelNode;
+import org.springframework.expression.spel.ast.BeanReference;
 import org.springframework.expression.spel.ast.VariableReference;
 import org.springframework.expression.spel.standard.SpelExpression;
 import org.springframework.expression.spel.standard.SpelExpressionParser;
-import org.springframework.expression.spel.support.SimpleEvaluationContext;
+import org.springframework.expression.spel.support.StandardEvaluationContext;
 
 /**
- * The name of a {@code @FencedJob}: text, and SpEL expressions over the method's arguments, as in <code>invoice-#{#id}
- * </code>.
+ * The name of a {@code @FencedJob}: text, and SpEL expressions over the method's arguments and the application's beans,
+ * as in <code>invoice-#{#id}</code> or <code>tidy-#{&#64;tenants.current()}</code>.
  *
  * @param variables the index of the parameter that each variable refers to
  */
@@ -54,42 +58,80 @@ record JobName(String template, List<Expression> parts, Map<String, Integer> var
         return new JobName(template, parts, Map.copyOf(variables));
     }
 
+    /** Returns the name if it is the same for all calls. */
+    Optional<String> constant() {
+        return parts.stream().anyMatch(SpelExpression.class::isInstance) ? Optional.empty() : Optional.of(template);
+    }
+
+    /** Returns the names of the beans that the expressions refer to. */
+    List<String> beans() {
+        return parts.stream().flatMap(JobName::beans).toList();
+    }
+
+    /** Returns the indexes of the parameters that are parts of the name as they are, as in <code>#{#id}</code>. */
+    List<Integer> wholeParameters() {
+        return parts.stream()
+                .filter(part -> part instanceof SpelExpression spel && spel.getAST() instanceof VariableReference)
+                .flatMap(JobName::variables)
+                .flatMap(variable -> Stream.ofNullable(variables.get(variable)))
+                .toList();
+    }
+
     /** Returns the job's name for one call. An argument that itself contains SpEL syntax is not evaluated. */
-    String evaluate(@Nullable Object[] arguments) {
-        EvaluationContext context = SimpleEvaluationContext.forReadOnlyDataBinding()
-                .withInstanceMethods()
-                .build();
+    String evaluate(@Nullable Object[] arguments, BeanFactory beans) {
+        Optional<String> constant = constant();
+        if (constant.isPresent()) {
+            return constant.get();
+        }
+        StandardEvaluationContext context = new StandardEvaluationContext();
+        context.setBeanResolver(new BeanFactoryResolver(beans));
         variables.forEach((variable, index) -> context.setVariable(variable, arguments[index]));
         StringBuilder name = new StringBuilder();
         for (Expression part : parts) {
-            String text = part.getValue(context, String.class);
+            Object value = part.getValue(context);
             // If null were accepted, unrelated calls would share a job name, and one would be skipped while the other
             // runs.
-            if (text == null) {
+            if (value == null) {
                 throw new IllegalArgumentException(
                         "The job has no name, because #{" + part.getExpressionString() + "} is null.");
             }
-            name.append(text);
+            name.append(NameText.of(value));
         }
         return name.toString();
     }
 
     private static void requireParameters(SpelExpression expression, Map<String, Integer> variables) {
-        List<String> used = new ArrayList<>();
-        collectVariables(expression.getAST(), used);
-        if (used.isEmpty() || !variables.keySet().containsAll(used)) {
-            throw new IllegalArgumentException(
-                    "#{" + expression.getExpressionString() + "} does not refer to the method's"
-                            + " parameters. Write #{#name} and compile with -parameters, or #{#p0} for the first parameter.");
+        List<String> used = variables(expression).toList();
+        if ((used.isEmpty() && beans(expression).findAny().isEmpty())
+                || !variables.keySet().containsAll(used)) {
+            throw new IllegalArgumentException("#{" + expression.getExpressionString() + "} does not refer to the"
+                    + " method's parameters. Write #{#name} and compile with -parameters, or #{#p0} for the first"
+                    + " parameter. To refer to a bean, write #{@name}.");
         }
     }
 
-    private static void collectVariables(SpelNode node, List<String> used) {
-        if (node instanceof VariableReference && !node.toStringAST().equals("#this")) {
-            used.add(node.toStringAST().substring(1));
-        }
-        for (int i = 0; i < node.getChildCount(); i++) {
-            collectVariables(node.getChild(i), used);
-        }
+    private static Stream<String> variables(Expression part) {
+        return references(part, VariableReference.class).filter(variable -> !variable.equals("this"));
+    }
+
+    private static Stream<String> beans(Expression part) {
+        return references(part, BeanReference.class).map(bean -> bean.replace("'", ""));
+    }
+
+    /** Returns the names after the sign, which is # for a variable and &#64; for a bean. */
+    private static Stream<String> references(Expression part, Class<? extends SpelNode> kind) {
+        return part instanceof SpelExpression spel
+                ? nodes(spel.getAST())
+                        .filter(kind::isInstance)
+                        .map(node -> node.toStringAST().substring(1))
+                : Stream.empty();
+    }
+
+    private static Stream<SpelNode> nodes(SpelNode node) {
+        return Stream.concat(
+                Stream.of(node),
+                IntStream.range(0, node.getChildCount())
+                        .mapToObj(node::getChild)
+                        .flatMap(JobName::nodes));
     }
 }

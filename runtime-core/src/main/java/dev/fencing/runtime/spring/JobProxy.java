@@ -90,6 +90,20 @@ record JobProxy(Object bean, Advised advised) {
             }
         }
         advised.addAdvice(position, interceptor);
+        advised.addAdvice(0, CallEntry.INSTANCE);
+    }
+
+    /**
+     * Moves the {@link CallEntry} before advice that a later post-processor has put first, as that of {@code @Async}.
+     */
+    static void restoreEntry(@Nullable Object bean) {
+        if (bean instanceof Advised proxy) {
+            if (proxy.indexOf(CallEntry.INSTANCE) > 0) {
+                proxy.removeAdvice(CallEntry.INSTANCE);
+                proxy.addAdvice(0, CallEntry.INSTANCE);
+            }
+            restoreEntry(AopProxyUtils.getSingletonTarget(proxy));
+        }
     }
 
     /**

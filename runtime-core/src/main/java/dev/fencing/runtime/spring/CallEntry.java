@@ -1,0 +1,72 @@
+package dev.fencing.runtime.spring;
+
+import dev.fencing.runtime.internal.standby.Resumption;
+import java.util.Optional;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.ProxyMethodInvocation;
+
+/**
+ * The outermost advice of a bean with jobs. It notes in the invocation what the job's own advice can no longer see
+ * after the other advice, which may change the arguments or switch threads, as {@code @Async} does.
+ */
+final class CallEntry implements MethodInterceptor {
+
+    static final CallEntry INSTANCE = new CallEntry();
+
+    private static final String KEY = CallEntry.class.getName();
+    private static final ThreadLocal<@Nullable Repetition> REPETITION = new ThreadLocal<>();
+
+    /** A call of this job that Fencing makes itself. Other jobs that it calls are ordinary calls. */
+    private record Repetition(Object job, Resumption resumption) {}
+
+    @SuppressWarnings("ArrayRecordComponent") // It is never compared.
+    private record Note(
+            Object identity,
+            @Nullable Object[] arguments,
+            @Nullable Repetition repetition) {}
+
+    private CallEntry() {}
+
+    @Override
+    public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
+        ((ProxyMethodInvocation) invocation)
+                .setUserAttribute(
+                        KEY, new Note(new Object(), invocation.getArguments().clone(), REPETITION.get()));
+        return invocation.proceed();
+    }
+
+    /** Makes a call in which this job runs only if its work is still unfinished. */
+    static void repeat(Object job, Resumption resumption, Runnable call) {
+        REPETITION.set(new Repetition(job, resumption));
+        try {
+            call.run();
+        } finally {
+            REPETITION.remove();
+            resumption.end();
+        }
+    }
+
+    static Optional<Resumption> resumption(Object job, MethodInvocation invocation) {
+        return note(invocation)
+                .map(Note::repetition)
+                .or(() -> Optional.ofNullable(REPETITION.get()))
+                .filter(repetition -> repetition.job().equals(job))
+                .map(Repetition::resumption);
+    }
+
+    /** Returns the arguments as the caller has passed them. */
+    static @Nullable Object[] arguments(MethodInvocation invocation) {
+        return note(invocation).map(Note::arguments).orElseGet(invocation::getArguments);
+    }
+
+    /** Returns the same object each time that an aspect proceeds with one call of the proxy. */
+    static Object identity(MethodInvocation invocation) {
+        return note(invocation).map(Note::identity).orElseGet(Object::new);
+    }
+
+    private static Optional<Note> note(MethodInvocation invocation) {
+        return Optional.ofNullable((Note) ((ProxyMethodInvocation) invocation).getUserAttribute(KEY));
+    }
+}
