@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Renews a named lease whose row is locked by its holder's own transaction. The new expiry goes into a second row of
@@ -51,7 +52,7 @@ public record SideRenewals(Dialect dialect) {
     }
 
     private void write(Connection connection, ClaimMark claim, Duration lease) throws SQLException {
-        long micros = ClaimRequest.micros(lease);
+        long micros = TimeUnit.MICROSECONDS.convert(lease);
         if (Jdbc.update(connection, sql(claim, EXTEND), micros, id(claim)) == 0) {
             dialect.insertIfAbsent(connection, sql(claim, CREATE), id(claim), claim.epoch(), micros);
         }
