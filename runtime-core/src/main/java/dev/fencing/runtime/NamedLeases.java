@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 
 /**
  * Leases for work that recurs, such as a scheduled method or a leader's duties. A name has one holder at a time and can
@@ -220,6 +221,12 @@ public final class NamedLeases {
     void watch(String name, Duration lease, Origin.Schedule schedule) {
         if (ifHeld.standsBy()) {
             keeper.standbys().watch(JobId.of(name), schedule, lease, ifHeld.limit());
+        }
+    }
+
+    void watch(Predicate<String> family, Duration lease, Origin.Schedule schedule) {
+        if (ifHeld.standsBy()) {
+            keeper.standbys().watch(family, schedule, lease, ifHeld.limit());
         }
     }
 

@@ -13,6 +13,7 @@ import dev.fencing.runtime.internal.store.LastRun;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.springframework.transaction.annotation.Isolation;
 
 /**
@@ -107,6 +108,10 @@ public final class FencedJobs {
 
     void watch(String name, Origin.Schedule schedule) {
         StandbyAccess.watch(leases, name, lease, schedule);
+    }
+
+    void watch(Predicate<String> family, Origin.Schedule schedule) {
+        StandbyAccess.watch(leases, family, lease, schedule);
     }
 
     void stopStandingBy() {

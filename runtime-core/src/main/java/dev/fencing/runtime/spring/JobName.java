@@ -63,6 +63,25 @@ record JobName(String template, List<Expression> parts, Map<String, Integer> var
         return parts.stream().anyMatch(SpelExpression.class::isInstance) ? Optional.empty() : Optional.of(template);
     }
 
+    /** Whether some call could have this name. A name without any fixed text is not recognised. */
+    boolean mayBe(String name) {
+        if (parts.stream().allMatch(SpelExpression.class::isInstance)) {
+            return false;
+        }
+        int position = 0;
+        for (int i = 0; i < parts.size(); i++) {
+            if (!(parts.get(i) instanceof SpelExpression)) {
+                String text = parts.get(i).getExpressionString();
+                int start = i == parts.size() - 1 ? name.length() - text.length() : name.indexOf(text, position);
+                if (start < position || (i == 0 && start > 0) || !name.startsWith(text, start)) {
+                    return false;
+                }
+                position = start + text.length();
+            }
+        }
+        return true;
+    }
+
     /** Returns the names of the beans that the expressions refer to. */
     List<String> beans() {
         return parts.stream().flatMap(JobName::beans).toList();

@@ -75,6 +75,9 @@ final class JobRecovery {
                 }
                 if (event instanceof ContextRefreshedEvent && !isTest) {
                     byName.forEach(JobRecovery.this::watch);
+                    standingBy.stream()
+                            .filter(job -> job.method().name().constant().isEmpty())
+                            .forEach(job -> watchFamily(job, jobs));
                 } else if (event instanceof ContextClosedEvent) {
                     standingBy.get(0).runner().stopStandingBy();
                 }
@@ -127,6 +130,20 @@ final class JobRecovery {
                 .findFirst()
                 .orElseThrow();
         first.runner().watch(name, worker -> callerOf(sharing, worker));
+    }
+
+    /** Leaves out a name that another job could have too, since the row does not show whose run it is. */
+    private void watchFamily(BeanJob job, List<BeanJob> all) {
+        JobName template = job.method().name();
+        List<JobName> others = all.stream()
+                .filter(other -> !other.method().standsBy()
+                        || other.method().name().constant().isPresent())
+                .map(other -> other.method().name())
+                .toList();
+        job.runner()
+                .watch(
+                        name -> template.mayBe(name) && others.stream().noneMatch(other -> other.mayBe(name)),
+                        worker -> callerOf(List.of(job), worker));
     }
 
     /** If the row does not say which of several methods has begun the run, only a single scheduled one is certain. */

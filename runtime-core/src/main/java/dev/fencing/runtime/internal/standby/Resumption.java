@@ -3,6 +3,7 @@ package dev.fencing.runtime.internal.standby;
 import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.internal.claim.Lease;
 import dev.fencing.runtime.internal.claim.NameClaimer;
+import dev.fencing.runtime.internal.jdbc.Deadline;
 import dev.fencing.runtime.internal.store.ClaimRequest;
 import dev.fencing.runtime.internal.store.LastRun;
 import java.lang.System.Logger;
@@ -11,6 +12,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -29,6 +31,9 @@ public final class Resumption {
     private final Map<JobId, OwnClaim> claims = new ConcurrentHashMap<>();
     private volatile boolean hasReachedName;
     private volatile boolean hasEnded;
+
+    /** When the original call was made. It is known once this one has claimed the name. */
+    private volatile Optional<MissedCall> start = Optional.empty();
 
     Resumption(JobId name, Optional<MissedCall> missed) {
         this.name = name;
@@ -88,8 +93,17 @@ public final class Resumption {
                     Level.INFO,
                     "Running " + next.token() + " as attempt " + attempt + " of " + Attempts.MAX + ", because "
                             + run.printableWorker() + " did not finish it."));
+        } else if (!wanted.equals(name)
+                && start.isPresent()
+                && (!run.isUnfinished() || run.age().compareTo(maxAge) > 0)) {
+            // An aspect goes on to the next tenant, which the interrupted call has not reached.
+            claim = claim(names, start.get().backdate(request), lease, 1);
         }
         if (wanted.equals(name)) {
+            if (claim.isPresent() && !hasReachedName) {
+                start = Optional.of(
+                        missed.orElse(new MissedCall(Deadline.after(run.age().negated()), OptionalLong.empty())));
+            }
             hasReachedName = true;
         }
         return claim;

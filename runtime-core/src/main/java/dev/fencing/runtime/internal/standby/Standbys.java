@@ -9,6 +9,7 @@ import dev.fencing.runtime.internal.jdbc.Deadline;
 import dev.fencing.runtime.internal.jdbc.Route;
 import dev.fencing.runtime.internal.renewal.Renewals;
 import dev.fencing.runtime.internal.store.ClaimRequest;
+import dev.fencing.runtime.internal.store.ExpiredClaims;
 import dev.fencing.runtime.internal.store.LastRun;
 import dev.fencing.runtime.internal.store.NameRows;
 import java.lang.System.Logger;
@@ -17,11 +18,14 @@ import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 
 /**
  * Sees to it that a run which has begun is finished, or that somebody is told. One query reads the rows of all names
@@ -34,6 +38,9 @@ public final class Standbys {
 
     /** Standing by is meant for scheduled jobs, of which an application has few. Each call keeps its arguments. */
     private static final int MAX_NAMES = 1000;
+
+    /** How many expired names of one job a search takes. The latest come first. */
+    private static final int MAX_FOUND = 100;
 
     /** The time between two looks while every job's last run has succeeded. */
     private static final Duration IDLE_INTERVAL = Duration.ofSeconds(2);
@@ -51,6 +58,11 @@ public final class Standbys {
     /** Guarded by this object's monitor. */
     private final Map<JobId, WatchedName> watched = new HashMap<>();
 
+    private final Map<Predicate<String>, WatchedName.Job> families = new ConcurrentHashMap<>();
+
+    /** Belongs to the thread that looks. */
+    private Deadline nextSearch = Deadline.after(Duration.ZERO);
+
     public Standbys(NameClaimer names, Waits waits, Renewals renewals) {
         this.names = names;
         this.waits = waits;
@@ -62,6 +74,11 @@ public final class Standbys {
     public synchronized void watch(JobId name, Origin.Schedule schedule, Duration lease, Duration maxAge) {
         watched.computeIfAbsent(name, WatchedName::new).declare(new WatchedName.Job(schedule, lease, maxAge));
         nextLook = Deadline.after(Duration.ZERO);
+    }
+
+    /** Watches the names of a job that has many. It finds them when their leases have expired. */
+    public void watch(Predicate<String> family, Origin.Schedule schedule, Duration lease, Duration maxAge) {
+        families.put(family, new WatchedName.Job(schedule, lease, maxAge));
     }
 
     /** Acquires a name for a call that stands by, for at most this time, if it cannot run now. */
@@ -164,6 +181,10 @@ public final class Standbys {
         }
         try {
             nextLook = Deadline.after(IDLE_INTERVAL);
+            if (!families.isEmpty() && !isStopped && nextSearch.hasPassed()) {
+                nextSearch = nextLook;
+                search();
+            }
             Map<JobId, WatchedName> all = needed();
             if (!all.isEmpty()) {
                 examine(all);
@@ -173,6 +194,24 @@ public final class Standbys {
             LOGGER.log(Level.DEBUG, "Reading the leases of jobs failed. Still standing by.", e);
         } finally {
             isLooking.set(false);
+        }
+    }
+
+    private void search() throws SQLException {
+        ExpiredClaims claims =
+                new ExpiredClaims(names.rows().dialect(), names.rows().jobs());
+        List<ExpiredClaims.Held> expired =
+                renewals.defaultConnections().use(TIMEOUT, QUERY_SECONDS, connection -> claims.held(connection, true));
+        families.forEach((family, job) -> expired.stream()
+                .map(row -> row.claim().job())
+                .filter(name -> family.test(name.toString()))
+                .limit(MAX_FOUND)
+                .forEach(name -> found(name, job)));
+    }
+
+    private synchronized void found(JobId name, WatchedName.Job job) {
+        if (watched.size() < MAX_NAMES) {
+            watched.computeIfAbsent(name, WatchedName::new).found(job);
         }
     }
 

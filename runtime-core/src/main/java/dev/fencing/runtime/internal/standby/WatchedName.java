@@ -31,6 +31,10 @@ final class WatchedName {
     private final JobId name;
     private final AtomicReference<@Nullable Call> call = new AtomicReference<>();
     private volatile @Nullable Job job;
+
+    /** Whether the name is one of many that the job has, and so is watched only until its run has finished. */
+    private volatile boolean isTemporary;
+
     private volatile long ownEpoch = -1;
 
     // The following fields belong to the thread that looks.
@@ -46,6 +50,13 @@ final class WatchedName {
 
     void declare(Job declared) {
         job = declared;
+    }
+
+    void found(Job owner) {
+        if (job == null) {
+            isTemporary = true;
+            job = owner;
+        }
     }
 
     void remember(Call latest) {
@@ -84,6 +95,11 @@ final class WatchedName {
      * @param before the call as it was before the row was read; a later one has seen a newer row
      */
     void examine(LastRun run, Optional<Call> before) {
+        Job owner = job;
+        boolean isGoingOn = run.isUnfinished() || run.state() == NameRows.State.HELD;
+        if (isTemporary && owner != null && (!isGoingOn || run.sinceEnd().compareTo(owner.maxAge()) > 0)) {
+            job = null;
+        }
         // After a stall of the server, a healthy holder needs a moment to renew. It gets until the next look.
         boolean mayRenew = run.state() == NameRows.State.EXPIRED && expiredEpoch != run.epoch();
         expiredEpoch = run.state() == NameRows.State.EXPIRED ? run.epoch() : -1;
