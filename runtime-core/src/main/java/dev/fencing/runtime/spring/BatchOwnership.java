@@ -75,7 +75,7 @@ final class BatchOwnership implements MethodInterceptor {
                 }
             }
         } catch (SQLException e) {
-            throw FencedTransactions.translate(e);
+            throw SpringFailures.translate(e);
         }
         return !holders.isEmpty();
     }

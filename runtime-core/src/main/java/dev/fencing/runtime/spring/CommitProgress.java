@@ -37,7 +37,7 @@ final class CommitProgress implements TransactionSynchronization, PriorityOrdere
                 try {
                     fence.beforeCommit();
                 } catch (SQLException e) {
-                    throw FencedTransactions.translate(e);
+                    throw SpringFailures.translate(e);
                 }
             }
         };

@@ -112,7 +112,7 @@ public final class FencedJobPostProcessor
         if (!declared.isEmpty() && !jobs.obtain().transactions().isWrapped()) {
             new LogAccessor(getClass())
                     .warn("Only the one transaction of each @FencedJob is fenced, and jobs with Transactions.EACH will"
-                            + " fail, because the pool is not wrapped. " + FencedTransactions.WRAP_THE_POOL);
+                            + " fail, because the pool is not wrapped. " + SpringFailures.WRAP_THE_POOL);
         }
     }
 

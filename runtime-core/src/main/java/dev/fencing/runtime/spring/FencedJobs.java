@@ -157,10 +157,10 @@ public final class FencedJobs {
         if (!transactions.isWrapped()) {
             throw new IllegalStateException(
                     "The commits of the job " + JobId.of(name).printable() + " cannot be fenced, because its pool is"
-                            + " not wrapped. " + FencedTransactions.WRAP_THE_POOL);
+                            + " not wrapped. " + SpringFailures.WRAP_THE_POOL);
         }
         FencedTransactions.requireNoTransaction();
-        return this.<X>underLease(name, execution -> transactions.<X>fenceEach(execution, task));
+        return this.<X>underLease(name, execution -> transactions.<X>fenceEach(execution, () -> task.run(execution)));
     }
 
     /**
@@ -178,7 +178,7 @@ public final class FencedJobs {
         return this.<X>underLease(name, execution -> {
             // Within another job, the commits between the task's fenced transactions stay under that job's lease.
             if (outerJob.isPresent()) {
-                transactions.<X>fenceEach(outerJob.get(), outer -> task.run(execution));
+                transactions.<X>fenceEach(outerJob.get(), () -> task.run(execution));
             } else {
                 JobThread.<Boolean, X>run(() -> {
                     task.run(execution);
@@ -195,7 +195,8 @@ public final class FencedJobs {
     <X extends Exception> boolean joinTestTransaction(String name, Task<X> task) throws X {
         return withMinInterval(Duration.ZERO)
                 .withWait(Duration.ZERO)
-                .<X>underLease(name, execution -> transactions.<X>joinTestTransaction(execution, task));
+                .<X>underLease(
+                        name, execution -> transactions.<X>joinTestTransaction(execution, () -> task.run(execution)));
     }
 
     FencedTransactions transactions() {
@@ -206,7 +207,7 @@ public final class FencedJobs {
         try {
             return leases.isDone(name);
         } catch (SQLException e) {
-            throw FencedTransactions.translate(e);
+            throw SpringFailures.translate(e);
         }
     }
 
@@ -214,7 +215,7 @@ public final class FencedJobs {
         try {
             return leases.runIfFree(name, worker, lease, task::run);
         } catch (SQLException e) {
-            throw FencedTransactions.translate(e);
+            throw SpringFailures.translate(e);
         } catch (RuntimeException e) {
             throw e;
         } catch (Exception e) {

@@ -69,7 +69,7 @@ final class FencedScope implements TransactionSynchronization, PriorityOrdered {
         if (!isCommitted && !isWrapped) {
             throw new IllegalStateException(
                     "This call would leave the fenced transaction and commit without a claim check. "
-                            + FencedTransactions.WRAP_THE_POOL);
+                            + SpringFailures.WRAP_THE_POOL);
         }
     }
 }

@@ -6,7 +6,6 @@ import dev.fencing.runtime.ExecutionCancelledException;
 import dev.fencing.runtime.FencedTransaction;
 import dev.fencing.runtime.FencingDataSource;
 import dev.fencing.runtime.NonJobWrite;
-import dev.fencing.runtime.OutcomeUnknownException;
 import dev.fencing.runtime.WriteScope;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -14,9 +13,7 @@ import java.util.Objects;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
-import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.HeuristicCompletionException;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -32,9 +29,6 @@ import org.springframework.transaction.support.TransactionTemplate;
  * {@code JdbcTemplate}, repositories, dirty checking and cascades. Thread-safe.
  */
 public final class FencedTransactions {
-
-    static final String WRAP_THE_POOL = "Define the pool as a bean and register FencingDataSourcePostProcessor, or wrap"
-            + " the pool with FencingDataSource.of.";
 
     private final SpringTransaction transaction;
     private final boolean isWrapped;
@@ -155,7 +149,7 @@ public final class FencedTransactions {
         try {
             GuardSetting.clearAtEnd(transaction.manager(), connection, NonJobWrite.inTransaction(connection)::close);
         } catch (SQLException e) {
-            throw translate(e);
+            throw SpringFailures.translate(e);
         }
     }
 
@@ -163,11 +157,11 @@ public final class FencedTransactions {
      * Runs the task in a test's open transaction, then completes the job. If the task fails or the claim is lost, that
      * transaction is marked for rollback.
      */
-    <X extends Exception> void joinTestTransaction(Execution execution, FencedJobs.Task<X> task)
+    <X extends Exception> void joinTestTransaction(Execution execution, FencingDataSource.Task<X> task)
             throws SQLException, X {
         TransactionStatus status = transaction.manager().getTransaction(TransactionDefinition.withDefaults());
         try {
-            task.run(execution);
+            task.run();
             status.flush();
             execution.complete();
         } catch (Throwable failure) {
@@ -183,9 +177,9 @@ public final class FencedTransactions {
     }
 
     /** Runs the task with each of its commits fenced, and begins no transaction. */
-    <X extends Exception> void fenceEach(Execution execution, FencedJobs.Task<X> task) throws X {
+    <X extends Exception> void fenceEach(Execution execution, FencingDataSource.Task<X> task) throws X {
         JobThread.<Boolean, X>run(() -> {
-            FencingDataSource.of(transaction.dataSource()).<X>runFenced(execution, () -> task.run(execution));
+            FencingDataSource.of(transaction.dataSource()).<X>runFenced(execution, task);
             return true;
         });
     }
@@ -239,13 +233,5 @@ public final class FencedTransactions {
                     + " method, which works in such a class. If a caller of the job begins the transaction, annotate"
                     + " the caller with @Transactional(propagation = Propagation.NOT_SUPPORTED).");
         }
-    }
-
-    static RuntimeException translate(SQLException failure) {
-        if (failure instanceof OutcomeUnknownException) {
-            return new HeuristicCompletionException(HeuristicCompletionException.STATE_UNKNOWN, failure);
-        }
-        DataAccessException known = new SQLExceptionSubclassTranslator().translate("Fencing", null, failure);
-        return known != null ? known : new UncategorizedSQLException("Fencing", null, failure);
     }
 }

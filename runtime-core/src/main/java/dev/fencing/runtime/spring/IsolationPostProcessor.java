@@ -106,7 +106,7 @@ public final class IsolationPostProcessor implements BeanPostProcessor {
         try {
             actual = scope.isolation();
         } catch (SQLException e) {
-            throw FencedTransactions.translate(e);
+            throw SpringFailures.translate(e);
         }
         if (actual < level) {
             throw new IllegalStateException(method.getDeclaringClass().getName() + "." + method.getName() + " needs "

@@ -23,7 +23,7 @@ final class JobThread {
         try (scope) {
             return body.run();
         } catch (SQLException e) {
-            throw FencedTransactions.translate(e);
+            throw SpringFailures.translate(e);
         } finally {
             restore.run();
         }

@@ -70,7 +70,7 @@ public final class LockedLoad<T> {
                 return Optional.empty();
             }
         } catch (SQLException e) {
-            throw FencedTransactions.translate(e);
+            throw SpringFailures.translate(e);
         }
         entityManager.flush();
         Optional<T> entity = Optional.ofNullable(entityManager.find(type, id));

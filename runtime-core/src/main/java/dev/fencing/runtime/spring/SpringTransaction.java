@@ -25,7 +25,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 record SpringTransaction(
         PlatformTransactionManager manager, DataSource dataSource, Isolation isolation, int timeoutSeconds) {
 
-    private static final LogAccessor LOGGER = new LogAccessor(FencedTransactions.class);
+    private static final LogAccessor LOGGER = new LogAccessor("dev.fencing.runtime.spring.FencedTransactions");
 
     /** Begins a transaction, runs the work, flushes, checks the claim and commits. */
     <T extends @Nullable Object, X extends Exception> T run(Execution execution, FencedTransaction.Work<T, X> work)
@@ -56,7 +56,7 @@ record SpringTransaction(
         try {
             return FencingDataSource.isWrapped(connection());
         } catch (SQLException e) {
-            throw FencedTransactions.translate(e);
+            throw SpringFailures.translate(e);
         }
     }
 
