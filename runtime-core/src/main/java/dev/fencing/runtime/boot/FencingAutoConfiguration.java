@@ -63,6 +63,10 @@ public final class FencingAutoConfiguration {
     private static final List<String> MIGRATION_SCHEMAS =
             List.of("spring.flyway.default-schema", "spring.flyway.schemas", "spring.liquibase.default-schema");
 
+    private static final String TEST_SWITCH = "\nIn tests, fencing.test.allow-fixtures=true creates the lease table."
+            + " Put it into src/test/resources/config/application.properties of every module whose tests start the"
+            + " application.";
+
     FencingAutoConfiguration() {}
 
     @Bean
@@ -197,6 +201,7 @@ public final class FencingAutoConfiguration {
                 .collect(Collectors.joining());
         if (!problems.isEmpty()) {
             throw new IllegalStateException("The database is not ready for fencing:" + problems
+                    + (isTest || !problems.contains("MissingTable: " + table.name()) ? "" : TEST_SWITCH)
                     + "\nmvn fencing:migration writes the lease table; the runtime's jar has all table definitions in dev/fencing/runtime/schema."
                     + " Migrations must finish before this check, so do not run them in the background."
                     + " To accept a finding, add its name to fencing.runtime.ignored-findings.");
