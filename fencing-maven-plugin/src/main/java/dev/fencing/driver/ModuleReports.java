@@ -44,7 +44,7 @@ final class ModuleReports {
     /**
      * Returns a module's report, without a baseline.
      *
-     * @throws ConfigurationException if no table is declared, or the module has no input
+     * @throws ConfigurationException if no table is declared, or the build has no input
      */
     Report of(LoadedModule module, ProgramCheck.Found found) {
         CheckConfig config = module.config();
@@ -72,7 +72,7 @@ final class ModuleReports {
                         module.overrides())
                 .withGuards(guards.status());
         if (!config.allowEmpty()) {
-            requireSomething(coverage, foreign);
+            requireSomething(module, coverage, foreign);
         }
         texts.putAll(refused.texts());
         return Report.of(result, texts, coverage).withEntryPoints(found.entryPoints(), texts);
@@ -106,7 +106,7 @@ final class ModuleReports {
         return notes;
     }
 
-    private void requireSomething(Coverage coverage, CheckResult foreign) {
+    private void requireSomething(LoadedModule module, Coverage coverage, CheckResult foreign) {
         if (declarations.isEmpty()) {
             String unread = foreign.findings().stream()
                     .map(finding ->
@@ -116,7 +116,11 @@ final class ModuleReports {
             throw new ConfigurationException(
                     frontEnd -> DeclaredNames.nothingDeclared(frontEnd) + orAllowEmpty(frontEnd) + unread);
         }
-        if (coverage.nothing()) {
+        // A module that only packages others, for example, has nothing to check.
+        if (coverage.nothing()
+                && build.modules().stream()
+                        .allMatch(each -> each.equals(module)
+                                || each.inputs().analysed().isEmpty())) {
             throw new ConfigurationException(
                     frontEnd -> "No SQL, mapper or Java file was found: correct or add paths with "
                             + frontEnd.pathArguments() + orAllowEmpty(frontEnd));

@@ -30,7 +30,11 @@ record ModuleGoals(MavenPluginManager plugins, MavenSession session, MojoExecuti
 
     /** Whether the goal runs in a module, if that is selected and does not skip it. */
     boolean runsIn(MavenProject module) {
-        return isFromCommandLine() || counterpart(module).isPresent();
+        Plugin plugin = module.getPlugin(ModulePom.PLUGIN);
+        // Another release would not report what this one leaves to the module.
+        boolean isThisRelease = plugin != null
+                && (plugin.getVersion() == null || plugin.getVersion().equals(execution.getVersion()));
+        return isFromCommandLine() || (isThisRelease && counterpart(module).isPresent());
     }
 
     /** Whether the life cycle of a module runs a check at all. */
