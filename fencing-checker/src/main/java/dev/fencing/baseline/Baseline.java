@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Accepted findings. They are identified by content and counted, so a new violation cannot replace an old one. */
@@ -38,7 +39,12 @@ public record Baseline(List<BaselineEntry> entries) {
 
     /** Starts matching the findings of one run. */
     public BaselineMatcher matcher() {
-        return new BaselineMatcher(this);
+        return matcher(UnaryOperator.identity());
+    }
+
+    /** The same for findings with other paths. {@code names} converts them to those of the baseline. */
+    public BaselineMatcher matcher(UnaryOperator<String> names) {
+        return new BaselineMatcher(this, names);
     }
 
     /** Returns this baseline without the outdated entries and with those of another. */

@@ -1,32 +1,81 @@
 package dev.fencing.baseline;
 
+import dev.fencing.rule.CallPaths;
+import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Matches the findings of one run against a baseline. Each match uses up one count of its entry. */
+/**
+ * Matches the findings of one run against a baseline. Each match uses up one count of its entry.
+ *
+ * <p>A finding about call paths is suppressed if each of its {@linkplain PathIdentity writes and jobs} is. Releases up
+ * to 0.3.0 recorded the statement at which they showed a finding, and each showed it at another place on the path. Such
+ * an entry therefore suppresses every path through its statement.
+ */
 public final class BaselineMatcher {
 
-    private final Map<BaselineEntry.Key, Integer> unused = new HashMap<>();
-    private final Set<String> legacyPaths = new HashSet<>();
+    private static final List<Rule> ERRORS = List.of(Rule.UnfencedWrite, Rule.UnverifiableWrite, Rule.IndirectWrite);
 
-    BaselineMatcher(Baseline baseline) {
+    private final Map<BaselineEntry.Key, Integer> unused = new HashMap<>();
+    private final Map<String, List<BaselineEntry>> byPath;
+    private final Map<String, List<BaselineEntry>> byFileName;
+    private final Map<String, List<BaselineEntry>> byWrite;
+    private final Map<BaselineEntry.Key, BaselineEntry> byKey = new HashMap<>();
+    private final Set<String> legacyPaths = new HashSet<>();
+    private final UnaryOperator<String> names;
+    private final Recorder needed = new Recorder();
+
+    private final Set<BaselineEntry> kept = new HashSet<>();
+
+    /** The entry that each place or identity has used up, because many paths ask about the same one. */
+    private final Map<List<Object>, Optional<BaselineEntry>> taken = new HashMap<>();
+
+    BaselineMatcher(Baseline baseline, UnaryOperator<String> names) {
+        this.names = names;
+        this.byPath = baseline.entries().stream().collect(Collectors.groupingBy(BaselineEntry::path));
+        this.byFileName = baseline.entries().stream()
+                .collect(Collectors.groupingBy(
+                        each -> each.path().substring(each.path().lastIndexOf('/') + 1)));
+        this.byWrite = baseline.entries().stream()
+                .collect(Collectors.groupingBy(each -> each.fingerprint().replaceFirst("@.*", "")));
         for (BaselineEntry entry : baseline.entries()) {
             unused.put(entry.key(), entry.count());
+            byKey.put(entry.key(), entry);
             if (entry.version() == BaselineEntry.LEGACY) {
                 legacyPaths.add(entry.path());
             }
         }
     }
 
-    /** Returns whether the baseline suppresses one more such finding in the file that it calls {@code path}. */
-    public boolean suppress(String path, Fingerprint finding) {
-        return take(path, finding.rule(), finding.current(), BaselineEntry.CURRENT)
-                || (legacyPaths.contains(path)
-                        && finding.legacyCandidates().entrySet().stream()
-                                .anyMatch(each -> take(path, each.getValue(), each.getKey(), BaselineEntry.LEGACY)));
+    /** Returns whether the baseline suppresses one more such finding. */
+    public boolean suppress(Fingerprint fingerprint) {
+        Finding finding = fingerprint.finding();
+        if (byKey.isEmpty()) {
+            return false;
+        } else if (finding.paths().isEmpty()) {
+            Optional<BaselineEntry> entry = take(fingerprint);
+            entry.ifPresent(each -> needed.add(each.withCount(1)));
+            return entry.isPresent();
+        }
+        // The finding's own fingerprint may cover several statements at one position, which that of a place does not.
+        List<Object> shown = List.of(place(finding), rules(finding));
+        if (taken.getOrDefault(shown, Optional.empty()).isEmpty()) {
+            take(fingerprint).ifPresent(entry -> taken.put(shown, Optional.of(entry)));
+        }
+        boolean all = true;
+        for (PathIdentity identity : PathIdentity.of(finding, finding.paths().get())) {
+            all &= suppress(identity);
+        }
+        return all;
     }
 
     /** Returns how many of an entry's findings have not been matched. */
@@ -34,12 +83,124 @@ public final class BaselineMatcher {
         return unused.getOrDefault(entry.key(), 0);
     }
 
-    private boolean take(String path, Rule rule, String hash, int version) {
+    /** Returns the entries that suppress exactly what has been suppressed so far, with paths in today's form. */
+    public Baseline needed() {
+        return needed.toBaseline().replaced(entry -> false, new Baseline(List.copyOf(kept)));
+    }
+
+    private boolean suppress(PathIdentity identity) {
+        List<Rule> rules = rules(identity.finding());
+        String path = names.apply(identity.path());
+        String hash = identity.hash(needed::file);
+        boolean listed = once(
+                        identity.occurrence(),
+                        rules,
+                        () -> rules.stream()
+                                .flatMap(rule ->
+                                        take(path, rule, hash + identity.origin(), BaselineEntry.CURRENT).stream())
+                                .findFirst())
+                .isPresent();
+        List<BaselineEntry> onPath = listed ? List.of() : onPath(identity, rules);
+        if (!listed && onPath.isEmpty()) {
+            return isListedByWiderView(identity, path, hash);
+        } else if (!listed && identity.entry().origin() == CallPaths.Origin.UNSEEN) {
+            // The job has no name here, so its entry cannot be rewritten.
+            keep(onPath);
+        } else {
+            needed.add(identity, path);
+        }
+        return true;
+    }
+
+    /** Returns the rules whose entries may suppress a finding about paths. */
+    private static List<Rule> rules(Finding finding) {
+        return finding.rule() == Rule.UnknownEntryPoint
+                ? Stream.concat(Stream.of(Rule.UnknownEntryPoint), ERRORS.stream())
+                        .toList()
+                : ERRORS;
+    }
+
+    private static List<Object> place(Finding finding) {
+        return List.of(finding.path(), finding.start());
+    }
+
+    /** Asks about every place, so that no entry on the path is called stale. */
+    private List<BaselineEntry> onPath(PathIdentity identity, List<Rule> rules) {
+        CallPaths.Entry entry = identity.entry();
+        CallPaths.Write write = identity.write();
+        return Stream.of(entry.calls(), write.calls(), entry.others(), write.others())
+                .flatMap(List::stream)
+                .filter(place -> !place.isCompiled()
+                        && byPath.containsKey(names.apply(place.at().path())))
+                .flatMap(place -> once(place(place.at()), rules, () -> take(place, rules)).stream())
+                .toList();
+    }
+
+    /** javac may see only one end of a path whose entry was recorded for the whole build. The other end is trusted. */
+    private boolean isListedByWiderView(PathIdentity identity, String path, String hash) {
+        CallPaths.Place write = identity.write().write();
+        if (!write.isCompiled()) {
+            return identity.entry().origin() == CallPaths.Origin.UNSEEN && keep(byWrite.getOrDefault(hash, List.of()));
+        }
+        String file = write.type().replaceFirst("^(?:[^A-Z][^.]*\\.)*([^.$]*).*", "$1") + ".java";
+        Stream<BaselineEntry> atWrite = byFileName.getOrDefault(file, List.of()).stream()
+                .filter(each -> !identity.isOfJob() || !PathIdentity.isOne(each.fingerprint()));
+        Stream<BaselineEntry> ofJob = byPath.getOrDefault(path, List.of()).stream()
+                .filter(each -> identity.isOfJob() && each.fingerprint().endsWith(identity.origin()));
+        return keep(Stream.concat(atWrite, ofJob).toList());
+    }
+
+    /** Keeps entries as they are, and returns whether there are any. */
+    private boolean keep(List<BaselineEntry> entries) {
+        entries.stream().filter(kept::add).forEach(entry -> unused.put(entry.key(), 0));
+        return !entries.isEmpty();
+    }
+
+    /**
+     * Takes an entry for a place or identity, unless it has one already. That of a warning does not do for an error.
+     */
+    private Optional<BaselineEntry> once(List<Object> what, List<Rule> rules, Supplier<Optional<BaselineEntry>> take) {
+        return taken.getOrDefault(List.of(what, ERRORS), Optional.empty())
+                .or(() -> taken.computeIfAbsent(List.of(what, rules), key -> take.get()));
+    }
+
+    /**
+     * Takes the entry of a finding that was shown at a place. Its rule, table and SQL depend on the release that wrote
+     * it, so if no fingerprint matches, the recorded line decides.
+     */
+    private Optional<BaselineEntry> take(CallPaths.Place place, List<Rule> rules) {
+        Finding at = place.at();
+        Fingerprints file = needed.file(place);
+        String line = file.of(at).line();
+        return Stream.concat(Stream.of(at.rule()), rules.stream())
+                .flatMap(rule -> take(file.of(at.as(rule))).stream())
+                .findFirst()
+                .or(() -> byPath.getOrDefault(names.apply(at.path()), List.of()).stream()
+                        .filter(each -> each.text().equals(line) && !PathIdentity.isOne(each.fingerprint()))
+                        .flatMap(each -> rules.stream()
+                                .filter(rule -> rule.id().equals(each.rule()))
+                                .flatMap(rule -> take(each.path(), rule, each.fingerprint(), each.version()).stream()))
+                        .findFirst());
+    }
+
+    private Optional<BaselineEntry> take(Fingerprint finding) {
+        String path = names.apply(finding.finding().path());
+        return take(path, finding.finding().rule(), finding.current(), BaselineEntry.CURRENT)
+                .or(() -> !legacyPaths.contains(path)
+                        ? Optional.empty()
+                        : finding.legacyCandidates().entrySet().stream()
+                                .flatMap(each ->
+                                        take(path, each.getValue(), each.getKey(), BaselineEntry.LEGACY).stream())
+                                .findFirst());
+    }
+
+    private Optional<BaselineEntry> take(String path, Rule rule, String hash, int version) {
         BaselineEntry.Key key = new BaselineEntry.Key(path, rule.id(), hash, version);
         int remaining = unused.getOrDefault(key, 0);
-        if (remaining > 0) {
-            unused.put(key, remaining - 1);
+        if (remaining == 0) {
+            return Optional.empty();
         }
-        return remaining > 0;
+        unused.put(key, remaining - 1);
+        return Optional.ofNullable(byKey.get(key));
     }
 }

@@ -28,8 +28,12 @@ public final class Fingerprint {
         return LegacyFingerprints.of(finding, text);
     }
 
-    Rule rule() {
-        return finding.rule();
+    Finding finding() {
+        return finding;
+    }
+
+    String line() {
+        return BaselineEntry.text(text, finding.start());
     }
 
     Map<String, Rule> legacyCandidates() {

@@ -36,6 +36,11 @@ public final class Fingerprints {
                 StatementDigest.of(Stream.concat(head, source(finding))).hash());
     }
 
+    /** Returns the tokens of the Java statement at a finding. */
+    Stream<String> statement(Finding finding) {
+        return java.stream().flatMap(tokens -> tokens.statement(finding.start(), finding.end()));
+    }
+
     /** Returns the source that identifies the finding where its SQL does not. */
     private Stream<String> source(Finding finding) {
         int start = Math.max(0, Math.min(finding.start(), text.length()));

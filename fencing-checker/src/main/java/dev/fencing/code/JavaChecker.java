@@ -100,7 +100,14 @@ public final class JavaChecker {
             LocalDate today,
             boolean suppressions,
             Set<String> answering) {
-        this(sources, declarations, checker, new Surroundings(answering, Map.of(), Set.of()), today, suppressions);
+        this(
+                sources,
+                declarations,
+                checker,
+                new Surroundings(answering, Map.of(), Set.of()),
+                today,
+                suppressions,
+                false);
     }
 
     private JavaChecker(
@@ -109,7 +116,8 @@ public final class JavaChecker {
             FenceChecker checker,
             Surroundings surroundings,
             LocalDate today,
-            boolean suppressions) {
+            boolean suppressions,
+            boolean seesBuild) {
         ProgramIndex module = sources.index();
         this.answering = surroundings.answering();
         this.module = module;
@@ -128,7 +136,7 @@ public final class JavaChecker {
         this.followsPaths = orm.isNeeded()
                 || module.files().stream().anyMatch(file -> file.text().contains("NonJobWriter"));
         Paths paths = new Paths(orm, new OrmRules(orm), this::writesOf, this::writing, this::allows);
-        this.pathCheck = new PathCheck(orm, paths, followsPaths);
+        this.pathCheck = new PathCheck(orm, paths, followsPaths, seesBuild);
         this.jobStarts = new JobStartCheck(orm, paths);
         this.claimEntities = new ClaimEntityCheck(module, declarations);
         this.today = today;
@@ -142,7 +150,7 @@ public final class JavaChecker {
             FenceChecker checker,
             Surroundings surroundings,
             LocalDate today) {
-        return new JavaChecker(sources, declarations, checker, surroundings, today, true);
+        return new JavaChecker(sources, declarations, checker, surroundings, today, true, true);
     }
 
     /** Returns the findings of a file in source order. */
@@ -227,9 +235,9 @@ public final class JavaChecker {
         }
     }
 
-    private boolean allows(Member member, FencedTable table) {
+    private boolean allows(Member member, FencedTable table, Rule rule) {
         List<Annotation> annotations = orm.graph().annotations(member);
-        return Suppressions.cover(annotations, Rule.UnfencedWrite)
+        return Suppressions.cover(annotations, rule)
                 || Allowance.in(annotations, member.in(), module, declarations, today).stream()
                         .anyMatch(each -> each.covers(table.name()));
     }

@@ -35,8 +35,10 @@ final class CompilerBaseline {
     /** The path that the baseline uses for each source file. */
     private final Map<Path, String> paths = new HashMap<>();
 
+    private final Map<String, String> names = new HashMap<>();
+
     private CompilerBaseline(Baseline baseline, List<Path> roots) {
-        this.matcher = baseline.matcher();
+        this.matcher = baseline.matcher(this::nameInBaseline);
         baseline.entries().stream()
                 .map(BaselineEntry::path)
                 .filter(path -> path.endsWith(".java"))
@@ -73,14 +75,22 @@ final class CompilerBaseline {
 
     /** Returns the findings that the baseline does not suppress. Each finding must be passed only once. */
     List<Finding> newFindings(URI source, CharSequence text, List<Finding> findings) {
-        Optional<String> path = file(source).flatMap(CompilerBaseline::realPath).map(paths::get);
-        if (path.isEmpty()) {
+        if (findings.isEmpty()) {
             return findings;
         }
-        Fingerprints fingerprints = new Fingerprints(path.get(), Chars.of(text.toString()));
+        Fingerprints fingerprints = new Fingerprints(source.toString(), Chars.of(text.toString()));
         return findings.stream()
-                .filter(finding -> !matcher.suppress(path.get(), fingerprints.of(finding)))
+                .filter(finding -> !matcher.suppress(fingerprints.of(finding)))
                 .toList();
+    }
+
+    private String nameInBaseline(String source) {
+        return names.computeIfAbsent(
+                source,
+                key -> file(URI.create(key))
+                        .flatMap(CompilerBaseline::realPath)
+                        .map(paths::get)
+                        .orElse(key));
     }
 
     /** Returns each folder once, the deepest first. */

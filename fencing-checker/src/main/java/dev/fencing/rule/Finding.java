@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
  * @param edits the edits that produce the corrected statement; empty if there is none, or if the statement does not
  *     appear verbatim in the file
  * @param statement a hash of the SQL, by which a baseline recognises the finding; {@link #equals} ignores it
+ * @param paths the entry points and writes of a finding about who runs a write; {@link #equals} ignores them
  */
 public record Finding(
         Rule rule,
@@ -28,10 +29,25 @@ public record Finding(
         String message,
         Optional<String> remedy,
         List<Edit> edits,
-        Optional<StatementDigest> statement) {
+        Optional<StatementDigest> statement,
+        Optional<CallPaths> paths) {
 
     public Finding {
         edits = List.copyOf(edits);
+    }
+
+    /** Creates a finding that is not about call paths. */
+    public Finding(
+            Rule rule,
+            String path,
+            int start,
+            int end,
+            Optional<String> table,
+            String message,
+            Optional<String> remedy,
+            List<Edit> edits,
+            Optional<StatementDigest> statement) {
+        this(rule, path, start, end, table, message, remedy, edits, statement, Optional.empty());
     }
 
     /** Creates a finding that is not about a SQL statement. */
@@ -61,22 +77,22 @@ public record Finding(
 
     /** Returns a copy with another range in the same file. */
     public Finding at(int newStart, int newEnd) {
-        return new Finding(rule, path, newStart, newEnd, table, message, remedy, edits, statement);
+        return new Finding(rule, path, newStart, newEnd, table, message, remedy, edits, statement, paths);
     }
 
     /** Returns a copy with another rule. */
     public Finding as(Rule other) {
-        return new Finding(other, path, start, end, table, message, remedy, edits, statement);
+        return new Finding(other, path, start, end, table, message, remedy, edits, statement, paths);
     }
 
     /** Returns a copy for another table. The message and the fix are unchanged. */
     public Finding withTable(String declared) {
-        return new Finding(rule, path, start, end, Optional.of(declared), message, remedy, edits, statement);
+        return new Finding(rule, path, start, end, Optional.of(declared), message, remedy, edits, statement, paths);
     }
 
     /** Returns a copy whose fix is only shown, and cannot be applied automatically. */
     public Finding withoutEdits() {
-        return new Finding(rule, path, start, end, table, message, remedy, List.of(), statement);
+        return new Finding(rule, path, start, end, table, message, remedy, List.of(), statement, paths);
     }
 
     /**
@@ -97,7 +113,8 @@ public record Finding(
                 message.replace(" " + named + " ", " " + declared + " "),
                 remedy.map(text -> text.replace("FencedWrite(\"" + named + "\")", "FencedWrite(\"" + declared + "\")")),
                 edits,
-                statement);
+                statement,
+                paths);
     }
 
     /**
@@ -124,17 +141,23 @@ public record Finding(
                                 edit.end(),
                                 whole.matcher(edit.text()).replaceAll(with)))
                         .toList(),
-                statement);
+                statement,
+                paths);
     }
 
     /** Returns a copy with another message and fix, and no edits. */
     public Finding saying(String newMessage, String advice) {
-        return new Finding(rule, path, start, end, table, newMessage, Optional.of(advice), List.of(), statement);
+        return new Finding(rule, path, start, end, table, newMessage, Optional.of(advice), List.of(), statement, paths);
+    }
+
+    /** Returns a copy with the call paths that it is about. */
+    public Finding along(CallPaths found) {
+        return new Finding(rule, path, start, end, table, message, remedy, edits, statement, Optional.of(found));
     }
 
     /** Returns a copy with another statement digest, the hash by which a baseline recognises the finding. */
     public Finding about(StatementDigest other) {
-        return new Finding(rule, path, start, end, table, message, remedy, edits, Optional.of(other));
+        return new Finding(rule, path, start, end, table, message, remedy, edits, Optional.of(other), paths);
     }
 
     /**

@@ -3,7 +3,6 @@ package dev.fencing.driver;
 import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.baseline.BaselineFile;
-import dev.fencing.baseline.BaselineMatcher;
 import dev.fencing.driver.FrontEnd.Option;
 import dev.fencing.report.Counted;
 import dev.fencing.report.Coverage;
@@ -53,7 +52,8 @@ public final class BaselineRun {
     }
 
     /**
-     * Removes the entries whose findings are gone, never adds one, and returns a sentence for each baseline file.
+     * Removes the entries whose findings are gone, rewrites those that an earlier release wrote about paths, and
+     * accepts nothing new. Returns a sentence for each baseline file.
      *
      * @param modules builds of one module each; an entry stays if any of them matches it
      * @throws ConfigurationException if there is no baseline
@@ -101,11 +101,11 @@ public final class BaselineRun {
 
     /** @param checked whether an entry would have been matched if its finding still existed */
     private static String prune(Path file, Baseline before, Report report, Predicate<BaselineEntry> checked) {
-        BaselineMatcher matcher = before.matcher();
-        report.findings().forEach(each -> matcher.suppress(each.finding().path(), each.fingerprint()));
-        Baseline after = new Baseline(before.entries().stream()
-                .map(entry -> checked.test(entry) ? entry.withCount(entry.count() - matcher.unused(entry)) : entry)
-                .toList());
+        Baseline after = report.needed(before).replaced(entry -> false, before.replaced(checked, Baseline.empty()));
+        long removed = report.suppressing(before).stale().stream()
+                .filter(checked)
+                .mapToLong(BaselineEntry::count)
+                .sum();
         if (!after.equals(before)) {
             Outputs.write(file, BaselineFile.write(after));
         }
@@ -113,8 +113,8 @@ public final class BaselineRun {
                 .filter(checked.negate())
                 .mapToLong(BaselineEntry::count)
                 .sum();
-        return "Removed " + Counted.of(before.size() - after.size(), "fixed finding") + " from " + file + " and kept "
-                + after.size() + (unchecked == 0 ? "." : " (" + unchecked + " not rechecked).");
+        return "Removed " + Counted.of(removed, "fixed finding") + " from " + file + " and kept " + after.size()
+                + (unchecked == 0 ? "." : " (" + unchecked + " not rechecked).");
     }
 
     private static Map<Path, List<CheckedModule>> byFile(List<CheckedModule> all, Function<CheckConfig, Path> file) {

@@ -2,8 +2,10 @@ package dev.fencing.driver;
 
 import dev.fencing.input.mybatis.MapperStatement;
 import dev.fencing.rule.Bindings;
+import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FenceChecker;
+import dev.fencing.rule.Finding;
 import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.Notation;
@@ -28,6 +30,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Checks every variant of each mapper statement, and reports each problem once. */
 final class MapperCheck {
@@ -48,8 +52,13 @@ final class MapperCheck {
      * @param methodsWithUpdateCount the mapper methods whose callers must test the update count, because the method's
      *     statement is correct and its count shows whether the worker was fenced out
      * @param leftToCallers the tables that each method writes correctly if a fenced job or a non-job writer calls it
+     * @param statements the findings that those methods' statements have on their own
      */
-    record Result(CheckResult found, Set<String> methodsWithUpdateCount, Map<String, List<TableName>> leftToCallers) {}
+    record Result(
+            CheckResult found,
+            Set<String> methodsWithUpdateCount,
+            Map<String, List<TableName>> leftToCallers,
+            Map<String, List<Finding>> statements) {}
 
     /**
      * Creates a check.
@@ -71,12 +80,15 @@ final class MapperCheck {
         List<CheckResult> results = new ArrayList<>();
         Set<String> methodsWithUpdateCount = new HashSet<>();
         Map<String, List<TableName>> leftToCallers = new HashMap<>();
+        Map<String, List<Finding>> alone = new HashMap<>();
         for (MapperStatement statement : statements) {
             List<ParsedSql> variants =
                     statement.variants().stream().map(ParsedSql::ofString).toList();
             JavaPlace method = methods.get(statement.method());
             CheckResult found = check(statement, variants, Optional.ofNullable(method));
             if (method != null && checkedTypes.contains(namespace(statement))) {
+                alone.computeIfAbsent(statement.method(), key -> new ArrayList<>())
+                        .addAll(found.findings());
                 found = leaveToCallers(statement, variants, method, found, leftToCallers);
             }
             results.add(found);
@@ -97,7 +109,27 @@ final class MapperCheck {
         }
         List<SqlSource> texts =
                 statements.stream().map(each -> each.variants().get(0)).toList();
-        return new Result(SharedAllowances.of(texts, results), Set.copyOf(methodsWithUpdateCount), leftToCallers);
+        return new Result(
+                SharedAllowances.of(texts, results), Set.copyOf(methodsWithUpdateCount), leftToCallers, alone);
+    }
+
+    /** Continues each path that ends at a mapper method to its statement. {@code texts} gives a file by its path. */
+    static CheckResult continuePaths(CheckResult java, List<Result> mappers, UnaryOperator<String> texts) {
+        Function<CallPaths.Place, List<CallPaths.Place>> statements = method -> {
+            String id = method.type()
+                    + method.member().substring(Math.max(0, method.member().lastIndexOf('.')));
+            return mappers.stream()
+                    .flatMap(each -> each.statements().getOrDefault(id, List.of()).stream())
+                    .map(each -> new CallPaths.Place(method.type(), method.member(), texts.apply(each.path()), each))
+                    .toList();
+        };
+        return new CheckResult(
+                java.findings().stream()
+                        .map(each -> each.paths()
+                                .map(paths -> each.along(paths.continuing(statements)))
+                                .orElse(each))
+                        .toList(),
+                java.sites());
     }
 
     /** Moves the writes that only lack a fenced job from a statement's result to {@code leftToCallers}. */

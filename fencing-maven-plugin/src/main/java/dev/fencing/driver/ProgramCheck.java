@@ -98,11 +98,12 @@ final class ProgramCheck {
         mappers.add(new MapperCheck(checker.knowing(shared), declarations, methods, Set.of())
                 .check(List.of(), otherStatements()));
         JavaSources.Checked java = java(checker.knowing(shared), mappers);
+        CheckResult inJava = MapperCheck.continuePaths(java.result(), mappers, this::text);
         Map<LoadedModule, Found> found = new LinkedHashMap<>();
         results.forEach((module, own) -> {
             Set<String> paths =
                     module.inputs().sources().stream().map(TextFile::path).collect(Collectors.toSet());
-            own.add(migrations(module, checker).inHistory(in(paths, java.result())));
+            own.add(migrations(module, checker).inHistory(in(paths, inJava)));
             found.put(
                     module,
                     new Found(
@@ -157,6 +158,14 @@ final class ProgramCheck {
                 leftToCallers,
                 progress.counting("Java file", sources.size()));
         return new JavaSources.Checked(unseen.and(java.result()), java.entryPoints());
+    }
+
+    private String text(String path) {
+        return program.checked().stream()
+                .flatMap(each -> Stream.ofNullable(each.inputs().texts().get(path)))
+                .findFirst()
+                .map(String::valueOf)
+                .orElse("");
     }
 
     /** Only for a table without an epoch column does it matter who calls the mapper of an unchecked module. */

@@ -1,12 +1,11 @@
 package dev.fencing.report;
 
+import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * What findings in different files have in common, so that the console can show them once: the method at the end of
@@ -17,17 +16,19 @@ import java.util.regex.Pattern;
  */
 record Cause(Rule rule, Optional<String> table, Optional<String> writer, List<String> text) {
 
-    private static final Pattern LAST_CALL = Pattern.compile(" -> ([\\p{L}\\w$.]+)\\.(?: |$)(?!->)");
-
     /** These say that something is unknown, which is usually one helper or one missing input for all its uses. */
     private static final Set<Rule> OF_UNKNOWN =
             Set.of(Rule.UnverifiableSql, Rule.UnverifiableWrite, Rule.UnverifiableEpoch, Rule.UnreadInput);
 
     static Cause of(ReportedFinding reported) {
         Finding finding = reported.finding();
-        Matcher last = LAST_CALL.matcher(finding.message());
-        if (last.find()) {
-            return new Cause(finding.rule(), finding.table(), Optional.of(last.group(1)), List.of());
+        List<CallPaths.Place> chain = finding.paths().map(CallPaths::chain).orElse(List.of());
+        if (chain.size() > 1) {
+            return new Cause(
+                    finding.rule(),
+                    finding.table(),
+                    Optional.of(chain.get(chain.size() - 1).member()),
+                    List.of());
         }
         // A statement that is wrong is a cause of its own, however many others are wrong in the same way.
         boolean ownCause = finding.statement().isPresent() && !OF_UNKNOWN.contains(finding.rule());

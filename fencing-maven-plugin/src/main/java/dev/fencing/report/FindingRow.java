@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** A finding as report files show it. It holds no reference to the text of its file. */
@@ -26,7 +27,8 @@ record FindingRow(
         String fix,
         String excerpt,
         String fingerprint,
-        String legacyFingerprint) {
+        String legacyFingerprint,
+        List<CallChain> chains) {
 
     static final Comparator<FindingRow> BY_POSITION = Comparator.comparing(FindingRow::path)
             .thenComparingInt(FindingRow::line)
@@ -42,8 +44,11 @@ record FindingRow(
     /** A fix can quote a whole statement, and a statement can be a whole dump. */
     private static final int MAX_TEXT = 2_000;
 
-    static FindingRow of(ReportedFinding reported, String path, boolean baselined) {
+    /** See {@link CallChain#of} for {@code paths} and {@code lines}. */
+    static FindingRow of(
+            ReportedFinding reported, UnaryOperator<String> paths, Map<String, Lines> lines, boolean baselined) {
         Finding finding = reported.finding();
+        String path = paths.apply(finding.path());
         Place place = reported.place();
         return new FindingRow(
                 path,
@@ -59,7 +64,8 @@ record FindingRow(
                 Printable.shortened(finding.remedy().orElse(""), MAX_TEXT),
                 Excerpt.of(path, reported.lines(), finding.start()),
                 reported.fingerprint().current(),
-                reported.fingerprint().legacy());
+                reported.fingerprint().legacy(),
+                finding.paths().map(each -> CallChain.of(each, paths, lines)).orElse(List.of()));
     }
 
     /**
@@ -98,6 +104,10 @@ record FindingRow(
 
     String position() {
         return Printable.clean(path) + ":" + line + ":" + column;
+    }
+
+    boolean hasChains() {
+        return chains.stream().anyMatch(chain -> chain.calls().size() > 1);
     }
 
     boolean hasFix() {

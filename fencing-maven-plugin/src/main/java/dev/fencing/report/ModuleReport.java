@@ -1,7 +1,9 @@
 package dev.fencing.report;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -39,17 +41,14 @@ public record ModuleReport(
      */
     public static ModuleReport of(String name, Report report, UnaryOperator<String> paths) {
         Coverage coverage = report.coverage();
+        Map<String, Lines> lines = new HashMap<>();
         return new ModuleReport(
                 Printable.clean(name),
                 State.CHECKED,
                 "Scanned " + coverage.scanned() + ".",
                 Stream.concat(
-                                report.findings().stream()
-                                        .map(each -> FindingRow.of(
-                                                each, paths.apply(each.finding().path()), false)),
-                                report.baselined().stream()
-                                        .map(each -> FindingRow.of(
-                                                each, paths.apply(each.finding().path()), true)))
+                                report.findings().stream().map(each -> FindingRow.of(each, paths, lines, false)),
+                                report.baselined().stream().map(each -> FindingRow.of(each, paths, lines, true)))
                         .toList(),
                 WriteGroup.in(report, paths),
                 report.entryPoints().stream().map(each -> each.in(paths)).toList(),

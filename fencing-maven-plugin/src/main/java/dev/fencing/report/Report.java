@@ -4,14 +4,17 @@ import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.baseline.BaselineMatcher;
 import dev.fencing.baseline.Fingerprints;
+import dev.fencing.baseline.Recorder;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.Severity;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.sql.Chars;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -100,8 +103,16 @@ public record Report(
 
     /** Returns the baseline that suppresses all findings. */
     public Baseline toBaseline() {
-        return new Baseline(
-                findings.stream().map(ReportedFinding::toBaselineEntry).toList());
+        Recorder recorder = new Recorder();
+        findings.forEach(each -> recorder.add(each.fingerprint()));
+        return recorder.toBaseline();
+    }
+
+    /** Returns the part of a baseline that these findings need, with the entries of earlier releases rewritten. */
+    public Baseline needed(Baseline baseline) {
+        BaselineMatcher matcher = baseline.matcher();
+        suppressed(matcher);
+        return matcher.needed();
     }
 
     /** Suppresses the findings of a baseline. All its unmatched entries are stale, whichever files were checked. */
@@ -109,8 +120,9 @@ public record Report(
         BaselineMatcher matcher = baseline.matcher();
         List<ReportedFinding> remaining = new ArrayList<>();
         List<ReportedFinding> suppressed = new ArrayList<>(baselined);
+        Set<ReportedFinding> matched = suppressed(matcher);
         for (ReportedFinding each : findings) {
-            (matcher.suppress(each.finding().path(), each.fingerprint()) ? suppressed : remaining).add(each);
+            (matched.contains(each) ? suppressed : remaining).add(each);
         }
         List<BaselineEntry> unmatched = baseline.entries().stream()
                 .map(entry -> entry.withCount(matcher.unused(entry)))
@@ -157,6 +169,19 @@ public record Report(
             }
         }
         return counts;
+    }
+
+    /** A finding about paths may match an entry at many places, so the others take their entries first. */
+    private Set<ReportedFinding> suppressed(BaselineMatcher matcher) {
+        Set<ReportedFinding> matched = new HashSet<>();
+        findings.stream()
+                .sorted(Comparator.comparing(each -> each.finding().paths().isPresent()))
+                .forEachOrdered(each -> {
+                    if (matcher.suppress(each.fingerprint())) {
+                        matched.add(each);
+                    }
+                });
+        return matched;
     }
 
     private long count(Severity severity) {

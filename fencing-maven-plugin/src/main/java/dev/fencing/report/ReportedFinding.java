@@ -1,6 +1,5 @@
 package dev.fencing.report;
 
-import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.baseline.Fingerprint;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
@@ -17,24 +16,12 @@ public record ReportedFinding(Finding finding, Severity severity, Lines lines, F
             .thenComparing(f -> f.finding().table().orElse(""))
             .thenComparing(f -> f.finding().message());
 
-    private static final int BASELINE_TEXT = 120;
-
     public Rule rule() {
         return finding.rule();
     }
 
     public Place place() {
         return Place.of(finding.path(), lines, finding.start(), Math.max(finding.start(), finding.end()));
-    }
-
-    BaselineEntry toBaselineEntry() {
-        return new BaselineEntry(
-                finding.path(),
-                rule().id(),
-                fingerprint.current(),
-                1,
-                Printable.shortened(place().source().strip(), BASELINE_TEXT),
-                BaselineEntry.CURRENT);
     }
 
     @Override

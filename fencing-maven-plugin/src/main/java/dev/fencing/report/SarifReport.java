@@ -1,6 +1,7 @@
 package dev.fencing.report;
 
 import com.contrastsecurity.sarif.ArtifactLocation;
+import com.contrastsecurity.sarif.CodeFlow;
 import com.contrastsecurity.sarif.Invocation;
 import com.contrastsecurity.sarif.Location;
 import com.contrastsecurity.sarif.Message;
@@ -15,6 +16,8 @@ import com.contrastsecurity.sarif.Result;
 import com.contrastsecurity.sarif.Run;
 import com.contrastsecurity.sarif.SarifSchema210;
 import com.contrastsecurity.sarif.Suppression;
+import com.contrastsecurity.sarif.ThreadFlow;
+import com.contrastsecurity.sarif.ThreadFlowLocation;
 import com.contrastsecurity.sarif.Tool;
 import com.contrastsecurity.sarif.ToolComponent;
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -138,19 +141,40 @@ public final class SarifReport {
                 .withMessage(new Message()
                         .withText(reported.message() + (reported.fix().isEmpty() ? "" : "\nFix: " + reported.fix())))
                 .withLocations(List.of(location(reported, options.pathPrefix())))
+                .withCodeFlows(
+                        reported.chains().isEmpty()
+                                ? null
+                                : reported.chains().stream()
+                                        .map(chain -> flow(chain, options.pathPrefix()))
+                                        .toList())
                 .withSuppressions(reported.baselined() ? Set.of(suppression()) : null)
                 .withPartialFingerprints(new PartialFingerprints()
                         .withAdditionalProperty(LEGACY_FINGERPRINT, reported.legacyFingerprint() + ":" + legacyNumber)
                         .withAdditionalProperty(FINGERPRINT, reported.fingerprint() + ":" + number));
     }
 
+    private static CodeFlow flow(CallChain chain, String prefix) {
+        List<ThreadFlowLocation> steps = chain.calls().stream()
+                .map(call -> (call.path().isEmpty()
+                                ? new Location()
+                                : location(call.path(), new Region().withStartLine(call.line()), prefix))
+                        .withMessage(new Message().withText(call.member())))
+                .map(location -> new ThreadFlowLocation().withLocation(location))
+                .toList();
+        return new CodeFlow().withThreadFlows(List.of(new ThreadFlow().withLocations(steps)));
+    }
+
     private static Location location(FindingRow place, String prefix) {
-        String path = prefix.isBlank() ? place.path() : prefix.strip().replace('\\', '/') + "/" + place.path();
         Region region = new Region()
                 .withStartLine(place.line())
                 .withStartColumn(place.column())
                 .withEndLine(place.endLine())
                 .withEndColumn(place.endColumn());
+        return location(place.path(), region, prefix);
+    }
+
+    private static Location location(String file, Region region, String prefix) {
+        String path = prefix.isBlank() ? file : prefix.strip().replace('\\', '/') + "/" + file;
         return new Location()
                 .withPhysicalLocation(new PhysicalLocation()
                         .withArtifactLocation(new ArtifactLocation()

@@ -3,12 +3,14 @@ package dev.fencing.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.report.ConsoleReport.Message;
+import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -133,11 +135,14 @@ class ConsoleReportTest {
         for (String caller : List.of("A", "B", "C", "D", "E", "F")) {
             String writer = caller.equals("F") ? "Dao.open" : "Dao.close";
             files.put(caller + ".java", "UPDATE");
-            findings.add(Reports.finding(
-                    Rule.UnfencedWrite,
-                    caller + ".java",
-                    0,
-                    "This call writes inventory: " + caller + ".run -> Desk.close -> " + writer + "."));
+            Finding finding = Reports.finding(
+                    Rule.UnfencedWrite, caller + ".java", 0, "This call of " + caller + " writes inventory.");
+            CallPaths.Place call = new CallPaths.Place(caller, caller + ".run", "UPDATE", finding);
+            CallPaths.Place write = new CallPaths.Place("Dao", writer, "", finding);
+            findings.add(finding.along(new CallPaths(
+                    List.of(new CallPaths.Entry(CallPaths.Origin.JOB, "inventory", List.of(call), List.of())),
+                    List.of(new CallPaths.Write(
+                            "inventory", write, Optional.empty(), List.of(call, write), List.of())))));
         }
 
         List<Message> messages =

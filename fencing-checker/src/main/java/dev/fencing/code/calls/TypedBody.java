@@ -190,6 +190,11 @@ public final class TypedBody {
     /** Rules out an overload only if the type of an argument is known not to fit. */
     private boolean accepts(Member callee, Expression.Call call) {
         List<Parameter> parameters = callee.method().parameters();
+        if (callee.method().isPrivate()
+                && !callee.isCompiled()
+                && !callee.in().file().path().equals(member.in().file().path())) {
+            return false;
+        }
         return syntax.isReference(call)
                 || (Methods.takes(callee.method(), call.arguments().size())
                         && IntStream.range(0, parameters.size())

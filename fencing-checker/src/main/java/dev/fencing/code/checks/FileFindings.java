@@ -175,5 +175,12 @@ public final class FileFindings {
         if (statements.add(key + finding.statement())) {
             findings.merge(key, finding, Finding::alsoCovering);
         }
+        // Several methods may run the constant at this position, each for its own callers.
+        finding.paths()
+                .ifPresent(more -> findings.computeIfPresent(
+                        key,
+                        (any, first) -> first.paths()
+                                .map(own -> first.along(own.and(more)))
+                                .orElse(first)));
     }
 }

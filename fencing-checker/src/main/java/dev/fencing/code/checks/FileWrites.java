@@ -12,10 +12,10 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.table.FencedTable;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -35,8 +35,8 @@ public final class FileWrites {
     private final Map<Span, Optional<Mention>> places = new HashMap<>();
     private final Set<Member> indexed = new HashSet<>();
     private final Map<Span, Expression> expressions = new HashMap<>();
-    private final Map<Member, List<Write>> writes = new HashMap<>();
-    private final Set<Key> added = new HashSet<>();
+    private final Map<Member, Map<Key, Write>> writes = new HashMap<>();
+    private final Set<List<Object>> added = new HashSet<>();
 
     FileWrites(OrmAnalysis orm, SourceFile file) {
         this.orm = orm;
@@ -45,7 +45,7 @@ public final class FileWrites {
     }
 
     public List<Write> in(Member member) {
-        return writes.getOrDefault(member, List.of());
+        return List.copyOf(writes.getOrDefault(member, Map.of()).values());
     }
 
     /** Returns the member at a position with its innermost expression there. A class's annotations are in none. */
@@ -71,10 +71,11 @@ public final class FileWrites {
         return new Reach(table, Pools.of(graph).isOfJob(member, write.at()), managed);
     }
 
-    /** Adds a write, unless another value of the same string has. */
+    /** Adds a write. All values of one string are one write. */
     void add(Member member, Write write) {
-        if (added.add(new Key(write.at().span(), write.reach().table(), write.subject()))) {
-            writes.computeIfAbsent(member, key -> new ArrayList<>()).add(write);
+        Key key = new Key(write.at().span(), write.reach().table(), write.subject());
+        if (added.add(List.of(key, write.sql()))) {
+            writes.computeIfAbsent(member, any -> new LinkedHashMap<>()).merge(key, write, Write::or);
         }
     }
 

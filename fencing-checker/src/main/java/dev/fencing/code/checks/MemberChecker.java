@@ -146,7 +146,7 @@ public final class MemberChecker {
         for (SqlUse use : body.uses()) {
             Optional<WriteSite> byRecord = nonJobWriters.recordWrite(body, use, declarations);
             byRecord.ifPresent(inFile::add);
-            byRecord.ifPresent(site -> threadSql.ofNonJobWriter(use, site));
+            byRecord.ifPresent(site -> threadSql.ofNonJobWriter(use, site, Optional.empty()));
             if (byRecord.isEmpty()
                     && !isLeftToCallers(body, use)
                     && !isGeneratedText(use)

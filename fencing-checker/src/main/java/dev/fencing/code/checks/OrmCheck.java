@@ -255,9 +255,7 @@ final class OrmCheck {
                 fault.isEmpty() ? WriteSite.Status.FENCED : WriteSite.Status.VIOLATING,
                 fault.isEmpty() ? "" : wording.rule().id());
         if (fault.isEmpty()) {
-            writes.add(
-                    member,
-                    new Write(at.at(), reach, wording.rule(), wording.subject(), Optional.of(site), Optional.empty()));
+            writes.add(member, new Write(at.at(), reach, wording.rule(), wording.subject(), Optional.of(site)));
             return;
         }
         String message = message(wording.subject(), table, fault.get());

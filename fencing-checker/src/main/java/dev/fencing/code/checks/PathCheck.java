@@ -10,203 +10,248 @@ import dev.fencing.code.execution.Start;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.Reach.Verdict;
+import dev.fencing.code.paths.Remedies;
+import dev.fencing.code.paths.Route;
 import dev.fencing.code.paths.Step;
-import dev.fencing.code.paths.UndeclaredWrites;
 import dev.fencing.code.paths.Write;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.state.Allowance;
-import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
+import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges each path to a write, and lists the writes and entry points. A job needs a lease where its path begins, and is
- * reported there. Other code needs a {@code @NonJobWriter} on the service, and is reported at the write.
+ * Judges each path to a write, and lists the writes and entry points. The paths that {@link Remedies} brings to one
+ * place share a finding.
  */
 public final class PathCheck {
 
-    /**
-     * A path with its verdict.
-     *
-     * @param step where the path is reported
-     * @param foreign whether it begins in another module and enters this one at the step
-     * @param callers the steps before that one, if the path is not reported where it begins
-     */
-    record Path(Step step, Start start, Verdict verdict, boolean foreign, List<Step> callers) {
-        Path(Step step, Start start, Verdict verdict, boolean foreign) {
-            this(step, start, verdict, foreign, List.of());
-        }
-
-        Step first() {
-            return callers.isEmpty() ? step : callers.get(0);
-        }
+    /** The remedies that the paths to one place may need, in the order in which a finding names them. */
+    private enum Need {
+        OWN,
+        THREAD,
+        LEASE,
+        WRITER
     }
+
+    /** The message shows a definite write, and a request, because that is known not to be a job. */
+    private static final Comparator<Route> SHOWN_FIRST = Comparator.comparing(
+                    (Route route) -> route.step().rule() != Rule.UnfencedWrite)
+            .thenComparing(PathCheck::need)
+            .thenComparing(route -> route.isMoved() && route.start() != Start.REQUEST)
+            .thenComparing(route -> route.isMoved() && route.start() == Start.ESCAPED)
+            .thenComparingInt(route -> route.steps().size());
 
     private final CallGraph graph;
     private final Contexts contexts;
     private final Paths paths;
     private final OrmRules rules;
     private final PathMessages messages;
+    private final PathFixes fixes;
     private final OrmAnalysis orm;
     private final boolean checksEveryFile;
-    private @Nullable UndeclaredWrites undeclared;
+    private @Nullable Remedies remedies;
 
-    /** Unless {@code checksEveryFile}, a path is not left to the file of its write. */
-    public PathCheck(OrmAnalysis orm, Paths paths, boolean checksEveryFile) {
+    /**
+     * Creates the check.
+     *
+     * @param checksEveryFile whether a path may be left to the file of its write
+     * @param seesBuild whether all modules are in view, which they are not in javac
+     */
+    public PathCheck(OrmAnalysis orm, Paths paths, boolean checksEveryFile, boolean seesBuild) {
         this.orm = orm;
         this.checksEveryFile = checksEveryFile;
         this.graph = orm.graph();
         this.contexts = orm.scopes();
         this.paths = paths;
         this.rules = new OrmRules(orm);
-        this.messages = new PathMessages(graph, contexts);
+        this.messages = new PathMessages(graph);
+        this.fixes = new PathFixes(graph, contexts, seesBuild);
     }
 
     /** Adds the findings and writes of a file, and returns its entry points. */
     public List<EntryPoint> check(SourceFile file, FileFindings findings) {
         Set<EntryPoint> entries = new LinkedHashSet<>();
         for (Member member : graph.members(file)) {
-            List<Path> all = paths.steps(member).stream()
-                    .flatMap(this::beginningAt)
-                    .sorted(Comparator.comparing(Path::verdict)
-                            .reversed()
-                            .thenComparing(path -> rule(path.step()) != Rule.UnfencedWrite))
+            List<Route> beginning =
+                    paths.steps(member).stream().flatMap(this::beginningAt).toList();
+            List<Route> here = Stream.concat(
+                            beginning.stream().filter(route -> route.verdict() != Verdict.ACCEPTED && !isMoved(route)),
+                            remedies().stream().flatMap(each -> each.in(member).stream()))
+                    .sorted(SHOWN_FIRST)
                     .toList();
-            Set<Span> reported = new HashSet<>();
-            for (Path path : all) {
-                boolean isHere = path.verdict() != Verdict.ACCEPTED && !isReportedBelow(path);
-                Optional<Allowance> allowance = isHere ? report(path, reported, findings) : Optional.empty();
-                entries.add(entryPoint(path, allowance.isPresent()));
-            }
-            undeclared().stream()
-                    .flatMap(each -> each.in(member).stream())
-                    .map(PathCheck::endingAt)
-                    .sorted(Comparator.comparing(path -> rule(path.step()) != Rule.UnfencedWrite))
-                    .forEach(path -> report(path, reported, findings));
+            Set<String> allowed = report(member, here, findings);
+            beginning.stream()
+                    .sorted(Comparator.comparing(Route::verdict).reversed())
+                    .forEach(route -> entries.add(
+                            entryPoint(route, route.verdict() != Verdict.ACCEPTED && allowed.contains(table(route)))));
             paths.steps(member).forEach(step -> list(step, findings));
         }
         return List.copyOf(entries);
     }
 
-    private Optional<UndeclaredWrites> undeclared() {
-        if (checksEveryFile && undeclared == null) {
-            undeclared = new UndeclaredWrites(orm, paths);
+    private Optional<Remedies> remedies() {
+        if (checksEveryFile && remedies == null) {
+            remedies = new Remedies(orm, paths);
         }
-        return Optional.ofNullable(undeclared);
+        return Optional.ofNullable(remedies);
     }
 
-    private boolean isReportedBelow(Path path) {
-        return !path.foreign()
-                && undeclared()
-                        .filter(each -> each.areReportedBelow(path.step()))
-                        .isPresent();
+    private boolean isMoved(Route route) {
+        return !route.foreign()
+                && remedies().filter(each -> each.areMoved(route.first())).isPresent();
     }
 
-    private static Path endingAt(UndeclaredWrites.Route route) {
-        List<Step> steps = route.steps();
-        return new Path(route.step(), route.start(), Verdict.REJECTED, false, steps.subList(0, steps.size() - 1));
-    }
-
-    private Stream<Path> beginningAt(Step step) {
+    private Stream<Route> beginningAt(Step step) {
         Reach reach = step.reach();
-        Optional<Path> own = paths.start(step).map(start -> new Path(step, start, reach.from(start), false));
+        Optional<Route> own = paths.start(step).map(start -> new Route(step, start, reach.from(start), false));
         if (step.start().isPresent()
                 || own.filter(path -> path.start() == Start.JOB).isPresent()) {
             return own.stream();
         }
         // The other module was checked before this one existed, so its paths are judged where they arrive.
-        Stream<Path> foreign = Links.of(graph).to(step.member()).stream()
+        Stream<Route> foreign = Links.of(graph).to(step.member()).stream()
                 .filter(link -> !contexts.isChecked(link.caller()))
                 .flatMap(link -> contexts.at(link).stream())
                 .filter(Context::foreign)
-                .map(context -> new Path(
+                .map(context -> new Route(
                         step,
                         context.start(),
                         (context.reason(reach.table()).isPresent() ? reach.covered() : reach).from(context.start()),
                         true))
-                .sorted(Comparator.comparing(Path::start));
+                .distinct()
+                .sorted(Comparator.comparing(Route::start));
         return Stream.concat(own.stream(), foreign);
     }
 
-    /** Reports a path unless its call has a finding already, and returns the allowance that covers it. */
-    private Optional<Allowance> report(Path path, Set<Span> reported, FileFindings findings) {
-        Step step = path.step();
-        Member member = step.member();
+    /** Adds a finding for each call of a member, and returns the tables whose findings an allowance covers. */
+    private Set<String> report(Member member, List<Route> routes, FileFindings findings) {
+        if (routes.isEmpty()) {
+            return Set.of();
+        }
         List<Allowance> allowances = findings.allowances(member);
-        boolean allowed = allowances.stream()
-                .anyMatch(each -> each.covers(step.reach().table().name()));
-        // One annotation settles an unknown entry point, however many of its calls write.
-        Span key = path.verdict() == Verdict.UNKNOWN
-                ? member.method().span()
-                : step.at().span();
-        if (!allowed && !reported.add(key)) {
-            return Optional.empty();
-        } else if (!allowed) {
-            reported.add(member.method().span());
+        Predicate<Route> isAllowed = route -> allowances.stream()
+                .anyMatch(each -> each.covers(route.step().reach().table().name()));
+        boolean hasError =
+                routes.stream().anyMatch(isAllowed.negate().and(route -> route.verdict() == Verdict.REJECTED));
+        Map<List<Object>, List<Route>> groups = routes.stream()
+                // One annotation settles an unknown entry point, however many of its calls write.
+                .filter(route ->
+                        route.verdict() == Verdict.REJECTED || route.isMoved() || !hasError || isAllowed.test(route))
+                .collect(Collectors.groupingBy(
+                        route -> List.of(
+                                route.verdict(),
+                                route.verdict() == Verdict.REJECTED
+                                        ? route.step().at().span()
+                                        : "",
+                                isAllowed.test(route) ? table(route) : ""),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
+        Set<String> allowed = new HashSet<>();
+        for (List<Route> group : groups.values()) {
+            Route route = group.get(0);
+            Finding finding = finding(group);
+            Optional<Allowance> allowance = findings.add(allowances, finding);
+            allowance.ifPresent(any -> allowed.add(table(route)));
+            if (route.verdict() == Verdict.REJECTED) {
+                Optional<WriteSite> own = route.step().own().flatMap(Write::site);
+                WriteSite site = new WriteSite(
+                        table(route),
+                        own.map(WriteSite::kind).orElse("CALL"),
+                        member.in().file().path(),
+                        own.map(WriteSite::start).orElse(finding.start()),
+                        WriteSite.Status.VIOLATING,
+                        finding.rule().id());
+                findings.add(allowance.map(each -> site.allowed(each.reason())).orElse(site));
+            }
         }
-        List<Step> chain = Stream.concat(path.callers().stream(), paths.path(step).stream())
-                .toList();
-        Finding finding = finding(path, chain);
-        Optional<Allowance> allowance = findings.add(allowances, finding);
-        if (path.verdict() == Verdict.REJECTED) {
-            Optional<WriteSite> own = ownWrite(step).flatMap(Write::site);
-            WriteSite site = new WriteSite(
-                    step.reach().table().name().toString(),
-                    own.map(WriteSite::kind).orElse("CALL"),
-                    member.in().file().path(),
-                    own.map(WriteSite::start).orElse(finding.start()),
-                    WriteSite.Status.VIOLATING,
-                    finding.rule().id());
-            findings.add(allowance.map(each -> site.allowed(each.reason())).orElse(site));
-        }
-        return allowance;
+        return allowed;
     }
 
-    private Finding finding(Path path, List<Step> chain) {
-        Step step = path.step();
-        Optional<Write> own = ownWrite(step);
-        Optional<Finding> ofStatement = own.flatMap(Write::ofStatement);
-        if (ofStatement.isPresent() && path.start().hasClaim() && !path.foreign()) {
+    private Finding finding(List<Route> routes) {
+        Route route = routes.get(0);
+        Step step = route.step();
+        Optional<Finding> ofStatement = step.own().flatMap(Write::ofStatement);
+        if (ofStatement.isPresent() && route.start().hasClaim() && !route.foreign()) {
             // With a claim at hand, the statement can fence itself, and the engine's advice shows how.
             return ofStatement.get();
         }
-        Rule rule = path.verdict() == Verdict.UNKNOWN ? Rule.UnknownEntryPoint : rule(step);
-        String subject = own.map(Write::subject)
+        Finding at =
+                PathEvidence.at(step).as(route.verdict() == Verdict.UNKNOWN ? Rule.UnknownEntryPoint : step.rule());
+        String subject = step.own()
+                .map(Write::subject)
                 .orElse(step.reach().open().isPresent() ? "This call may write" : "This call writes");
         Optional<Fault> fault = step.next() instanceof Step.Refused refused
                 ? rules.fault(new Mention(step.member(), step.at()), refused.reach())
                 : Optional.empty();
-        String message = fault.map(
-                        each -> OrmCheck.message(subject, step.reach().table(), each))
-                .orElseGet(() -> messages.message(path, chain, subject));
-        String fix = fault.map(Fault::fix).orElseGet(() -> messages.fix(path, chain));
-        return ofStatement
-                .map(each -> each.as(rule).withoutEdits().saying(message, fix))
-                .orElseGet(() -> new Problem(
-                                rule,
-                                step.at().span(),
-                                Optional.of(step.reach().table().name().toString()),
-                                message,
-                                Optional.of(fix))
-                        .in(step.member().in().file()));
+        if (fault.isPresent()) {
+            return at.saying(
+                    OrmCheck.message(subject, step.reach().table(), fault.get()),
+                    fault.get().fix());
+        }
+        CallPaths evidence = new PathEvidence(graph, paths).of(routes);
+        long entryPoints = evidence.entries().stream()
+                .map(entry -> List.of(entry.first().type(), entry.first().member()))
+                .distinct()
+                .count();
+        return at.saying(messages.message(route, chain(route), subject, entryPoints), fix(routes))
+                .along(evidence);
+    }
+
+    /** Names each remedy that some of the routes need. */
+    private String fix(List<Route> routes) {
+        Collection<List<Route>> byNeed = routes.stream()
+                .filter(route -> table(route).equals(table(routes.get(0))))
+                .collect(Collectors.groupingBy(PathCheck::need, LinkedHashMap::new, Collectors.toList()))
+                .values();
+        return byNeed.stream()
+                .map(group -> fixes.fix(group, chain(group.get(0))))
+                .distinct()
+                .collect(Collectors.joining(" For the other callers: "));
+    }
+
+    private static Need need(Route route) {
+        if (!route.isMoved()) {
+            return route.verdict() == Verdict.REJECTED
+                            && Remedies.NO_JOB.contains(route.start())
+                            && route.start() != Start.ESCAPED
+                    ? Need.WRITER
+                    : Need.OWN;
+        }
+        return route.lacksLease() ? Need.LEASE : route.start() == Start.JOB ? Need.THREAD : Need.WRITER;
+    }
+
+    private List<Step> chain(Route route) {
+        return Stream.concat(
+                        route.steps().stream(),
+                        paths.writes(route.step()).get(0).path().stream().skip(1))
+                .toList();
+    }
+
+    private static String table(Route route) {
+        return route.step().reach().table().name().toString();
     }
 
     /** Lists a write if all of its paths are accepted. A rejected path is listed where it is reported. */
     private void list(Step step, FileFindings findings) {
-        ownWrite(step).flatMap(Write::site).ifPresent(site -> {
+        step.own().flatMap(Write::site).ifPresent(site -> {
             Set<Context> all = contexts.at(step.member(), step.at());
             Reach reach = step.reach();
             List<String> reasons = all.stream()
@@ -232,7 +277,7 @@ public final class PathCheck {
         });
     }
 
-    private EntryPoint entryPoint(Path path, boolean allowed) {
+    private EntryPoint entryPoint(Route path, boolean allowed) {
         Step step = path.step();
         EntryPoint.Status status = switch (path.verdict()) {
             case ACCEPTED ->
@@ -249,15 +294,5 @@ public final class PathCheck {
                 allowed ? EntryPoint.Status.ALLOWED : status,
                 step.member().in().file().path(),
                 step.member().method().span().start());
-    }
-
-    private static Rule rule(Step step) {
-        return ownWrite(step)
-                .map(Write::rule)
-                .orElse(step.reach().open().isPresent() ? Rule.UnverifiableWrite : Rule.UnfencedWrite);
-    }
-
-    private static Optional<Write> ownWrite(Step step) {
-        return step.next() instanceof Step.Own own ? Optional.of(own.write()) : Optional.empty();
     }
 }

@@ -1,82 +1,47 @@
 package dev.fencing.code.checks;
 
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.PathCheck.Path;
-import dev.fencing.code.execution.Contexts;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.JobMethods;
+import dev.fencing.code.execution.HandOffs;
+import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Placements;
-import dev.fencing.code.execution.Roles;
 import dev.fencing.code.execution.Start;
-import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.paths.Pools;
 import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.Reach.Cover;
+import dev.fencing.code.paths.Route;
 import dev.fencing.code.paths.Step;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Trees;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Describes a path to a write that is not accepted: where it begins, its calls, and the annotation to add. */
-record PathMessages(CallGraph graph, Contexts contexts) {
+/** Describes a path to a write that is not accepted: where it begins, its calls, and what is wrong with it. */
+record PathMessages(CallGraph graph) {
 
-    private static final String CARRY =
-            "In a job, write on the job's thread, or pass the task through CurrentJob.carry(task).";
-    private static final String NAME_PER_MESSAGE =
-            " To handle messages in parallel, end the name with the message's id, such as -#{#message.id}.";
-    private static final String USE_POOL =
-            "In a job, use the application's own DataSource, and take each connection inside the job.";
+    /** A longer chain is shown without its middle. Reports have all of it. */
+    private static final int LONGEST_CHAIN = 6;
 
-    /** {@code subject} is the beginning of the sentence, such as "This call writes". */
-    String message(Path path, List<Step> chain, String subject) {
-        String calls = chain.size() < 2
-                ? ""
-                : ": " + chain.stream().map(step -> name(step.member())).collect(Collectors.joining(" -> "));
-        String writer = path.step().reach().isCovered() && path.verdict() == Reach.Verdict.REJECTED
-                ? " The @NonJobWriter on the way checks no lease."
-                : "";
-        return subject + " the fenced table " + path.step().reach().table().name() + " " + problem(path, chain) + calls
-                + "." + writer;
-    }
-
-    String fix(Path path, List<Step> chain) {
-        Member member = path.step().member();
-        Reach reach = path.step().reach();
-        if (reach.isCovered() && reach.table().hasEpochColumn()) {
-            return path.start() == Start.JOB || path.start().hasClaim()
-                    ? "Call a @FencedWrite method instead."
-                    : startJob(path) + " Call a @FencedWrite method instead of the writer, with the token of"
-                            + " FencedTransactions.current()." + optOut(path);
-        }
-        return switch (path.start()) {
-            case JOB -> stay(chain);
-            case ESCAPED ->
-                stay(chain)
-                        + (isReachedByJob(path.first())
-                                ? ""
-                                : " If no job runs this code, " + declare(service(path), reach));
-            case UNFENCED -> "Write only tables that are not fenced here, or move the write out of runUnfenced.";
-            case UNPROXIED -> OrmMessages.allowProxy(member, graph);
-            case CLAIMED, ASSUMED ->
-                "Run it in a @FencedJob method, or replace FencedJobs.executeIfFree with executeFencedIfFree."
-                        + " Without Spring, write on tx.connection() of a FencedTransaction.";
-            case SCHEDULED, LISTENER, STEP, LOOP, SHUTDOWN -> startJob(path) + optOut(path);
-            case NON_JOB, REQUEST, EVENT ->
-                path.callers().isEmpty()
-                        ? capitalize(declare(writer(chain), reach)) + orWriter(chain)
-                        : capitalize(declare(service(path), reach));
-            case UNCALLED ->
-                "If its callers are in other modules, they are checked there: add"
-                        + " @SuppressWarnings(\"UnknownEntryPoint\"). Otherwise, " + uncapitalize(startJob(path));
-            case UNKNOWN ->
-                (path.callers().isEmpty() ? "If it" : "If " + name(path.first().member())) + " is a job, "
-                        + uncapitalize(startJob(path)) + " If it is not, "
-                        + declare(
-                                reach.isCovered() || !path.callers().isEmpty() ? service(path) : writer(chain), reach);
-        };
+    /**
+     * Returns the message.
+     *
+     * @param subject the beginning of the sentence, such as "This call writes"
+     * @param entryPoints how many methods begin the paths that the finding stands for
+     */
+    String message(Route route, List<Step> chain, String subject, long entryPoints) {
+        Reach reach = route.step().reach();
+        return subject + " the fenced table " + reach.table().name() + " " + problem(route, chain) + calls(chain) + "."
+                + (route.start() == Start.JOB || route.start() == Start.ESCAPED || route.lacksLease()
+                        ? handOff(chain).map(this::describe).orElse("")
+                        : "")
+                + (reach.isCovered() && route.verdict() == Reach.Verdict.REJECTED
+                        ? " The @NonJobWriter on the way checks no lease."
+                        : "")
+                + (entryPoints > 1 ? " " + entryPoints + " entry points lead here." : "");
     }
 
     /** Returns the name of a member as messages show it, such as {@code Stock.reserve}. */
@@ -107,14 +72,88 @@ record PathMessages(CallGraph graph, Contexts contexts) {
         };
     }
 
-    private String problem(Path path, List<Step> chain) {
-        Reach reach = path.step().reach();
-        String a = (path.start() == Start.EVENT ? "an " : "a ")
-                + kind(path.start())
-                + (path.foreign() ? " of another module" : "");
-        return switch (path.start()) {
+    /** Returns the last step of a chain that leaves the thread, other than to start a job. */
+    Optional<Step> handOff(List<Step> chain) {
+        Placements placements = Placements.of(graph);
+        return chain.stream()
+                .filter(step ->
+                        step.start().filter(start -> start != Start.ESCAPED).isEmpty() || isAsynchronous(step.member()))
+                .filter(step -> places(step).anyMatch(place -> placements.leavesThread(step.member(), place)))
+                .reduce((caller, callee) -> callee);
+    }
+
+    boolean isAsynchronous(Member member) {
+        Placements placements = Placements.of(graph);
+        return placements.of(member).stream().anyMatch(place -> placements.leavesThread(member, place));
+    }
+
+    boolean isOnOtherPool(List<Step> chain) {
+        return chain.stream()
+                .anyMatch(step -> step.next() instanceof Step.Call call
+                        ? call.callee().method().body().isEmpty()
+                                && !Pools.of(graph).isOfJob(step.member(), step.at())
+                        : step.own()
+                                .filter(own -> !own.reach().onJobConnection())
+                                .isPresent());
+    }
+
+    private Stream<Placements.Placement> places(Step step) {
+        return step.next() instanceof Step.Call call
+                ? Links.of(graph).from(step.member()).stream()
+                        .filter(link -> link.callee().equals(call.callee())
+                                && link.call().span().equals(step.at().span()))
+                        .flatMap(link -> link.places().stream())
+                : Placements.of(graph).of(step.member(), step.at()).stream();
+    }
+
+    /** Names the call that leaves the thread, such as {@code pool.execute() in Sweep.run}. */
+    private String describe(Step step) {
+        Member member = step.member();
+        if (isAsynchronous(member)) {
+            return " The thread changes at the asynchronous " + name(member) + ".";
+        }
+        // An object of a task's class is no callback, and its step is the call that is given it.
+        Optional<Expression.Call> call =
+                graph.body(member).syntax().enclosingClosure(step.at()).isPresent()
+                        ? new HandOffs(graph).around(member, step.at())
+                        : step.at() instanceof Expression.Call own ? Optional.of(own) : Optional.empty();
+        if (call.isEmpty()) {
+            return " " + name(member) + " keeps or returns the callback.";
+        }
+        String where = describe(call.get()) + " in " + name(member);
+        return new HandOffs(graph).isCertain(member, step.at())
+                ? " The thread changes at " + where + "."
+                : " It is not known on which thread " + where + " runs its callback.";
+    }
+
+    private static String describe(Expression.Call call) {
+        String receiver = call.receiver().map(Trees::nameOf).orElse("");
+        return call.name().equals(BodySyntax.CONSTRUCTOR)
+                ? "new " + Names.simple(receiver) + "()"
+                : (receiver.isEmpty() ? "" : receiver + ".") + call.name() + "()";
+    }
+
+    private static String calls(List<Step> chain) {
+        List<String> names = chain.stream().map(step -> name(step.member())).toList();
+        int kept = LONGEST_CHAIN / 2;
+        return names.size() < 2
+                ? ""
+                : ": "
+                        + (names.size() <= LONGEST_CHAIN + 1
+                                ? String.join(" -> ", names)
+                                : String.join(" -> ", names.subList(0, kept)) + " -> (" + (names.size() - LONGEST_CHAIN)
+                                        + " more) -> "
+                                        + String.join(" -> ", names.subList(names.size() - kept, names.size())));
+    }
+
+    private String problem(Route route, List<Step> chain) {
+        Reach reach = route.step().reach();
+        String a = (route.start() == Start.EVENT ? "an " : "a ")
+                + kind(route.start())
+                + (route.foreign() ? " of another module" : "");
+        return switch (route.start()) {
             case JOB, ESCAPED -> {
-                if (path.start() == Start.JOB && reach.onJobConnection()) {
+                if (route.start() == Start.JOB && reach.onJobConnection()) {
                     yield "in a job, without the epoch predicate";
                 }
                 yield isOnOtherPool(chain)
@@ -125,7 +164,7 @@ record PathMessages(CallGraph graph, Contexts contexts) {
             case UNPROXIED, UNFENCED, UNCALLED -> "in " + a;
             case SCHEDULED, LISTENER, STEP, LOOP, SHUTDOWN -> "in " + a + " that has no lease";
             case NON_JOB, REQUEST, EVENT ->
-                path.start() == Start.NON_JOB && reach.cover() == Cover.NONE
+                route.start() == Start.NON_JOB && reach.cover() == Cover.NONE
                         ? "in a @NonJobWriter for other tables"
                         : "for " + a + ", outside a @NonJobWriter";
             case UNKNOWN ->
@@ -133,121 +172,5 @@ record PathMessages(CallGraph graph, Contexts contexts) {
                         ? "from an entry point that is neither a known request handler nor annotated"
                         : "outside a fenced job or a @NonJobWriter";
         };
-    }
-
-    /** Returns how to keep a write in its job. */
-    private String stay(List<Step> chain) {
-        Placements placements = Placements.of(graph);
-        return isOnOtherPool(chain)
-                ? USE_POOL
-                : chain.stream()
-                        .map(Step::member)
-                        .filter(each ->
-                                placements.of(each).stream().anyMatch(place -> placements.leavesThread(each, place)))
-                        .findFirst()
-                        .map(async -> "In a job, write on the job's thread, or give the asynchronous " + name(async)
-                                + " a lease of its own with " + new JobAdvice(graph).annotation(async) + ".")
-                        .orElse(CARRY);
-    }
-
-    private String startJob(Path path) {
-        Member member = path.first().member();
-        boolean whole = !path.foreign()
-                && (path.first().start().isEmpty()
-                        || JobCode.of(graph.module())
-                                .at(graph.body(member), path.first().at())
-                                .isEmpty());
-        JobAdvice advice = new JobAdvice(graph);
-        if (path.start() == Start.STEP) {
-            return "Launch the batch job in a method with " + advice.forLauncher(member)
-                    + ", and run its steps on that thread.";
-        } else if (!whole && !path.foreign()) {
-            return advice.moveOneUnit(member);
-        }
-        JobMethods jobs = new JobMethods(graph);
-        if (jobs.isLifecycleCallback(member)) {
-            return path.start() == Start.SHUTDOWN
-                    ? "Move the write into a @FencedJob method."
-                    : "Move the work into a @FencedJob method with @EventListener(ApplicationReadyEvent.class).";
-        }
-        boolean listens = path.start() == Start.LISTENER;
-        return "Annotate " + name(member) + " with "
-                + (listens ? advice.forListener(member) : advice.annotation(member)) + "."
-                + (listens ? NAME_PER_MESSAGE : "")
-                + (jobs.canBeProxied(member) ? "" : " " + OrmMessages.allowProxy(member, graph));
-    }
-
-    private String optOut(Path path) {
-        Member member = path.step().member();
-        Member entry = JobCode.of(graph.module())
-                .at(graph.body(member), path.step().at())
-                .map(JobCode.Entry::member)
-                .orElse(member);
-        return path.foreign()
-                ? ""
-                : " If a stale run can do no harm, annotate " + name(entry) + " itself with @NonJobWriter.";
-    }
-
-    private String declare(Member member, Reach reach) {
-        String table = "\"" + reach.table().name() + "\"";
-        return new Roles(graph.module()).nonJobTables(member).isEmpty() || reach.isCovered()
-                ? "annotate " + name(member)
-                        + (reach.isCovered()
-                                        || JobCode.of(graph.module()).of(member).isPresent()
-                                ? ""
-                                : " or its class")
-                        + " with @NonJobWriter(tables = " + table + ", reason = \"…\")."
-                : "add " + table + " to the tables of the @NonJobWriter on " + name(member) + ".";
-    }
-
-    /** Returns the first method of a path on which {@code @NonJobWriter} would cover the write. */
-    private static Member writer(List<Step> chain) {
-        return chain.stream()
-                .filter(step -> step.reach().cover() == Cover.NONE)
-                .findFirst()
-                .orElse(chain.get(chain.size() - 1))
-                .member();
-    }
-
-    /** Returns the last method up to the reported one that a proxy may intercept, or else the reported one. */
-    private Member service(Path path) {
-        return Stream.concat(path.callers().stream(), Stream.of(path.step()))
-                .filter(step -> step.reach().cover() == Cover.NONE)
-                .map(Step::member)
-                .filter(each -> !each.method().isFinal()
-                        && !each.in().type().annotations().isEmpty()
-                        && Entities.of(graph.module()).below(each.className()).isEmpty())
-                .reduce(path.step().member(), (caller, callee) -> callee);
-    }
-
-    /** One annotation on a service is less work than one on each of its callers. */
-    private static String orWriter(List<Step> chain) {
-        return chain.size() > 1
-                        && writer(chain).equals(chain.get(0).member())
-                        && chain.get(1).member().method().body().isPresent()
-                ? " It may go on " + name(chain.get(1).member()) + " instead."
-                : "";
-    }
-
-    private boolean isReachedByJob(Step step) {
-        return new JobMethods(graph).isJob(step.member())
-                || contexts.at(step.member(), step.at()).stream().anyMatch(each -> each.start() == Start.ESCAPED);
-    }
-
-    private boolean isOnOtherPool(List<Step> chain) {
-        return chain.stream()
-                .anyMatch(step -> step.next() instanceof Step.Call call
-                        ? call.callee().method().body().isEmpty()
-                                && !Pools.of(graph).isOfJob(step.member(), step.at())
-                        : step.next() instanceof Step.Own own
-                                && !own.write().reach().onJobConnection());
-    }
-
-    private static String capitalize(String sentence) {
-        return Character.toUpperCase(sentence.charAt(0)) + sentence.substring(1);
-    }
-
-    private static String uncapitalize(String sentence) {
-        return Character.toLowerCase(sentence.charAt(0)) + sentence.substring(1);
     }
 }

@@ -17,6 +17,7 @@ import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.check.JobStatements;
+import dev.fencing.sql.StatementDigest;
 import dev.fencing.table.FencedTable;
 import dev.fencing.text.Alternative;
 import java.util.List;
@@ -35,12 +36,12 @@ record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, FileWrite
         if (use.is(SqlUse.Trait.CHECKED_ELSEWHERE) && orm.hasTransactionFence() && isNamedQuery(use)) {
             statements
                     .fenced(sql.inJob().check(body, use, text.atUse(), notation, Bindings.unknown()))
-                    .forEach(site -> record(use, site, Optional.empty()));
+                    .forEach(site -> record(use, site, Optional.empty(), Optional.empty()));
         }
         alone.sites().stream()
                 .filter(site ->
                         site.status() == WriteSite.Status.ALLOWED && site.note().startsWith(NonJobWriters.NOTE))
-                .forEach(site -> ofNonJobWriter(use, site));
+                .forEach(site -> ofNonJobWriter(use, site, digest(use, text)));
         if (!statements.needsJob(alone) || hasAllowance(text, alone)) {
             return alone;
         }
@@ -59,26 +60,28 @@ record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, FileWrite
                 alone.findings().stream()
                         .filter(each ->
                                 each.table().filter(site.table()::equals).isPresent())
-                        .findFirst()));
+                        .findFirst(),
+                digest(use, text)));
         return statements.without(inJob, fenced);
     }
 
     /** Records a write that is already listed, because no background work may reach it. */
-    void ofNonJobWriter(SqlUse use, WriteSite site) {
+    void ofNonJobWriter(SqlUse use, WriteSite site, Optional<StatementDigest> digest) {
         writes.at(use.at())
                 .ifPresent(at -> table(site)
                         .ifPresent(table -> writes.add(
                                 at.member(),
                                 new Write(
                                         at.at(),
-                                        writes.reach(at, table).covered(),
+                                        writes.reach(at, table).coveredByOwnObject(),
                                         Rule.UnfencedWrite,
                                         subject(use, site),
                                         Optional.empty(),
-                                        Optional.empty()))));
+                                        Optional.empty(),
+                                        digest))));
     }
 
-    private void record(SqlUse use, WriteSite site, Optional<Finding> alone) {
+    private void record(SqlUse use, WriteSite site, Optional<Finding> alone, Optional<StatementDigest> digest) {
         Mention at = writes.at(use.at()).orElseThrow();
         table(site)
                 .ifPresent(table -> writes.add(
@@ -89,7 +92,14 @@ record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, FileWrite
                                 alone.map(Finding::rule).orElse(Rule.UnfencedWrite),
                                 subject(use, site),
                                 Optional.of(site),
-                                alone)));
+                                alone,
+                                digest)));
+    }
+
+    private Optional<StatementDigest> digest(SqlUse use, Alternative text) {
+        return use.generated().isPresent()
+                ? Optional.empty()
+                : Optional.of(orm.graph().module().sql().parse(text.atUse()).digest());
     }
 
     private boolean hasAllowance(Alternative text, CheckResult alone) {

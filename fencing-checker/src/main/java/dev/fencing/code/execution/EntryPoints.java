@@ -80,6 +80,11 @@ public final class EntryPoints {
         return marked ? Start.UNCALLED : unlessDeclared(member, Start.UNKNOWN);
     }
 
+    /** Whether there is a sign that a framework calls an unknown entry point, other than that nothing else does. */
+    public boolean mayBeJob(Member member) {
+        return isCalledByFramework(member) || hasUnknownAnnotation(member);
+    }
+
     /** Whether a method runs in a job of its own. */
     public boolean isJob(Member member) {
         return jobs.isJob(member);
@@ -123,7 +128,7 @@ public final class EntryPoints {
         }
         Optional<Start> start = frameworks.isListener(member) ? ofListener(member) : byFramework(member);
         return start.or(() -> isCalled(member) ? Optional.empty() : Optional.of(ofUncalled(member)))
-                .map(each -> JobCode.optsOut(member) && !roles.isJob(member) ? Start.NON_JOB : each);
+                .map(each -> JobCode.of(module).optsOut(member) && !roles.isJob(member) ? Start.NON_JOB : each);
     }
 
     private Optional<Start> byFramework(Member member) {
@@ -139,6 +144,10 @@ public final class EntryPoints {
                             ? Start.REQUEST
                             : roles.nonJobTables(member).isEmpty() ? Start.UNKNOWN : Start.NON_JOB);
         } else if (annotations.stream().anyMatch(BackgroundWork::suggestsEntryPoint)) {
+            return Optional.of(Start.UNKNOWN);
+        }
+        if (JobCode.of(module).isTaskOfBean(member)) {
+            // The annotation of the class was not written for whatever runs the bean as a task.
             return Optional.of(Start.UNKNOWN);
         }
         // A framework can find a bean, but a plain task runs only where the sources hand it over.

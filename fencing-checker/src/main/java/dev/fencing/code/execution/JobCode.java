@@ -23,10 +23,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which code a stale worker may run. Where that is inferred, only a {@code @NonJobWriter} on the entry point
- * itself opts out, so that one on the class cannot cover a job that is added later.
+ * itself opts out, so that one on the class cannot cover a job that is added later, unless it says {@code background}.
  */
 public final class JobCode {
 
@@ -55,6 +56,8 @@ public final class JobCode {
     private final Map<Member, Integer> firstClaims = new HashMap<>();
     private final Fixpoint<Member, Member> threads = new Fixpoint<>(this::threadsThatCall);
     private final Fixpoint<Member, Boolean> claiming = new Fixpoint<>(this::returnsNewClaim);
+
+    private @Nullable Boolean schedulesBeans;
 
     private JobCode(ProgramIndex module) {
         this.module = module;
@@ -115,6 +118,7 @@ public final class JobCode {
             return Optional.empty();
         } else if (graph.methodAnnotations(member).anyMatch(BackgroundWork::isSchedule)
                 || parameters.stream().anyMatch(BackgroundWork::isJobContext)
+                || (isTaskOfBean(member) && schedulesBeans())
                 || module.withSupertypes(member.className()).stream()
                         .skip(1)
                         .anyMatch(type -> BackgroundWork.isJobMethod(
@@ -129,6 +133,46 @@ public final class JobCode {
             return Optional.of(Kind.LISTENER);
         }
         return Optional.empty();
+    }
+
+    /** Whether a method is the {@code run()} or {@code call()} of a bean, which any scheduler may be given. */
+    boolean isTaskOfBean(Member member) {
+        return isTask(member) && Components.of(graph).contains(member.className());
+    }
+
+    private boolean isTask(Member member) {
+        return member.method().parameters().isEmpty()
+                && module.withSupertypes(member.className()).stream()
+                        .anyMatch(type -> BackgroundWork.isTask(
+                                Names.simple(type), member.method().name()));
+    }
+
+    /** Whether a method schedules tasks that it gets from Spring, and whose classes it does not name. */
+    private boolean schedulesBeans() {
+        if (schedulesBeans == null) {
+            schedulesBeans = graph.calling(BackgroundWork::maySchedule)
+                    .map(graph::body)
+                    .anyMatch(body -> body.syntax().calls().stream().anyMatch(call -> schedules(body, call))
+                            && body.syntax().expressions().stream().anyMatch(each -> givesTaskBeans(body, each)));
+        }
+        return schedulesBeans;
+    }
+
+    private boolean givesTaskBeans(TypedBody body, Expression value) {
+        if (value instanceof Expression.Call call) {
+            return BackgroundWork.looksUpBeans(call.name())
+                    && call.arguments().stream()
+                            .anyMatch(each -> each instanceof Expression.ClassLiteral literal
+                                    && BackgroundWork.isTask(Names.simple(literal.type()), "run"));
+        }
+        return body.types()
+                .ownField(value)
+                .map(ProgramIndex.KnownField::field)
+                .filter(field -> field.initializer().isEmpty()
+                        && Components.of(graph).contains(body.member().className())
+                        && field.arguments().stream()
+                                .anyMatch(type -> BackgroundWork.isTask(Names.simple(type), "run")))
+                .isPresent();
     }
 
     private Optional<Kind> kind(Member member) {
@@ -204,11 +248,7 @@ public final class JobCode {
     private Set<Member> threadsThatCall(Member member) {
         if (optsOut(member)) {
             return Set.of();
-        } else if (graph.methodAnnotations(member).anyMatch(BackgroundWork::isAsynchronous)
-                || (member.method().parameters().isEmpty()
-                        && module.withSupertypes(member.className()).stream()
-                                .anyMatch(type -> BackgroundWork.isTask(
-                                        Names.simple(type), member.method().name())))) {
+        } else if (graph.methodAnnotations(member).anyMatch(BackgroundWork::isAsynchronous) || isTask(member)) {
             return Set.of(member);
         }
         return graph.callers(member).stream()
@@ -264,8 +304,13 @@ public final class JobCode {
                 .flatMap(closure -> Stream.concat(Stream.of(closure), closures(body, closure)));
     }
 
+    /** Whether a method is no job code, because it has a {@code @NonJobWriter} or is in a background writer. */
+    boolean optsOut(Member member) {
+        return isNonJobWriter(member) || roles.isBackgroundWriter(member.in(), table -> true);
+    }
+
     /** Whether the method itself, and not only its class, is a {@code @NonJobWriter}. */
-    public static boolean optsOut(Member member) {
+    public static boolean isNonJobWriter(Member member) {
         return member.method().annotations().stream().anyMatch(each -> each.is("NonJobWriter"));
     }
 }

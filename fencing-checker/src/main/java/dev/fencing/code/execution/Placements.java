@@ -121,7 +121,8 @@ public final class Placements {
     }
 
     private boolean isAsynchronous(Member member) {
-        return annotations(member).anyMatch(each -> BackgroundWork.isAsynchronous(Names.simple(each.type())));
+        return annotations(member)
+                .anyMatch(each -> BackgroundWork.isAsynchronous(Names.simple(each.type()), values(each)));
     }
 
     private Stream<Annotation> annotations(Member member) {
@@ -140,20 +141,37 @@ public final class Placements {
                 && !new JobMethods(graph).isJob(member)
                 && annotations(member)
                         .filter(each -> seen.add(Names.simple(each.type())))
-                        .anyMatch(each -> ThreadTransactions.leavesTransaction(
-                                Names.simple(each.type()),
-                                each.values().keySet().stream()
-                                        .flatMap(element -> Attribute.constants(each, element).stream())
-                                        .toList()));
+                        .anyMatch(
+                                each -> ThreadTransactions.leavesTransaction(Names.simple(each.type()), values(each)));
+    }
+
+    private static List<String> values(Annotation annotation) {
+        return annotation.values().keySet().stream()
+                .flatMap(element -> Attribute.constants(annotation, element).stream())
+                .toList();
     }
 
     private Set<Placement> ofUses(Holder holder) {
-        List<Expression> uses = graph.body(holder.member()).syntax().uses(holder.declaration());
+        BodySyntax syntax = graph.body(holder.member()).syntax();
+        List<Expression> uses = syntax.uses(holder.declaration()).stream()
+                .filter(use -> !isOnlyTested(syntax, use))
+                .toList();
         return uses.isEmpty()
                 ? ELSEWHERE
                 : uses.stream()
                         .flatMap(use -> ofCallback(holder.member(), use).stream())
                         .collect(Collectors.toSet());
+    }
+
+    /** Whether a use of a callback neither runs it nor passes it on, as in a check for null. */
+    private static boolean isOnlyTested(BodySyntax syntax, Expression use) {
+        return syntax.container(use).orElse(null) instanceof Expression.Operation test
+                ? Set.of("==", "!=").contains(test.operator())
+                : syntax.consumer(use)
+                        .filter(call -> Containers.returnsArgument(call.name())
+                                ? !syntax.isUsed(call) && BodySyntax.position(call.arguments(), use) == 0
+                                : Containers.testsForNull(call.name()))
+                        .isPresent();
     }
 
     Set<Placement> ofCallback(Member member, Expression callback) {
@@ -173,8 +191,9 @@ public final class Placements {
             return ELSEWHERE;
         }
         int position = BodySyntax.position(call.arguments(), callback);
-        if (Containers.composesFunctions(call.name())
-                && (position < 0 || body.owner(call).startsWith("java.util.function."))) {
+        if (ThreadTransactions.decoratesCallback(body.owner(call), call.name())
+                || (Containers.composesFunctions(call.name())
+                        && (position < 0 || body.owner(call).startsWith("java.util.function.")))) {
             return ofCallback(member, call);
         } else if (position < 0) {
             // An anonymous thread or task runs its own body.
@@ -189,7 +208,15 @@ public final class Placements {
             return Set.of(Placement.UNFENCED);
         } else if (ThreadTransactions.carriesJob(body.owner(call), call.name())
                 || ThreadTransactions.runsAtEndOfTransaction(body.owner(call), call.name())) {
-            return within(member, call, Placement.CARRIED).collect(Collectors.toSet());
+            // A task that a scheduler runs later, and for which nothing waits, finds that its job has ended.
+            boolean outlivesJob = body.syntax()
+                    .consumer(call)
+                    .filter(timer -> BackgroundWork.schedules(body.owner(timer), timer.name())
+                            && !body.syntax().isUsed(timer))
+                    .isPresent();
+            return outlivesJob
+                    ? ELSEWHERE
+                    : within(member, call, Placement.CARRIED).collect(Collectors.toSet());
         } else if (body.operations(call).stream().anyMatch(Operation.BeginsExecution.class::isInstance)) {
             return Set.of(Placement.CLAIMED);
         }
@@ -234,12 +261,18 @@ public final class Placements {
         while (syntax.parent(last).orElse(null) instanceof Expression.Call next
                 && (syntax.consumer(last).isEmpty() || next.name().equals("collect"))) {
             last = next;
+            if (Containers.collects(last.name())
+                    && syntax.parent(last).orElse(null) instanceof Expression.Call after
+                    && after.name().startsWith("parallel")) {
+                // A new pipeline begins with the collected elements.
+                break;
+            }
         }
         return last;
     }
 
     /** One call anywhere in a pipeline makes all of it parallel. */
-    private static boolean isParallel(BodySyntax syntax, Expression.Call call) {
+    static boolean isParallel(BodySyntax syntax, Expression.Call call) {
         Expression.Call last = last(syntax, call);
         Stream<Expression> after = Stream.concat(
                 syntax.chain(last).takeWhile(each -> !each.equals(call)),
@@ -254,8 +287,8 @@ public final class Placements {
                 Stream.of(call),
                 syntax.chain(call)
                         .skip(1)
-                        .takeWhile(each -> !(each instanceof Expression.Call step
-                                && (step.name().equals("toList") || step.name().equals("collect")))));
+                        .takeWhile(
+                                each -> !(each instanceof Expression.Call step && Containers.collects(step.name()))));
         return Stream.concat(before, after)
                 .anyMatch(each -> each instanceof Expression.Call step
                         && (step.name().startsWith("parallel")

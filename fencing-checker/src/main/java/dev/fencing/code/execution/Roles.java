@@ -3,6 +3,7 @@ package dev.fencing.code.execution;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.Operation;
+import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Reads from annotations and signatures whether code belongs to a job or to a writer that is not a job. */
 public final class Roles {
@@ -43,6 +45,17 @@ public final class Roles {
 
     public Map<TableName, String> nonJobTables(Member member) {
         return nonJobTables(member.in(), Optional.of(member.method()));
+    }
+
+    /** Whether the {@code @NonJobWriter} of a method or its class has {@code background = true} for some table. */
+    public boolean isBackgroundWriter(Member member, Predicate<TableName> table) {
+        return isBackground(member.in(), member.method().annotations(), table)
+                || isBackgroundWriter(member.in(), table);
+    }
+
+    public boolean isBackgroundWriter(Known in, Predicate<TableName> table) {
+        return module.withEnclosing(in).stream()
+                .anyMatch(type -> isBackground(type, type.type().annotations(), table));
     }
 
     public boolean isJob(Member member) {
@@ -84,6 +97,16 @@ public final class Roles {
                 .callee(member.in(), member.method())
                 .parameterTypes()
                 .contains(type);
+    }
+
+    private boolean isBackground(Known in, List<Annotation> annotations, Predicate<TableName> table) {
+        return module.names(in.file())
+                .ours(annotations, "NonJobWriter")
+                .filter(each -> Attribute.constants(each, "background").contains("true"))
+                .filter(each -> module.strings(each, "tables", in).stream()
+                        .map(Names::table)
+                        .anyMatch(table))
+                .isPresent();
     }
 
     private void collect(Known in, List<Annotation> annotations, Map<TableName, String> tables) {

@@ -64,6 +64,12 @@ public final class BackgroundWork {
             "(?:java\\.[a-z.]+)?(?:Runnable|Thread|Callable|\\w*Consumer"
                     + "|\\w*Function|\\w*Supplier|\\w*Predicate)|org\\.springframework\\.(?:jdbc|transaction|retry)\\..*Callback\\w*");
 
+    private static final Pattern THREADS = Pattern.compile(
+            "(?:java\\.[a-z.]+|org\\.springframework\\.(?:core\\.task|scheduling)[a-z.]*|com\\.google\\.common[a-z.]+)?"
+                    + "(?!Sync)(?:\\w*Executor(?:Service)?|ForkJoinPool|Thread)");
+
+    private static final Pattern STARTS_TASK = Pattern.compile("execute|submit\\w*|startVirtualThread|<init>");
+
     private static final Set<String> WAITS =
             Set.of("sleep", "take", "poll", "receive", "receiveMessage", "await", "wait", "park", "parkNanos");
 
@@ -166,6 +172,34 @@ public final class BackgroundWork {
 
     public static boolean isAsynchronous(String annotation) {
         return annotation.equals("Async") || annotation.equals("Asynchronous") || annotation.equals(MODULE_LISTENER);
+    }
+
+    /** The same for an annotation with these enum values, such as Resilience4j's bulkhead with a thread pool. */
+    public static boolean isAsynchronous(String annotation, List<String> values) {
+        return isAsynchronous(annotation) || (annotation.equals("Bulkhead") && values.contains("THREADPOOL"));
+    }
+
+    /** Whether a library is known to run the callback of this method on another thread. Any unknown one may. */
+    public static boolean changesThread(String type, String method) {
+        return (schedules(type, method) && !type.endsWith("LockingTaskExecutor"))
+                || (THREADS.matcher(type).matches()
+                        && STARTS_TASK.matcher(method).matches())
+                || (type.endsWith("CompletableFuture") && method.endsWith("Async"))
+                || method.equals("removalListener");
+    }
+
+    public static boolean isThread(String type) {
+        return type.equals("Thread") || type.equals("java.lang.Thread") || type.endsWith("TimerTask");
+    }
+
+    /** Whether {@link #schedules} may hold for a method of this name. */
+    public static boolean maySchedule(String method) {
+        return method.startsWith("schedule") || (method.startsWith("add") && method.endsWith("Task"));
+    }
+
+    /** Whether a method of Spring's context returns the beans of a class. */
+    public static boolean looksUpBeans(String method) {
+        return method.startsWith("getBean");
     }
 
     /** Whether a method waits for time to pass or for work to arrive. */

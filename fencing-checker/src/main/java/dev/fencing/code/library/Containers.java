@@ -79,6 +79,11 @@ public final class Containers {
                 || method.equals("collect");
     }
 
+    /** Whether a method runs a pipeline, and returns its elements. */
+    public static boolean collects(String method) {
+        return method.equals("toList") || method.equals("collect");
+    }
+
     /** Whether a method of a function returns one that calls both that function and the argument. */
     public static boolean composesFunctions(String method) {
         return method.equals("andThen") || method.equals("compose");
@@ -94,6 +99,10 @@ public final class Containers {
                 || method.equals("checkNotNull")
                 || method.equals("unproxy")
                 || method.equals("cast");
+    }
+
+    public static boolean testsForNull(String method) {
+        return method.equals("isNull") || method.equals("nonNull") || method.equals("notNull");
     }
 
     public static boolean mutates(String method) {

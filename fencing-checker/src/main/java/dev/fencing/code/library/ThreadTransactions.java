@@ -18,6 +18,8 @@ public final class ThreadTransactions {
     private static final Pattern RUNS_IN_PLACE = Pattern.compile(
             "(?:with|use)(?:Handle|Extension)|(?:in|use)Transaction|transaction(?:Result)?|do(?:Returning)?Work"
                     + "|executeWithLock|executeBatch");
+    private static final Pattern COMPONENT = Pattern.compile(
+            "Component|Service|Repository|(?:Rest|RepositoryRest)?Controller(?:Advice)?|(?:Auto)?Configuration|SpringBootApplication");
     private static final Set<String> SUSPENDING = Set.of("REQUIRES_NEW", "NOT_SUPPORTED", "NEVER");
 
     private ThreadTransactions() {}
@@ -60,6 +62,11 @@ public final class ThreadTransactions {
         return annotation.equals("PostConstruct") || annotation.equals("PreDestroy") || declaresBean(annotation);
     }
 
+    /** Whether a container creates the objects of a class with this annotation. */
+    public static boolean declaresComponent(String annotation) {
+        return COMPONENT.matcher(annotation).matches();
+    }
+
     /** Whether a call of a method with this annotation returns the bean's proxy. */
     public static boolean declaresBean(String annotation) {
         return annotation.equals("Bean");
@@ -73,7 +80,17 @@ public final class ThreadTransactions {
                 || (type.startsWith("dev.fencing.runtime.") && method.endsWith("nTransaction"))
                 || type.endsWith(".RetryTemplate")
                 || (type.startsWith("io.github.resilience4j.retry.") && method.startsWith("execute"))
+                || (type.matches(
+                                "(?:com\\.github\\.benmanes\\.caffeine|com\\.google\\.common|org\\.springframework)\\.cache\\.(?:Loading)?Cache")
+                        && method.startsWith("get"))
                 || type.startsWith("io.micrometer.");
+    }
+
+    /** Whether a method returns a function that runs the callback on the thread that calls that function. */
+    public static boolean decoratesCallback(String type, String method) {
+        return type.startsWith("io.github.resilience4j.retry.")
+                && method.startsWith("decorate")
+                && !method.endsWith("Stage");
     }
 
     /** Whether the callback runs on this thread when its transaction ends, which is before the thread's job does. */
@@ -89,7 +106,7 @@ public final class ThreadTransactions {
 
     /** Whether a method with this annotation and these enum values runs outside its caller's transaction. */
     public static boolean leavesTransaction(String annotation, List<String> values) {
-        return BackgroundWork.isAsynchronous(annotation)
+        return BackgroundWork.isAsynchronous(annotation, values)
                 || (annotation.equals(Transactions.ANNOTATION)
                         && values.stream().anyMatch(SUSPENDING::contains));
     }

@@ -52,7 +52,7 @@ public record DeclaredWrites(OrmAnalysis orm, Map<String, List<TableName>> state
             all.addAll(ofBytecode(member));
         }
         // An annotation on the method says that it writes, even if the write itself cannot be seen.
-        if (all.isEmpty() && (JobCode.optsOut(member) || hasUnseenWrite(member))) {
+        if (all.isEmpty() && (JobCode.isNonJobWriter(member) || hasUnseenWrite(member))) {
             annotated(member)
                     .forEach(table -> all.add(write(whole(member), table, orm.isRepository(member.className()))));
         }
@@ -101,8 +101,7 @@ public record DeclaredWrites(OrmAnalysis orm, Map<String, List<TableName>> state
                     member.method().span().start(),
                     WriteSite.Status.FENCED,
                     "");
-            found.add(new Write(
-                    write.at(), write.reach(), write.rule(), write.subject(), Optional.of(site), Optional.empty()));
+            found.add(new Write(write.at(), write.reach(), write.rule(), write.subject(), Optional.of(site)));
         }
         if (!member.isCompiled() && !mayRunStatement(member)) {
             return found;

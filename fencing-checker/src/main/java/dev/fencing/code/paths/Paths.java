@@ -16,18 +16,17 @@ import dev.fencing.code.paths.Reach.Verdict;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.Rule;
 import dev.fencing.table.FencedTable;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -40,13 +39,22 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Paths {
 
+    /** Tells whether a member has an allowance for a table, or suppresses a rule. */
+    public interface Allowances {
+        boolean test(Member member, FencedTable table, Rule rule);
+    }
+
     private static final Comparator<Reach> ORDER = Comparator.comparing(
                     (Reach each) -> each.table().name().toString())
             .thenComparing(Reach::cover)
+            .thenComparing(Reach::byOwnObject)
             .thenComparing(Reach::onJobConnection)
             .thenComparing(Reach::managed)
             .thenComparing(Reach::receiver)
             .thenComparing(each -> each.open().map(OpenType::toString).orElse(""));
+
+    private static final Set<Placement> ON_CALLERS_PATH =
+            Set.of(Placement.INLINE, Placement.SUSPENDED, Placement.CARRIED);
 
     private final CallGraph graph;
     private final Contexts contexts;
@@ -57,7 +65,8 @@ public final class Paths {
     private final TypeArguments types;
     private final CompiledCallees compiled;
     private final Function<Member, List<Write>> writes;
-    private final BiPredicate<Member, FencedTable> allows;
+    private final Allowances allows;
+    private final Map<Step.Key, List<ReachedWrite>> below = new HashMap<>();
     private final Fixpoint<Member, Reach> reached = new Fixpoint<>(this::leftToCallers);
     private final IdentityHashMap<Object, List<Step>> steps = new IdentityHashMap<>();
 
@@ -66,14 +75,13 @@ public final class Paths {
      *
      * @param writes the writes of each member itself
      * @param writing the members that have such writes, except for compiled ones in other root packages
-     * @param allows whether a member has an allowance for a table, or suppresses the finding
      */
     public Paths(
             OrmAnalysis orm,
             CallRules rules,
             Function<Member, List<Write>> writes,
             Supplier<Stream<Member>> writing,
-            BiPredicate<Member, FencedTable> allows) {
+            Allowances allows) {
         this.graph = orm.graph();
         this.contexts = orm.scopes();
         this.rules = rules;
@@ -103,9 +111,11 @@ public final class Paths {
         return above;
     }
 
-    /** Whether the member of a step answers for the write with an allowance. */
-    boolean isAllowed(Step step) {
-        return allows.test(step.member(), step.reach().table());
+    /** Whether the member in which a route begins answers for it, with an allowance or by suppressing its finding. */
+    boolean isAllowed(Route route) {
+        Step step = route.first();
+        return Stream.of(Rule.UnfencedWrite, route.verdict() == Verdict.UNKNOWN ? Rule.UnknownEntryPoint : step.rule())
+                .anyMatch(rule -> allows.test(step.member(), step.reach().table(), rule));
     }
 
     /** Returns the steps in the callee of a call with which its paths continue. */
@@ -136,31 +146,9 @@ public final class Paths {
         });
     }
 
-    /** Returns a shortest path from a step to its write. The last step is the write itself. */
-    public List<Step> path(Step first) {
-        Map<Step.Next, Step> before = new HashMap<>();
-        Step last = first;
-        for (Deque<Step> pending = new ArrayDeque<>(List.of(first)); !pending.isEmpty(); ) {
-            last = pending.pop();
-            if (!(last.next() instanceof Step.Call call)) {
-                break;
-            } else if (before.putIfAbsent(call, last) == null) {
-                continuing(call).forEach(pending::add);
-            }
-        }
-        Deque<Step> path = new ArrayDeque<>(List.of(last));
-        // Each step was queued by the call that reached its member first, which leads back to the first step.
-        while (path.size() <= before.size() && !isSame(path.element(), first)) {
-            Step callee = path.element();
-            path.push(before.getOrDefault(new Step.Call(callee.member(), callee.reach()), first));
-        }
-        return List.copyOf(path);
-    }
-
-    private static boolean isSame(Step one, Step other) {
-        return one.member().equals(other.member())
-                && one.at().span().equals(other.at().span())
-                && one.reach().equals(other.reach());
+    /** Returns the writes below a step, nearest first. */
+    public List<ReachedWrite> writes(Step step) {
+        return below.computeIfAbsent(step.key(), key -> ReachedWrite.below(step, this));
     }
 
     private Set<Reach> leftToCallers(Member member) {
@@ -188,7 +176,10 @@ public final class Paths {
 
     private List<Step> find(Member member) {
         List<Step> found = new ArrayList<>();
-        for (Write write : writes.apply(member)) {
+        List<Write> own = writes.apply(member).stream()
+                .flatMap(write -> Pools.of(graph).byReceiver(member, write).stream())
+                .toList();
+        for (Write write : own) {
             Reach reach = writers.ofReceiver(member, write.at(), Optional.empty(), write.reach());
             for (Placement place : sorted(Placements.of(graph).of(member, write.at()))) {
                 found.add(step(member, write.at(), place, reach, new Step.Own(write)));
@@ -232,8 +223,12 @@ public final class Paths {
     private Reach onReceiver(Link link, Reach reach) {
         boolean otherPool =
                 link.callee().method().body().isEmpty() && !Pools.of(graph).isOfJob(link.caller(), link.call());
+        Reach seen = Trees.isItself(graph.body(link.caller()).receiver(link.call()))
+                        && graph.body(link.caller()).targets(link.call()).contains(link.callee())
+                ? reach
+                : reach.throughProxy();
         return writers.ofReceiver(
-                link.caller(), link.call(), Optional.of(link.callee()), otherPool ? reach.offJobConnection() : reach);
+                link.caller(), link.call(), Optional.of(link.callee()), otherPool ? seen.offJobConnection() : seen);
     }
 
     private Step step(Member member, Expression at, Placement place, Reach below, Step.Next next) {
@@ -244,7 +239,10 @@ public final class Paths {
         Optional<JobCode.Entry> inferred = JobCode.of(graph.module()).at(graph.body(member), at);
         // A private helper that only jobs call is a part of them, whatever its class is.
         boolean ofJob = below.managed() && member.method().isPrivate() && contexts.isFenced(member, at);
-        Reach reach = inferred.isEmpty() && !ofJob && writers.cover(member, below) ? below.covered() : below;
+        Reach reach = inferred.isEmpty() && !ofJob ? writers.cover(member, below) : below;
+        if (place == Placement.ELSEWHERE && writers.areLeftBehind(member, at, reach)) {
+            reach = reach.uncovered();
+        }
         if (Placements.of(graph).leavesThread(member, place)) {
             reach = reach.beyondWriters().offJobConnection();
         } else if (place == Placement.CARRIED) {
@@ -294,7 +292,7 @@ public final class Paths {
             end = Optional.of(Start.CLAIMED);
         } else if (end.isEmpty()
                 && !reach.isCovered()
-                && allows.test(member, reach.table())
+                && allows.test(member, reach.table(), Rule.UnfencedWrite)
                 && !(contexts.isChecked(member) && reach.onJobConnection() && contexts.isFenced(member, step.at()))) {
             end = Optional.of(Start.UNKNOWN);
         } else if (end.isEmpty()) {
@@ -333,7 +331,11 @@ public final class Paths {
         return !all.isEmpty() && all.stream().allMatch(each -> each.start().hasClaim());
     }
 
+    /** A callback that may leave the thread is reported there, so its callers need not answer for it as well. */
     private static List<Placement> sorted(Set<Placement> places) {
-        return places.stream().sorted().toList();
+        return places.stream()
+                .filter(place -> !places.contains(Placement.ELSEWHERE) || !ON_CALLERS_PATH.contains(place))
+                .sorted()
+                .toList();
     }
 }

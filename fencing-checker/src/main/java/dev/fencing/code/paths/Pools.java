@@ -13,6 +13,7 @@ import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Usages;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -22,6 +23,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -33,13 +35,35 @@ public final class Pools {
     private final CallGraph graph;
     private final Beans beans;
 
-    private Pools(CallGraph graph) {
+    /** The class of the object that runs the write, if only its own overrides count. */
+    private final Optional<String> self;
+
+    private Pools(CallGraph graph, Beans beans, Optional<String> self) {
         this.graph = graph;
-        this.beans = new Beans(graph);
+        this.beans = beans;
+        this.self = self;
     }
 
     public static Pools of(CallGraph graph) {
-        return graph.module().shared(Pools.class, "", () -> new Pools(graph));
+        return graph.module().shared(Pools.class, "", () -> new Pools(graph, new Beans(graph), Optional.empty()));
+    }
+
+    /**
+     * Splits a write that only some subclasses send to another pool, because they override the method that gives it.
+     */
+    List<Write> byReceiver(Member member, Write write) {
+        Predicate<String> isOfJob = type -> new Pools(graph, beans, Optional.of(type)).isOfJob(member, write.at());
+        if (write.reach().onJobConnection() || !isOfJob.test(member.className())) {
+            return List.of(write);
+        }
+        return Stream.concat(
+                        Stream.of(write.reach().withJobConnection()),
+                        graph.subtypes(member.className())
+                                .sorted()
+                                .filter(isOfJob.negate())
+                                .map(write.reach()::on))
+                .map(write::with)
+                .toList();
     }
 
     /** Whether a call that writes, or the call to which some SQL is passed, uses the pool and thread of a job. */
@@ -138,7 +162,7 @@ public final class Pools {
         if (DataSources.bypasses(body.owner(call), call.name())) {
             return Optional.empty();
         } else if (!body.targets(call).isEmpty()) {
-            return beans.results(body.targets(call));
+            return beans.results(targets(body, call));
         } else if (DataSources.looksUpBean(call.name())
                 && !call.arguments().isEmpty()
                 && call.arguments().get(0) instanceof Expression.Text name) {
@@ -153,6 +177,19 @@ public final class Pools {
                 .map(each -> Stream.concat(
                         each.filter(argument -> body.type(argument.at()).isKnown()),
                         Stream.of(new Mention(member, body.receiver(call)))));
+    }
+
+    private List<Member> targets(TypedBody body, Expression.Call call) {
+        List<String> classes = self.map(graph.module()::withSupertypes).orElse(List.of());
+        return Trees.isItself(body.receiver(call))
+                        && classes.contains(body.member().className())
+                ? body.targets(call).stream()
+                        .filter(each -> classes.contains(each.className())
+                                || !graph.module()
+                                        .withSupertypes(each.className())
+                                        .contains(body.member().className()))
+                        .toList()
+                : body.targets(call);
     }
 
     private Optional<Stream<Mention>> ofField(KnownField known) {

@@ -7,6 +7,7 @@ import java.util.Optional;
 /**
  * What a caller must know about a write that it reaches. It names no member, so each table has only a few.
  *
+ * @param byOwnObject whether only the caller's own object covers it, whose proxy has returned when a task of it runs
  * @param onJobConnection whether the write is on the caller's thread and the application's pool, where a job fences it
  * @param managed whether it goes through JPA or Spring Data
  * @param open what decides whether the table is written, unless the class of the written object is known
@@ -15,6 +16,7 @@ import java.util.Optional;
 public record Reach(
         FencedTable table,
         Cover cover,
+        boolean byOwnObject,
         boolean onJobConnection,
         boolean managed,
         Optional<OpenType> open,
@@ -22,13 +24,15 @@ public record Reach(
 
     /** Creates a write as its own member sees it. */
     public Reach(FencedTable table, boolean onJobConnection, boolean managed) {
-        this(table, Cover.NONE, onJobConnection, managed, Optional.empty(), "");
+        this(table, Cover.NONE, false, onJobConnection, managed, Optional.empty(), "");
     }
 
     /** Whether a {@code @NonJobWriter} lies between the caller and the write. */
     public enum Cover {
         NONE,
         DECLARED,
+        /** One does that says that a stale write does no harm. */
+        BACKGROUND,
         /** None does, and one around the caller would not apply. */
         IMPOSSIBLE
     }
@@ -43,6 +47,12 @@ public record Reach(
 
     /** Returns the rule: the verdict for a path that reaches this write from a start. */
     public Verdict from(Start start) {
+        if (cover == Cover.BACKGROUND
+                && start != Start.CLAIMED
+                && start != Start.UNPROXIED
+                && start != Start.UNFENCED) {
+            return Verdict.ACCEPTED;
+        }
         // A non-job writer ignores the epoch, so a job must not use one for a table that has an epoch column.
         boolean fenced = onJobConnection && !(isCovered() && table.hasEpochColumn());
         return switch (start) {
@@ -58,7 +68,7 @@ public record Reach(
     }
 
     public boolean isCovered() {
-        return cover == Cover.DECLARED;
+        return cover == Cover.DECLARED || cover == Cover.BACKGROUND;
     }
 
     /** Whether nothing around the caller can make the write acceptable. */
@@ -71,21 +81,46 @@ public record Reach(
         return cover == Cover.NONE ? with(Cover.DECLARED) : this;
     }
 
+    /** The same for the annotation of the object that is running. */
+    public Reach coveredByOwnObject() {
+        return cover == Cover.NONE
+                ? new Reach(table, Cover.DECLARED, true, onJobConnection, managed, open, receiver)
+                : this;
+    }
+
+    /** Returns a covered write as seen from outside a background writer, which answers for its own thread only. */
+    Reach inBackground() {
+        return cover == Cover.DECLARED && onJobConnection && !table.hasEpochColumn() ? with(Cover.BACKGROUND) : this;
+    }
+
+    /** Returns the write as seen from another object. */
+    Reach throughProxy() {
+        return byOwnObject ? new Reach(table, cover, false, onJobConnection, managed, open, receiver) : this;
+    }
+
+    Reach uncovered() {
+        return with(Cover.NONE);
+    }
+
     /** Returns the write as seen from where the scope of a non-job writer does not extend to it. */
     Reach beyondWriters() {
         return cover == Cover.NONE ? with(Cover.IMPOSSIBLE) : this;
     }
 
+    Reach withJobConnection() {
+        return new Reach(table, cover, byOwnObject, true, managed, open, receiver);
+    }
+
     Reach offJobConnection() {
-        return new Reach(table, cover, false, managed, open, receiver);
+        return new Reach(table, cover, byOwnObject, false, managed, open, receiver);
     }
 
     public Reach of(Optional<OpenType> type) {
-        return new Reach(table, cover, onJobConnection, managed, type, receiver);
+        return new Reach(table, cover, byOwnObject, onJobConnection, managed, type, receiver);
     }
 
     Reach on(String type) {
-        return new Reach(table, cover, onJobConnection, managed, open, type);
+        return new Reach(table, cover, byOwnObject, onJobConnection, managed, open, type);
     }
 
     /** Whether the rules for a write of an entity are still to be applied. */
@@ -94,7 +129,8 @@ public record Reach(
     }
 
     Reach with(Cover other) {
-        return new Reach(table, other, onJobConnection, managed, open, receiver);
+        boolean covers = other == Cover.DECLARED || other == Cover.BACKGROUND;
+        return new Reach(table, other, byOwnObject && covers, onJobConnection, managed, open, receiver);
     }
 
     private static Verdict acceptedIf(boolean accepted) {

@@ -3,6 +3,8 @@ package dev.fencing.code.paths;
 import dev.fencing.code.execution.Start;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.rule.Rule;
 import java.util.Optional;
 
 /**
@@ -12,6 +14,28 @@ import java.util.Optional;
  * @param start how the path begins, if it begins here whoever calls the member
  */
 public record Step(Member member, Expression at, Reach reach, Optional<Start> start, Next next) {
+
+    /** Identifies a step, even if javac converts its file twice. */
+    public record Key(Member member, Span span, Reach reach, Optional<Start> start, Object next) {}
+
+    public Key key() {
+        return new Key(
+                member,
+                at.span(),
+                reach,
+                start,
+                next instanceof Own own ? own.write().subject() : next);
+    }
+
+    /** Returns the write, if the member makes it itself. */
+    public Optional<Write> own() {
+        return next instanceof Own own ? Optional.of(own.write()) : Optional.empty();
+    }
+
+    /** Returns the rule under which a rejected path is reported here. */
+    public Rule rule() {
+        return own().map(Write::rule).orElse(reach.open().isPresent() ? Rule.UnverifiableWrite : Rule.UnfencedWrite);
+    }
 
     /** What comes next on the way to the write. */
     public sealed interface Next {}

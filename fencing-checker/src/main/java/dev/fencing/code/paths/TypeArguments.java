@@ -51,7 +51,8 @@ final class TypeArguments {
 
     /** Returns a write as the caller sees it, or nothing if the caller's types rule it out. */
     Optional<Reach> narrow(Link link, Reach below) {
-        return onReceiver(link, below)
+        return new Receivers(graph)
+                .narrow(link, below)
                 .flatMap(reach -> reach.open()
                         .or(() -> ofOverride(link))
                         .map(open -> substitute(link, reach, open))
@@ -82,42 +83,6 @@ final class TypeArguments {
                                                             .count()
                                                     > MANY_IMPLEMENTATIONS);
         });
-    }
-
-    /** An override that a superclass calls on {@code this} runs only for the objects of its own class. */
-    private Optional<Reach> onReceiver(Link link, Reach reach) {
-        TypedBody body = graph.body(link.caller());
-        Expression receiver = body.receiver(link.call());
-        String callee = link.callee().className();
-        if (!body.targets(link.call()).contains(link.callee()) || body.syntax().isReference(link.call())) {
-            return Optional.of(reach.on(""));
-        } else if (!reach.receiver().isEmpty() && !mayBe(body.type(receiver), reach.receiver(), callee)) {
-            return Optional.empty();
-        } else if (!Trees.isItself(receiver)
-                || body.syntax()
-                        .enclosingClosure(link.call())
-                        .filter(each -> !(each instanceof Expression.Lambda))
-                        .isPresent()) {
-            return Optional.of(reach.on(""));
-        }
-        String own = link.caller().className();
-        String needed = reach.receiver().isEmpty() ? callee : reach.receiver();
-        return Optional.of(
-                reach.on(!needed.equals(own) && module.withSupertypes(needed).contains(own) ? needed : ""));
-    }
-
-    /** An unqualified call of an enclosing class's method has a receiver that is unrelated to the callee. */
-    private boolean mayBe(StaticType receiver, String needed, String callee) {
-        return !receiver.isKnown()
-                || receiver.guessed()
-                || !haveCommonSubtype(receiver.name(), callee)
-                || haveCommonSubtype(receiver.name(), needed);
-    }
-
-    private boolean haveCommonSubtype(String one, String other) {
-        return module.withSupertypes(one).contains(other)
-                || Stream.concat(Stream.of(other), graph.subtypes(other))
-                        .anyMatch(each -> module.withSupertypes(each).contains(one));
     }
 
     /** A call on a {@code Store<T>} reaches an override in a {@code Store<Parcel>} only if {@code T} is a parcel. */

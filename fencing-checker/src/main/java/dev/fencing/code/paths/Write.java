@@ -4,6 +4,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
+import dev.fencing.sql.StatementDigest;
 import java.util.Optional;
 
 /**
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param subject how a message about the write begins, such as "This UPDATE writes"
  * @param site its entry for the report, unless it has one already
  * @param ofStatement what the SQL engine reports if no job fences the statement
+ * @param sql the hash of each string that it may run, which is a part of its identity in a baseline
  */
 public record Write(
         Expression at,
@@ -20,7 +22,13 @@ public record Write(
         Rule rule,
         String subject,
         Optional<WriteSite> site,
-        Optional<Finding> ofStatement) {
+        Optional<Finding> ofStatement,
+        Optional<StatementDigest> sql) {
+
+    /** Creates a write that has no SQL in the sources. */
+    public Write(Expression at, Reach reach, Rule rule, String subject, Optional<WriteSite> site) {
+        this(at, reach, rule, subject, site, Optional.empty(), Optional.empty());
+    }
 
     /** Creates a write that is not listed in the report here. */
     public Write(Expression at, Reach reach) {
@@ -29,7 +37,16 @@ public record Write(
                 reach,
                 Rule.UnfencedWrite,
                 at instanceof Expression.Call ? "This call writes" : "This method writes",
-                Optional.empty(),
                 Optional.empty());
+    }
+
+    /** Returns this write with another value of the same string. */
+    public Write or(Write other) {
+        Optional<StatementDigest> both = sql.map(own -> other.sql.map(own::and).orElse(own));
+        return new Write(at, reach, rule, subject, site, ofStatement, both);
+    }
+
+    Write with(Reach other) {
+        return new Write(at, other, rule, subject, site, ofStatement, sql);
     }
 }

@@ -2,6 +2,7 @@ package dev.fencing.code.paths;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.HandOffs;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex.Known;
@@ -11,13 +12,33 @@ import dev.fencing.table.TableName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Decides whether a {@code @NonJobWriter} covers a write. On a class, it also covers the methods that it inherits. */
 record Writers(CallGraph graph, TypeArguments types) {
 
-    /** Whether a member is a non-job writer for a table. */
-    boolean cover(Member member, Reach reach) {
-        return names(new Roles(graph.module()).nonJobTables(member), reach) || coverEveryHeir(member, reach);
+    private static final Pattern NON_JOB_WRITE = Pattern.compile("\\bNonJobWrite\\b");
+
+    /** Returns a write as the callers of a member see it, which may be a non-job writer for its table. */
+    Reach cover(Member member, Reach reach) {
+        Roles roles = new Roles(graph.module());
+        if (!names(roles.nonJobTables(member), reach)) {
+            return coverEveryHeir(member, reach) ? reach.coveredByOwnObject() : reach;
+        }
+        return roles.isBackgroundWriter(member, reach.table().name()::matches)
+                ? reach.coveredByOwnObject().inBackground()
+                : reach.coveredByOwnObject();
+    }
+
+    /**
+     * Whether a task runs after its only non-job writer has returned, so that the guards refuse its write. A class that
+     * calls {@code NonJobWrite} itself needs no proxy.
+     */
+    boolean areLeftBehind(Member member, Expression at, Reach reach) {
+        return reach.byOwnObject()
+                && !reach.table().hasEpochColumn()
+                && !NON_JOB_WRITE.matcher(member.in().file().text()).find()
+                && new HandOffs(graph).isCertain(member, at);
     }
 
     /** Whether a method is inherited, and every subclass that may write the table with it is a non-job writer. */
@@ -51,13 +72,18 @@ record Writers(CallGraph graph, TypeArguments types) {
                 graph.module().signature(type).filter(Known::isAbstract).isPresent();
         // A callee of the application decides for itself which of its parts the annotation of its class covers.
         boolean inherited = callee.filter(each -> isWriter(each.in(), reach)).isEmpty();
-        return inherited
-                        && (declared
-                                || (isAbstract
-                                        && areWriters(
-                                                graph.module().implementations().named(type), reach)))
-                ? reach.covered()
-                : reach;
+        List<Known> classes = declared
+                ? graph.module().signature(type).stream().toList()
+                : isAbstract ? graph.module().implementations().named(type) : List.of();
+        if (!inherited || !(declared || areWriters(classes, reach))) {
+            return reach;
+        }
+        Roles roles = new Roles(graph.module());
+        return classes.stream()
+                        .allMatch(
+                                in -> roles.isBackgroundWriter(in, reach.table().name()::matches))
+                ? reach.covered().inBackground()
+                : reach.covered();
     }
 
     private boolean areWriters(List<Known> types, Reach reach) {

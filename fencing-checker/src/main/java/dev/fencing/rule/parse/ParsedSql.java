@@ -7,6 +7,7 @@ import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Limit;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sql.StatementDigest;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.dialect.Dialects;
@@ -97,6 +98,11 @@ public final class ParsedSql {
      */
     public Dialect fingerprintDialect() {
         return kind == Kind.JAVA_STRING ? Dialects.detect(text) : dialect;
+    }
+
+    /** Returns the hash of the whole text, for a fingerprint. */
+    public StatementDigest digest() {
+        return StatementDigest.of(text, 0, text.length(), fingerprintDialect());
     }
 
     /**

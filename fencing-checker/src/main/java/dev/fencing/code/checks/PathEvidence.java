@@ -1,0 +1,156 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.Start;
+import dev.fencing.code.paths.Paths;
+import dev.fencing.code.paths.Reach;
+import dev.fencing.code.paths.Route;
+import dev.fencing.code.paths.Step;
+import dev.fencing.code.paths.Write;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.rule.CallPaths;
+import dev.fencing.rule.CallPaths.Origin;
+import dev.fencing.rule.CallPaths.Place;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Describes the entry points and writes of a finding, for reports and baselines. */
+record PathEvidence(CallGraph graph, Paths paths) {
+
+    /** A member that leads to a task, with its places from there. */
+    private record Caller(Member member, List<Place> calls) {}
+
+    /** The first route is the one that the message shows. */
+    CallPaths of(List<Route> routes) {
+        return new CallPaths(
+                routes.stream().flatMap(this::entries).toList(),
+                routes.stream()
+                        .map(Route::step)
+                        .collect(Collectors.toMap(Step::key, step -> step, (one, other) -> one, LinkedHashMap::new))
+                        .values()
+                        .stream()
+                        .flatMap(step -> paths.writes(step).stream())
+                        .map(write -> new CallPaths.Write(
+                                table(write.step()),
+                                place(write.step()),
+                                write.step().own().flatMap(Write::sql),
+                                places(write.path()),
+                                places(write.others())))
+                        .toList());
+    }
+
+    /** Returns a finding at a step, without a message. That of a SQL statement has the statement's range and digest. */
+    static Finding at(Step step) {
+        return step.own()
+                .flatMap(Write::ofStatement)
+                .map(Finding::withoutEdits)
+                .orElseGet(() -> at(step.member(), step.at(), table(step)))
+                .as(step.rule());
+    }
+
+    private static Finding at(Member member, Expression code, String table) {
+        return new Problem(Rule.UnfencedWrite, code.span(), Optional.of(table), "", Optional.empty())
+                .in(member.in().file());
+    }
+
+    private CallPaths.Entry entry(Route route) {
+        Step first = route.first();
+        boolean inJobCode = JobCode.of(graph.module())
+                .at(graph.body(first.member()), first.at())
+                .isPresent();
+        Origin origin = route.foreign()
+                ? Origin.UNSEEN
+                : inJobCode || mayBeJob(first.member(), route.start()) ? Origin.JOB : Origin.OTHER;
+        // An unknown entry point is shown at only one of its calls.
+        List<Step> others = route.verdict() == Reach.Verdict.UNKNOWN ? paths.steps(first.member()) : List.of();
+        return new CallPaths.Entry(origin, table(first), places(route.steps()), places(others));
+    }
+
+    private boolean mayBeJob(Member member, Start start) {
+        return switch (start) {
+            case REQUEST, EVENT, NON_JOB, UNCALLED, ASSUMED -> false;
+            case UNKNOWN -> EntryPoints.of(graph).mayBeJob(member);
+            case ESCAPED ->
+                EntryPoints.of(graph)
+                        .of(member)
+                        .filter(own -> own != start && mayBeJob(member, own))
+                        .isPresent();
+            case JOB, SCHEDULED, LISTENER, STEP, LOOP, SHUTDOWN, CLAIMED, UNPROXIED, UNFENCED -> true;
+        };
+    }
+
+    private Stream<CallPaths.Entry> entries(Route route) {
+        List<CallPaths.Entry> above = route.start() == Start.ESCAPED && !route.foreign() ? above(route) : List.of();
+        return above.isEmpty()
+                        || EntryPoints.of(graph).of(route.first().member()).isPresent()
+                ? Stream.concat(Stream.of(entry(route)), above.stream())
+                : above.stream();
+    }
+
+    /** A path ends where it leaves its thread, so the entry points that lead there are searched for separately. */
+    private List<CallPaths.Entry> above(Route route) {
+        String table = table(route.first());
+        List<CallPaths.Entry> found = new ArrayList<>();
+        Set<Member> seen = new HashSet<>(Set.of(route.first().member()));
+        Deque<Caller> pending =
+                new ArrayDeque<>(List.of(new Caller(route.first().member(), places(route.steps()))));
+        while (!pending.isEmpty()) {
+            Caller callee = pending.pop();
+            List<Links.Link> links = EntryPoints.of(graph).isJob(callee.member())
+                    ? List.of()
+                    : Links.of(graph).to(callee.member());
+            for (Links.Link link : links) {
+                Member caller = link.caller();
+                if (caller.isCompiled() || !seen.add(caller)) {
+                    continue;
+                }
+                List<Place> calls = Stream.concat(
+                                Stream.of(place(caller, at(caller, link.call(), table))), callee.calls().stream())
+                        .toList();
+                Optional<Start> start = JobCode.of(graph.module())
+                        .at(graph.body(caller), link.call())
+                        .map(entry -> Start.of(entry.kind()))
+                        .or(() -> EntryPoints.of(graph).of(caller));
+                start.ifPresent(each -> found.add(new CallPaths.Entry(
+                        mayBeJob(caller, each) ? Origin.JOB : Origin.OTHER, table, calls, List.of())));
+                pending.add(new Caller(caller, calls));
+            }
+        }
+        return found;
+    }
+
+    private static List<Place> places(List<Step> steps) {
+        return steps.stream().map(PathEvidence::place).toList();
+    }
+
+    private static Place place(Step step) {
+        return place(step.member(), at(step));
+    }
+
+    private static Place place(Member member, Finding at) {
+        return new Place(
+                member.className(),
+                PathMessages.name(member),
+                member.in().file().text(),
+                at);
+    }
+
+    private static String table(Step step) {
+        return step.reach().table().name().toString();
+    }
+}

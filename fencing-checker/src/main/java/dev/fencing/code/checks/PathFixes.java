@@ -1,0 +1,234 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.execution.Contexts;
+import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.execution.HandOffs;
+import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.JobMethods;
+import dev.fencing.code.execution.Start;
+import dev.fencing.code.paths.Reach;
+import dev.fencing.code.paths.Route;
+import dev.fencing.code.paths.Step;
+import dev.fencing.code.resolve.Member;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Writes the fix for the paths that one finding stands for. */
+final class PathFixes {
+
+    private static final int LISTED = 10;
+    private static final String NAME_PER_MESSAGE =
+            " To handle messages in parallel, end the name with the message's id, such as -#{#message.id}.";
+    private static final String USE_POOL =
+            "In a job, use the application's own DataSource, and take each connection inside the job.";
+    private static final String HARMLESS = " If a stale run can do no harm, ";
+    private static final String PARTIAL_VIEW =
+            " The compiler sees only this module. If the callers are in other modules,"
+                    + " leave this check to the Maven or Gradle plugin, which sees the whole build.";
+
+    private final CallGraph graph;
+    private final Contexts contexts;
+    private final PathMessages messages;
+    private final JobAdvice jobs;
+    private final boolean seesBuild;
+
+    PathFixes(CallGraph graph, Contexts contexts, boolean seesBuild) {
+        this.graph = graph;
+        this.contexts = contexts;
+        this.messages = new PathMessages(graph);
+        this.jobs = new JobAdvice(graph);
+        this.seesBuild = seesBuild;
+    }
+
+    /**
+     * Returns the fix for routes that have the same remedy.
+     *
+     * @param chain the steps of the first route, down to its write
+     */
+    String fix(List<Route> routes, List<Step> chain) {
+        Route route = routes.get(0);
+        Reach reach = route.step().reach();
+        if (reach.isCovered() && reach.table().hasEpochColumn()) {
+            return route.start() == Start.JOB || route.start().hasClaim()
+                    ? "Call a @FencedWrite method instead."
+                    : startJob(route) + " Call a @FencedWrite method instead of the writer, with the token of"
+                            + " FencedTransactions.current()." + optOut(route);
+        }
+        boolean unseen = !seesBuild
+                && !route.foreign()
+                && (route.start() == Start.UNKNOWN || route.start() == Start.UNCALLED)
+                && !EntryPoints.of(graph).mayBeJob(route.first().member());
+        return remedy(routes, chain)
+                + (reach.open().isPresent() && route.verdict() == Reach.Verdict.REJECTED
+                        ? " If the object is never one of this table, declare its class where it is passed, or add"
+                                + " @SuppressWarnings(\"" + route.step().rule().id() + "\") to "
+                                + PathMessages.name(route.step().member()) + "."
+                        : "")
+                + (unseen ? PARTIAL_VIEW : "");
+    }
+
+    private String remedy(List<Route> routes, List<Step> chain) {
+        Route route = routes.get(0);
+        Reach reach = route.step().reach();
+        boolean isWarning = route.verdict() == Reach.Verdict.UNKNOWN;
+        if (route.isMoved() && (route.lacksLease() || isWarning)) {
+            return reach.onJobConnection() || messages.isOnOtherPool(chain) ? forEach(routes) : ownLease(route.step());
+        }
+        return switch (route.start()) {
+            case JOB -> stay(chain);
+            case ESCAPED -> escaped(route, chain);
+            case UNFENCED -> "Write only tables that are not fenced here, or move the write out of runUnfenced.";
+            case UNPROXIED -> OrmMessages.allowProxy(route.step().member(), graph);
+            case CLAIMED, ASSUMED ->
+                "Run it in a @FencedJob method, or replace FencedJobs.executeIfFree with executeFencedIfFree."
+                        + " Without Spring, write on tx.connection() of a FencedTransaction.";
+            case SCHEDULED, LISTENER, STEP, LOOP, SHUTDOWN ->
+                startJob(route)
+                        + (messages.handOff(chain.subList(1, chain.size())).isPresent() ? " " + stay(chain) : "")
+                        + optOut(route);
+            case NON_JOB, REQUEST, EVENT -> capitalize(declare(route, chain, false));
+            case UNCALLED ->
+                startJob(route) + " If only code outside this " + (seesBuild ? "build" : "module")
+                        + " calls it, add @SuppressWarnings(\"UnknownEntryPoint\") instead.";
+            case UNKNOWN ->
+                (route.isMoved() ? "If " + PathMessages.name(route.first().member()) : "If it") + " is a job, "
+                        + uncapitalize(startJob(route)) + " If it is not, "
+                        + (isWarning ? notAJob(route.first()) : declare(route, chain, false));
+        };
+    }
+
+    private String declare(Route route, List<Step> chain, boolean background) {
+        return new WriterAdvice(graph).declare(chain, route.steps().size() - 1, background);
+    }
+
+    private String notAJob(Step step) {
+        WriterAdvice writers = new WriterAdvice(graph);
+        return writers.fits(step.member())
+                ? writers.on(step.member(), step.reach(), false)
+                : "add @SuppressWarnings(\"UnknownEntryPoint\") to " + PathMessages.name(step.member()) + ".";
+    }
+
+    /** Many entry points share the finding, but each needs an annotation of its own. */
+    private String forEach(List<Route> routes) {
+        List<String> names = routes.stream()
+                .map(each -> PathMessages.name(each.first().member()))
+                .distinct()
+                .toList();
+        String list = String.join(", ", names.subList(0, Math.min(LISTED, names.size())))
+                + (names.size() > LISTED ? " and " + (names.size() - LISTED) + " more" : "");
+        Route route = routes.get(0);
+        return (route.lacksLease()
+                        ? "Give each of these jobs a lease: "
+                        : "Give a lease to those of these methods that are jobs: ")
+                + list + ". For the first, " + uncapitalize(startJob(route))
+                + (route.lacksLease()
+                        ? ""
+                        : " If none is a job, add @SuppressWarnings(\"UnknownEntryPoint\") to "
+                                + PathMessages.name(route.step().member()) + ".");
+    }
+
+    private String escaped(Route route, List<Step> chain) {
+        Step first = route.first();
+        Set<Contexts.Context> callers = contexts.of(first.member());
+        if (Contexts.areFenced(callers)
+                || Contexts.areFenced(contexts.at(first.member(), first.at()))
+                || messages.isOnOtherPool(chain)) {
+            return stay(chain);
+        }
+        boolean byJob = Stream.concat(callers.stream(), contexts.at(first.member(), first.at()).stream())
+                .anyMatch(each -> each.isFenced() || each.start().isBackground());
+        boolean certain =
+                new HandOffs(graph).isCertain(first.member(), first.at()) || messages.isAsynchronous(first.member());
+        if (byJob && messages.handOff(chain).isPresent()) {
+            return callers.stream().anyMatch(each -> each.start().isBackground())
+                    ? ownLease(first)
+                    : stay(chain) + " " + "Otherwise, " + uncapitalize(ownLease(first));
+        }
+        return stay(chain) + " If no job runs this code, "
+                + (messages.isAsynchronous(first.member()) && new WriterAdvice(graph).fits(first.member())
+                        ? new WriterAdvice(graph).on(first.member(), first.reach(), true)
+                        : declare(route, chain, certain));
+    }
+
+    /** Returns how to settle a task whoever starts it. */
+    private String ownLease(Step step) {
+        String harmless =
+                HARMLESS + "annotate that method with " + WriterAdvice.annotation(step.reach(), true) + " instead.";
+        return (messages.isAsynchronous(step.member())
+                        ? "Give the asynchronous " + PathMessages.name(step.member()) + " a lease of its own with "
+                                + jobs.annotation(step.member()) + "."
+                        : "Give the task a lease of its own. " + jobs.moveOneUnit(step.member()))
+                + harmless;
+    }
+
+    /** Returns how to keep a write in its job. */
+    private String stay(List<Step> chain) {
+        if (messages.isOnOtherPool(chain)) {
+            return USE_POOL;
+        }
+        return chain.stream()
+                .map(Step::member)
+                .filter(messages::isAsynchronous)
+                .findFirst()
+                .map(async -> "In a job, write on the job's thread, or give the asynchronous "
+                        + PathMessages.name(async) + " a lease of its own with " + jobs.annotation(async) + ".")
+                .orElse(
+                        "In a job, make the call directly. Or create the task there, pass it through CurrentJob.carry(task), and wait for it.");
+    }
+
+    private String startJob(Route route) {
+        Member member = route.first().member();
+        if (route.start() == Start.STEP) {
+            return "Launch the batch job in a method with " + jobs.forLauncher(member)
+                    + ", and run its steps on that thread.";
+        } else if (isPart(route)) {
+            return jobs.moveOneUnit(member);
+        }
+        JobMethods methods = new JobMethods(graph);
+        if (methods.isLifecycleCallback(member)) {
+            return route.start() == Start.SHUTDOWN
+                    ? "Move the write into a @FencedJob method."
+                    : "Move the work into a @FencedJob method with @EventListener(ApplicationReadyEvent.class).";
+        } else if (route.foreign()) {
+            return "Annotate the method that begins the work, in the other module, with " + jobs.forLauncher(member)
+                    + ".";
+        }
+        boolean listens = route.start() == Start.LISTENER;
+        return "Annotate " + PathMessages.name(member) + " with "
+                + (listens ? jobs.forListener(member) : jobs.annotation(member)) + "."
+                + (listens ? NAME_PER_MESSAGE : "")
+                + (methods.canBeProxied(member) ? "" : " " + OrmMessages.allowProxy(member, graph));
+    }
+
+    /** Whether the job is a loop or a callback within its method. */
+    private boolean isPart(Route route) {
+        Step first = route.first();
+        return !route.foreign()
+                && first.start().isPresent()
+                && JobCode.of(graph.module())
+                        .at(graph.body(first.member()), first.at())
+                        .isPresent();
+    }
+
+    private String optOut(Route route) {
+        Step first = route.first();
+        String annotation = WriterAdvice.annotation(first.reach(), true);
+        if (route.foreign()) {
+            return "";
+        }
+        return HARMLESS
+                + (!isPart(route) && new WriterAdvice(graph).fits(first.member())
+                        ? "annotate " + PathMessages.name(first.member()) + " itself with " + annotation + "."
+                        : "move the work to a method of another bean with " + annotation + ".");
+    }
+
+    private static String capitalize(String sentence) {
+        return Character.toUpperCase(sentence.charAt(0)) + sentence.substring(1);
+    }
+
+    private static String uncapitalize(String sentence) {
+        return Character.toLowerCase(sentence.charAt(0)) + sentence.substring(1);
+    }
+}

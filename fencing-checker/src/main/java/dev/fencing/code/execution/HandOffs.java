@@ -1,0 +1,116 @@
+package dev.fencing.code.execution;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.Placements.Placement;
+import dev.fencing.code.library.BackgroundWork;
+import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the call that takes a callback off its thread. {@link Placements} assumes that every unknown library does. This
+ * class names the call, and tells whether it is known to.
+ */
+public record HandOffs(CallGraph graph) {
+
+    /**
+     * Returns the call to which the innermost callback around some code is given, of those that may leave the thread.
+     */
+    public Optional<Expression.Call> around(Member member, Expression code) {
+        List<Expression.Call> calls = leaving(member, code)
+                .flatMap(closure -> consumers(new Mention(member, closure)))
+                .toList();
+        TypedBody body = graph.body(member);
+        return calls.stream()
+                .map(call -> ThreadTransactions.carriesJob(body.owner(call), call.name())
+                        ? body.syntax().consumer(call).orElse(call)
+                        : call)
+                .filter(call -> !Placements.of(graph).runsInPlace(body, call))
+                .findFirst();
+    }
+
+    /** Whether some code is in a callback that is known to run on another thread, such as that of an executor. */
+    public boolean isCertain(Member member, Expression code) {
+        Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        if (code instanceof Expression.Call own && changesThread(graph.body(member), own)) {
+            return true;
+        }
+        Deque<Mention> pending = leaving(member, code)
+                .map(closure -> new Mention(member, closure))
+                .collect(Collectors.toCollection(ArrayDeque::new));
+        while (!pending.isEmpty()) {
+            Mention task = pending.pop();
+            TypedBody body = graph.body(task.member());
+            if (task.at() instanceof Expression.New created && BackgroundWork.isThread(created.type())) {
+                return true;
+            }
+            for (Expression.Call call : consumers(task).filter(seen::add).toList()) {
+                if (changesThread(body, call)) {
+                    return true;
+                }
+                if (ThreadTransactions.carriesJob(body.owner(call), call.name())) {
+                    pending.add(new Mention(task.member(), call));
+                }
+                // A helper of the application passes the task on.
+                body.targets(call).stream()
+                        .flatMap(callee -> callee.method().parameters().stream()
+                                .flatMap(parameter -> graph.body(callee).syntax().uses(parameter).stream())
+                                .map(use -> new Mention(callee, use)))
+                        .forEach(pending::add);
+            }
+        }
+        return false;
+    }
+
+    /** Whether a method starts jobs: it calls one, or hands work to a scheduler or another thread. */
+    public boolean startsWork(Member member) {
+        TypedBody body = graph.body(member);
+        JobMethods jobs = new JobMethods(graph);
+        return body.syntax().calls().stream()
+                .anyMatch(call -> changesThread(body, call)
+                        || ThreadTransactions.needsNoTransaction(body.owner(call), call.name())
+                        || body.targets(call).stream().anyMatch(jobs::isJob));
+    }
+
+    private boolean changesThread(TypedBody body, Expression.Call call) {
+        return body.targets(call).isEmpty()
+                && (graph.module().withSupertypes(body.owner(call)).stream()
+                                .anyMatch(type -> BackgroundWork.changesThread(type, call.name()))
+                        || BackgroundWork.changesThread(body.owner(call), call.name())
+                        || (!call.arguments().isEmpty() && Placements.isParallel(body.syntax(), call)));
+    }
+
+    private Stream<Expression> leaving(Member member, Expression code) {
+        BodySyntax syntax = graph.body(member).syntax();
+        return Stream.iterate(
+                        syntax.enclosingClosure(code),
+                        Optional::isPresent,
+                        each -> each.flatMap(syntax::enclosingClosure))
+                .map(Optional::orElseThrow)
+                .takeWhile(closure ->
+                        Placements.of(graph).ofCallback(member, closure).contains(Placement.ELSEWHERE));
+    }
+
+    /** Returns the calls and constructors to which a value is passed, directly or through a local variable. */
+    private Stream<Expression.Call> consumers(Mention value) {
+        BodySyntax syntax = graph.body(value.member()).syntax();
+        return Stream.concat(
+                        Stream.of(value.at()),
+                        syntax.initialized(value.at()).stream().flatMap(local -> syntax.uses(local).stream()))
+                .flatMap(each -> syntax.container(each).orElse(null) instanceof Expression.New created
+                        ? Stream.of(syntax.asCall(created))
+                        : syntax.consumer(each).stream());
+    }
+}

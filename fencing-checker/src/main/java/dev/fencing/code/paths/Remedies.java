@@ -1,0 +1,226 @@
+package dev.fencing.code.paths;
+
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.execution.Contexts;
+import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.execution.Roles;
+import dev.fencing.code.execution.Start;
+import dev.fencing.code.paths.Reach.Cover;
+import dev.fencing.code.paths.Reach.Verdict;
+import dev.fencing.code.resolve.Member;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides where each path that is not accepted is reported: where its remedy goes. The paths that one change settles
+ * then share one finding. A path that none of these rules moves is reported where it begins.
+ *
+ * <p>The rules only decide where a path is reported, never whether it is.
+ */
+public final class Remedies {
+
+    /**
+     * If entry points in more files than this pass through one place, the place is reported instead of each of them.
+     */
+    private static final int MANY_FILES = 10;
+
+    /** If more methods than this give a generic helper an object of unknown class, the helper is reported. */
+    private static final int MANY_METHODS = 3;
+
+    /** The starts of code that is not known to be a job. */
+    public static final Set<Start> NO_JOB = Set.of(Start.REQUEST, Start.EVENT, Start.UNKNOWN, Start.ESCAPED);
+
+    private final Paths paths;
+    private final Contexts contexts;
+    private final EntryPoints entries;
+    private final Roles roles;
+    private final Set<Step.Key> moved = new HashSet<>();
+    private final Map<Member, List<Route>> routes = new HashMap<>();
+
+    public Remedies(OrmAnalysis orm, Paths paths) {
+        this.paths = paths;
+        this.contexts = orm.scopes();
+        this.entries = EntryPoints.of(orm.graph());
+        this.roles = new Roles(orm.graph().module());
+        List<Route> all = paths.reachingWrites().stream()
+                .filter(contexts::isChecked)
+                // A message names only one path, which must not depend on the order of the files.
+                .sorted(Comparator.comparing(Member::className)
+                        .thenComparing(each -> each.method().span().start()))
+                .flatMap(this::beginningIn)
+                .toList();
+        toGenericHelpers(all);
+        toServices(all);
+        toOtherThreads(all);
+        toSharedWrites(all);
+    }
+
+    /** Returns the routes that have been moved to a member. */
+    public List<Route> in(Member member) {
+        return routes.getOrDefault(member, List.of());
+    }
+
+    /** Whether the paths that begin at a step are reported further down. */
+    public boolean areMoved(Step step) {
+        return moved.contains(step.key());
+    }
+
+    /** What is unknown about the objects of many callers is a property of the helper that they share. */
+    private void toGenericHelpers(List<Route> all) {
+        move(
+                all,
+                route -> route.first().reach().open().isPresent() && route.verdict() == Verdict.REJECTED,
+                (step, call) -> call.reach().open().isPresent() && hasSource(call),
+                found -> count(found, route -> route.first().member()) > MANY_METHODS ? found : List.of());
+    }
+
+    /** One {@code @NonJobWriter} on the service that writes settles the paths of all code that is not a job. */
+    private void toServices(List<Route> all) {
+        BiPredicate<Step, Step.Call> above = (step, call) -> isAboveWrite(call)
+                && !call.reach().isCovered()
+                && roles.fencedWrite(call.callee()).isEmpty()
+                && (call.reach().cover() == Cover.NONE || !roles.isJob(call.callee()));
+        move(all, this::needsWriter, above, Remedies::ifMany);
+        move(all, this::needsWriter, above.and((step, call) -> !hasProperCallers(call)), found -> found);
+    }
+
+    /**
+     * A job's lease does not help a non-job writer on another thread, so the call that leaves the thread is the cause.
+     */
+    private void toOtherThreads(List<Route> all) {
+        move(
+                all,
+                route -> route.first().reach().isCovered()
+                        && !route.first().reach().onJobConnection()
+                        && (route.start() == Start.JOB || isOneOfMany(route)),
+                (step, call) -> hasSource(call)
+                        && call.reach().isCovered()
+                        && !call.reach().onJobConnection(),
+                found -> {
+                    List<Route> fenced = found.stream()
+                            .filter(route -> route.start() == Start.JOB)
+                            .toList();
+                    return Stream.concat(
+                                    fenced.size() > 1 ? fenced.stream() : Stream.empty(),
+                                    ifMany(found).stream().filter(route -> route.start() != Start.JOB))
+                            .toList();
+                });
+    }
+
+    private void toSharedWrites(List<Route> all) {
+        move(
+                all,
+                this::isOneOfMany,
+                (step, call) -> isAboveWrite(call)
+                        && call.reach().isCovered() == step.reach().isCovered(),
+                Remedies::ifMany);
+    }
+
+    /**
+     * Moves the wanted routes down.
+     *
+     * @param taken selects from the routes to one step those that may be reported there. A route is moved only if every
+     *     step at which it stops takes it, so that no write is lost.
+     */
+    private void move(
+            List<Route> all,
+            Predicate<Route> wanted,
+            BiPredicate<Step, Step.Call> passes,
+            UnaryOperator<List<Route>> taken) {
+        List<Route> candidates = all.stream()
+                .filter(route -> !areMoved(route.first()))
+                .filter(wanted)
+                .toList();
+        List<List<Route>> stops = new Descent(paths, candidates, passes).routes();
+        Map<Step.Key, Integer> refusals = new HashMap<>();
+        for (List<Route> found : stops) {
+            found.forEach(route -> refusals.merge(route.first().key(), 1, Integer::sum));
+            taken.apply(found).forEach(route -> refusals.merge(route.first().key(), -1, Integer::sum));
+        }
+        stops.stream()
+                .flatMap(List::stream)
+                .filter(route ->
+                        route.isMoved() && refusals.getOrDefault(route.first().key(), 0) == 0)
+                .forEach(route -> {
+                    moved.add(route.first().key());
+                    routes.computeIfAbsent(route.step().member(), key -> new ArrayList<>())
+                            .add(route);
+                });
+    }
+
+    /** Known jobs are counted apart, so that other code does not hide a few of them. */
+    private static List<Route> ifMany(List<Route> found) {
+        return found.stream().collect(Collectors.partitioningBy(Route::lacksLease)).values().stream()
+                .filter(group ->
+                        count(group, route -> route.first().member().in().file().path()) > MANY_FILES)
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static long count(List<Route> found, Function<Route, ?> by) {
+        return found.stream().map(by).distinct().count();
+    }
+
+    private Stream<Route> beginningIn(Member member) {
+        try {
+            return paths.steps(member).stream()
+                    .flatMap(step -> paths.start(step).stream()
+                            .map(start -> new Route(step, start, step.reach().from(start), false)))
+                    .filter(route -> route.verdict() != Verdict.ACCEPTED && !paths.isAllowed(route))
+                    .toList()
+                    .stream();
+        } catch (RuntimeException | StackOverflowError e) {
+            // It fails again when the member's own file is checked, and must not cost the other files their check.
+            return Stream.empty();
+        }
+    }
+
+    /** Whether a route has a remedy of its own, and is moved only in the company of many others. */
+    private boolean isOneOfMany(Route route) {
+        return !route.first().reach().table().hasEpochColumn()
+                && (route.lacksLease() || (route.start() == Start.UNKNOWN && route.verdict() == Verdict.UNKNOWN));
+    }
+
+    /** A path stays where it begins if something is wrong there: a job, or a writer, has left its thread. */
+    private boolean needsWriter(Route route) {
+        Step step = route.first();
+        if (route.start() != Start.ESCAPED) {
+            return NO_JOB.contains(route.start()) && !step.reach().isCovered();
+        }
+        return !entries.isJob(step.member())
+                && Stream.concat(contexts.of(step.member()).stream(), contexts.at(step.member(), step.at()).stream())
+                        .allMatch(each -> NO_JOB.contains(each.start())
+                                && each.start() != Start.ESCAPED
+                                && each.reason(step.reach().table()).isEmpty());
+    }
+
+    /** Whether a callee may write the table whoever calls it, which a mapper or generic code does not. */
+    private boolean isAboveWrite(Step.Call call) {
+        return hasSource(call) && call.reach().open().map(OpenType::isUnknown).orElse(true);
+    }
+
+    private boolean hasSource(Step.Call call) {
+        return call.callee().method().body().isPresent()
+                && contexts.isChecked(call.callee())
+                && !entries.isDeclaration(call.callee());
+    }
+
+    /** If a method is already used correctly, it is this call of it that is wrong. */
+    private boolean hasProperCallers(Step.Call call) {
+        return call.reach().cover() == Cover.NONE
+                && contexts.of(call.callee()).stream()
+                        .anyMatch(each -> each.isFenced()
+                                || each.reason(call.reach().table()).isPresent());
+    }
+}

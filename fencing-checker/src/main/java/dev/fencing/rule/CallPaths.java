@@ -1,0 +1,119 @@
+package dev.fencing.rule;
+
+import dev.fencing.sql.StatementDigest;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The evidence for a finding about who runs a write: the calls from each entry point to the finding, and from there to
+ * each write. This type is internal.
+ *
+ * @param entries the paths to the finding, the most telling first
+ * @param writes the paths from the finding, the shortest first
+ */
+public record CallPaths(List<Entry> entries, List<Write> writes) {
+
+    public CallPaths {
+        entries = List.copyOf(entries);
+        writes = List.copyOf(writes);
+    }
+
+    /**
+     * A call or a write on a path.
+     *
+     * @param type the qualified name of the class that contains it
+     * @param member the method as messages show it, such as {@code Stock.reserve}
+     * @param text the text of its file, which is empty for compiled code
+     * @param at a finding at this place, without a message
+     */
+    public record Place(String type, String member, String text, Finding at) {
+
+        public boolean isCompiled() {
+            return text.isEmpty();
+        }
+
+        @Override
+        public String toString() {
+            return member;
+        }
+    }
+
+    /** What is known about the code in which a path begins. */
+    public enum Origin {
+        /** A job, or a method that a framework may run as one. */
+        JOB,
+        /** Code of another module, which is out of view. */
+        UNSEEN,
+        OTHER
+    }
+
+    /**
+     * A shortest path from an entry point, which ends at the finding.
+     *
+     * @param table the table that it is rejected for
+     * @param others further places at which a release has reported the same entry point
+     */
+    public record Entry(Origin origin, String table, List<Place> calls, List<Place> others) {
+
+        public Place first() {
+            return calls.get(0);
+        }
+    }
+
+    /**
+     * A shortest path to a write, which begins at the finding.
+     *
+     * @param write the place that identifies the write. In generic code, that is the call that tells the entity.
+     * @param sql the hash of its SQL, if the sources have that
+     * @param others further places at which a release has reported the same write
+     */
+    public record Write(
+            String table, Place write, Optional<StatementDigest> sql, List<Place> calls, List<Place> others) {}
+
+    /** Returns the paths of two findings at one position. */
+    @SuppressWarnings("ReferenceEquality")
+    public CallPaths and(CallPaths other) {
+        return other == this
+                ? this
+                : new CallPaths(
+                        Stream.concat(entries.stream(), other.entries.stream()).toList(),
+                        Stream.concat(writes.stream(), other.writes.stream()).toList());
+    }
+
+    /** Returns a copy in which each path to a write goes on to the statements, in other files, that its end runs. */
+    public CallPaths continuing(Function<Place, List<Place>> statements) {
+        return new CallPaths(
+                entries,
+                writes.stream()
+                        .map(write -> {
+                            List<Place> more = statements.apply(
+                                    write.calls().get(write.calls().size() - 1));
+                            return new Write(
+                                    write.table(),
+                                    write.write(),
+                                    write.sql(),
+                                    Stream.concat(
+                                                    write.calls().stream(),
+                                                    more.stream().limit(1))
+                                            .toList(),
+                                    Stream.concat(
+                                                    write.others().stream(),
+                                                    more.stream().skip(1))
+                                            .toList());
+                        })
+                        .toList());
+    }
+
+    /** Returns the whole chain from an entry point to a write. */
+    public static List<Place> chain(Entry entry, Write write) {
+        return Stream.concat(entry.calls().stream().limit(entry.calls().size() - 1L), write.calls().stream())
+                .toList();
+    }
+
+    /** Returns the chain from the first entry point to the first write. */
+    public List<Place> chain() {
+        return chain(entries.get(0), writes.get(0));
+    }
+}
