@@ -61,7 +61,9 @@ public final class JobStartCheck {
                     .filter(any -> !jobs.canBeProxied(member))
                     .ifPresent(annotation ->
                             findings.put(unproxied(member, annotation).in(file)));
-            jobs.annotation(member).ifPresent(annotation -> checkBaseClasses(member, annotation, findings));
+            jobs.annotation(member)
+                    .filter(member.method().annotations()::contains)
+                    .ifPresent(annotation -> checkBaseClasses(member, annotation, findings));
             new MergedTransactionsCheck(graph).check(member).ifPresent(problem -> findings.put(problem.in(file)));
             lostUpdates.check(member, findings);
             if (graph.isIndexed(member) && !starts.mayStart(member)) {
