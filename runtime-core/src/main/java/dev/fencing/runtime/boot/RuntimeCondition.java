@@ -7,11 +7,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.ConfigurationCondition;
+import org.springframework.core.log.LogAccessor;
 import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.util.ClassUtils;
 
 /** Matches if {@code fencing.runtime.enabled} is true, or if it is not set and a bean has a {@code @FencedJob}. */
 final class RuntimeCondition extends SpringBootCondition implements ConfigurationCondition {
@@ -31,10 +34,26 @@ final class RuntimeCondition extends SpringBootCondition implements Configuratio
     @Override
     public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
         String enabled = context.getEnvironment().getProperty(PROPERTY);
-        if (enabled != null) {
-            return new ConditionOutcome(!enabled.equalsIgnoreCase("false"), PROPERTY + " is " + enabled);
+        ConditionOutcome outcome = enabled == null
+                ? anyBean(context, "@FencedJob", FencedJobPostProcessor::appliesTo)
+                : new ConditionOutcome(!enabled.equalsIgnoreCase("false"), PROPERTY + " is " + enabled);
+        if (outcome.isMatch() && isBootTooOld()) {
+            throw new IllegalStateException(tooOld() + " It is in use because " + outcome.getMessage() + ".");
         }
-        return anyBean(context, "@FencedJob", FencedJobPostProcessor::appliesTo);
+        return outcome;
+    }
+
+    /** Looks for a type of Spring 6.1 that the integration needs, because a repackaged jar may state no version. */
+    private static boolean isBootTooOld() {
+        ClassLoader loader = RuntimeCondition.class.getClassLoader();
+        return ClassUtils.isPresent(SPRING_JDBC, loader)
+                && !ClassUtils.isPresent("org.springframework.transaction.TransactionExecutionListener", loader);
+    }
+
+    private static String tooOld() {
+        return "Fencing's Spring integration needs Spring Boot 3.2 or later, but this is "
+                + SpringBootVersion.getVersion()
+                + ". Upgrade Boot, or use NamedLeases, FencingDataSource and NonJobWrite instead of the annotations.";
     }
 
     private static ConditionOutcome anyBean(
@@ -68,9 +87,16 @@ final class RuntimeCondition extends SpringBootCondition implements Configuratio
 
         @Override
         public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            return context.getEnvironment().containsProperty(PROPERTY)
+            ConditionOutcome outcome = context.getEnvironment().containsProperty(PROPERTY)
                     ? ConditionOutcome.noMatch(PROPERTY + " is set")
                     : anyBean(context, "@NonJobWriter", NonJobWriterPostProcessor::appliesTo);
+            if (outcome.isMatch() && isBootTooOld()) {
+                // The application has not asked for the runtime, and may have the annotation only for the checks.
+                new LogAccessor(NonJobWriterPostProcessor.class)
+                        .warn("Guards will refuse @NonJobWriter beans. " + tooOld());
+                return ConditionOutcome.noMatch("Boot is older than 3.2");
+            }
+            return outcome;
         }
     }
 }

@@ -8,8 +8,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.format.annotation.DurationFormat;
-import org.springframework.format.datetime.standard.DurationFormatterUtils;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.Isolation;
 
@@ -171,16 +169,8 @@ record JobMethod(
         if (text.isEmpty()) {
             return Optional.empty();
         }
-        String problem = key + " is \"" + text + "\". Write a duration such as 30s, 5m or PT1H.";
-        Duration duration;
-        try {
-            duration = DurationFormatterUtils.detectAndParse(text, DurationFormat.Unit.SECONDS);
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(problem, e);
-        }
-        if (duration.isNegative()) {
-            throw new IllegalArgumentException(problem);
-        }
-        return Optional.of(duration);
+        return Optional.of(Durations.parse(text)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        key + " is \"" + text + "\". Write a duration such as 30s, 5m or PT1H.")));
     }
 }

@@ -1,0 +1,49 @@
+package dev.fencing.runtime.spring;
+
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Parses the durations of {@code @FencedJob} as Spring 6.2 does, whose parser Boot 3.2 and 3.3 do not have. */
+final class Durations {
+
+    private static final Pattern PARTS = Pattern.compile("\\+?\\(?(?:\\s?\\d++(?:[mun]s|[dhms]))++\\)?");
+    private static final Pattern PART = Pattern.compile("(\\d+)([a-z]+)");
+    private static final Map<String, ChronoUnit> UNITS = Map.of(
+            "d", ChronoUnit.DAYS,
+            "h", ChronoUnit.HOURS,
+            "m", ChronoUnit.MINUTES,
+            "s", ChronoUnit.SECONDS,
+            "ms", ChronoUnit.MILLIS,
+            "us", ChronoUnit.MICROS,
+            "ns", ChronoUnit.NANOS);
+
+    private Durations() {}
+
+    /**
+     * Parses {@code 30} (seconds), {@code 30s}, {@code 1h 30m} or {@code PT1H}. Returns nothing for other text, and for
+     * a negative duration.
+     */
+    static Optional<Duration> parse(String written) {
+        String text = written.toLowerCase(Locale.ROOT) + (written.matches("\\+?\\d+") ? "s" : "");
+        try {
+            return Optional.of(PARTS.matcher(text).matches() ? sum(text) : Duration.parse(text))
+                    .filter(duration -> !duration.isNegative());
+        } catch (DateTimeException | ArithmeticException | NumberFormatException invalid) {
+            return Optional.empty();
+        }
+    }
+
+    private static Duration sum(String text) {
+        Duration sum = Duration.ZERO;
+        for (Matcher part = PART.matcher(text); part.find(); ) {
+            sum = sum.plus(Long.parseLong(part.group(1)), UNITS.get(part.group(2)));
+        }
+        return sum;
+    }
+}
