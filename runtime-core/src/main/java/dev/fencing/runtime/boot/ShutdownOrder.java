@@ -52,7 +52,7 @@ final class ShutdownOrder implements ApplicationListener<ContextClosedEvent> {
             return;
         }
         for (String keeper : singletons(LeaseKeeper.class::isInstance)) {
-            beans.getBean(keeper, LeaseKeeper.class).stopWaiting();
+            ListenerShutdown.whenStopped(context, beans.getBean(keeper, LeaseKeeper.class)::stopWaiting);
         }
         // Schedulers come first, so that a job's bean is not destroyed while a scheduler is still waiting for it.
         List<String> users = new ArrayList<>(singletons(ShutdownOrder::isScheduler));
