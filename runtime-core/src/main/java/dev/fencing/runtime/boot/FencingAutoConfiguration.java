@@ -53,7 +53,7 @@ import org.springframework.transaction.PlatformTransactionManager;
  */
 @AutoConfiguration
 @ConditionalOnClass(name = RuntimeCondition.SPRING_JDBC)
-@Import({PoolConfiguration.class, SpringBatchConfiguration.class})
+@Import({PoolConfiguration.class, SpringBatchConfiguration.class, NonJobWriterMetrics.class})
 @Conditional(RuntimeCondition.class)
 @EnableConfigurationProperties(FencingProperties.class)
 @Lazy(false)

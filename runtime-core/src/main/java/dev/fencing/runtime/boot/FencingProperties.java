@@ -29,6 +29,7 @@ record FencingProperties(
 
         @DurationUnit(ChronoUnit.SECONDS) @Nullable Duration maxRunTime,
         @DefaultValue("true") boolean sessionTermination,
+        @DefaultValue("false") boolean refuseBackgroundWrites,
         @Nullable String worker,
         @Nullable String sharedCounter,
         @DefaultValue List<String> epochTables,

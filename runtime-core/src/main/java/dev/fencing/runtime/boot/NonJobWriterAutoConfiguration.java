@@ -24,7 +24,7 @@ import org.springframework.transaction.PlatformTransactionManager;
  */
 @AutoConfiguration(after = FencingAutoConfiguration.class)
 @ConditionalOnClass(name = RuntimeCondition.SPRING_JDBC)
-@Import(PoolConfiguration.class)
+@Import({PoolConfiguration.class, NonJobWriterMetrics.class})
 @Conditional(RuntimeCondition.NonJobWriters.class)
 final class NonJobWriterAutoConfiguration {
 

@@ -27,10 +27,17 @@ final class ClassFileAnnotation {
     static final String CLASS = "";
 
     private final String descriptor;
+    private final @Nullable String flag;
     private final Map<Class<?>, Set<String>> cache = new ConcurrentReferenceHashMap<>();
 
     ClassFileAnnotation(String name) {
+        this(name, null);
+    }
+
+    /** @param flag an element that must be true for the annotation to count */
+    ClassFileAnnotation(String name, @Nullable String flag) {
         this.descriptor = "L" + name.replace('.', '/') + ";";
+        this.flag = flag;
     }
 
     /** Returns the annotated members that a class declares. A method is given by its name and descriptor. */
@@ -85,10 +92,20 @@ final class ClassFileAnnotation {
         }
 
         private @Nullable AnnotationVisitor note(String annotation, String member) {
-            if (annotation.equals(descriptor)) {
+            if (!annotation.equals(descriptor)) {
+                return null;
+            } else if (flag == null) {
                 annotated.add(member);
+                return null;
             }
-            return null;
+            return new AnnotationVisitor(SpringAsmInfo.ASM_VERSION) {
+                @Override
+                public void visit(String element, Object value) {
+                    if (element.equals(flag) && value.equals(true)) {
+                        annotated.add(member);
+                    }
+                }
+            };
         }
     }
 }

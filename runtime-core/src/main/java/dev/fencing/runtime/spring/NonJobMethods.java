@@ -8,27 +8,44 @@ import org.springframework.asm.Type;
 /**
  * The methods of a class that {@code @NonJobWriter} covers. They are read from class files, because the annotation is
  * not retained at run time.
+ *
+ * @param background those whose annotation has {@code background = true}
  */
-record NonJobMethods(boolean wholeClass, Set<String> signatures) {
+record NonJobMethods(Set<String> declared, Set<String> background) {
 
-    private static final ClassFileAnnotation ANNOTATION =
-            new ClassFileAnnotation("dev.fencing.annotations.NonJobWriter");
+    private static final String NAME = "dev.fencing.annotations.NonJobWriter";
+    private static final ClassFileAnnotation ANY = new ClassFileAnnotation(NAME);
+    private static final ClassFileAnnotation BACKGROUND = new ClassFileAnnotation(NAME, "background");
 
     static NonJobMethods of(Class<?> type) {
-        Set<String> annotated = new HashSet<>(ANNOTATION.inHierarchy(type));
-        for (Class<?> outer = type.getEnclosingClass(); outer != null; outer = outer.getEnclosingClass()) {
-            if (ANNOTATION.in(outer).contains(ClassFileAnnotation.CLASS)) {
-                annotated.add(ClassFileAnnotation.CLASS);
-            }
-        }
-        return new NonJobMethods(annotated.remove(ClassFileAnnotation.CLASS), Set.copyOf(annotated));
+        Set<String> declared = members(ANY, type);
+        return new NonJobMethods(declared, declared.isEmpty() ? Set.of() : members(BACKGROUND, type));
     }
 
     boolean isEmpty() {
-        return !wholeClass && signatures.isEmpty();
+        return declared.isEmpty();
     }
 
     boolean covers(Method method) {
-        return wholeClass || signatures.contains(method.getName() + Type.getMethodDescriptor(method));
+        return contains(declared, method);
+    }
+
+    boolean runsInBackground(Method method) {
+        return !background.isEmpty() && contains(background, method);
+    }
+
+    private static boolean contains(Set<String> members, Method method) {
+        return members.contains(ClassFileAnnotation.CLASS)
+                || members.contains(method.getName() + Type.getMethodDescriptor(method));
+    }
+
+    private static Set<String> members(ClassFileAnnotation annotation, Class<?> type) {
+        Set<String> annotated = new HashSet<>(annotation.inHierarchy(type));
+        for (Class<?> outer = type.getEnclosingClass(); outer != null; outer = outer.getEnclosingClass()) {
+            if (annotation.in(outer).contains(ClassFileAnnotation.CLASS)) {
+                annotated.add(ClassFileAnnotation.CLASS);
+            }
+        }
+        return Set.copyOf(annotated);
     }
 }

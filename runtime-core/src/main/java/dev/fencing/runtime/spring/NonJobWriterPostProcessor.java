@@ -17,7 +17,9 @@ import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
+import org.springframework.context.EnvironmentAware;
 import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
 import org.springframework.core.log.LogAccessor;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
@@ -28,10 +30,15 @@ import org.springframework.util.function.SingletonSupplier;
  * registers it.
  */
 public final class NonJobWriterPostProcessor
-        implements BeanPostProcessor, SmartInstantiationAwareBeanPostProcessor, BeanFactoryAware, Ordered {
+        implements BeanPostProcessor,
+                SmartInstantiationAwareBeanPostProcessor,
+                BeanFactoryAware,
+                EnvironmentAware,
+                Ordered {
 
     private final SingletonSupplier<Optional<FencedTransactions>> transactions;
     private final Map<Class<?>, NonJobMethods> methods = new ConcurrentHashMap<>();
+    private final BackgroundWrites background = new BackgroundWrites();
 
     /** Absent if this post-processor is not a bean itself. It then does not support circular references. */
     private Optional<EarlyProxies> earlyProxies = Optional.empty();
@@ -48,6 +55,16 @@ public final class NonJobWriterPostProcessor
     /** Returns whether the class declares or inherits {@code @NonJobWriter}, on itself or on a method. */
     public static boolean appliesTo(Class<?> type) {
         return !NonJobMethods.of(type).isEmpty();
+    }
+
+    /** Returns how many writes were attempted on threads that were neither in a job nor serving a request. */
+    public long backgroundWrites() {
+        return background.count();
+    }
+
+    @Override
+    public void setEnvironment(Environment environment) {
+        background.setRefuses(environment.getProperty(BackgroundWrites.PROPERTY, Boolean.class, false));
     }
 
     @Override
@@ -93,7 +110,7 @@ public final class NonJobWriterPostProcessor
         if (bean instanceof Advised proxy && Stream.of(proxy.getAdvisors()).anyMatch(this::isOwn)) {
             return bean;
         }
-        NonJobAdvice advice = new NonJobAdvice(methodsOf(bean), transactions);
+        NonJobAdvice advice = new NonJobAdvice(methodsOf(bean), transactions, background);
         if (bean instanceof Advised proxy && !proxy.isFrozen()) {
             proxy.addAdvice(afterThreadSwitch(proxy.getAdvisors()), advice);
             return bean;
@@ -123,13 +140,19 @@ public final class NonJobWriterPostProcessor
         return position;
     }
 
-    private record NonJobAdvice(NonJobMethods declared, SingletonSupplier<Optional<FencedTransactions>> transactions)
+    private record NonJobAdvice(
+            NonJobMethods declared,
+            SingletonSupplier<Optional<FencedTransactions>> transactions,
+            BackgroundWrites background)
             implements MethodInterceptor {
 
         @Override
         public @Nullable Object invoke(MethodInvocation call) throws Throwable {
             return declared.covers(call.getMethod()) && !ReflectionUtils.isObjectMethod(call.getMethod())
-                    ? NonJobCall.proceed(call, transactions.obtain().orElse(null))
+                    ? NonJobCall.proceed(
+                            call,
+                            transactions.obtain().orElse(null),
+                            declared.runsInBackground(call.getMethod()) ? null : background)
                     : call.proceed();
         }
     }

@@ -21,8 +21,11 @@ final class TestFrameworks {
      * production class path.
      */
     static boolean isCalledByTest() {
-        return StackWalker.getInstance()
-                .walk(frames -> frames.anyMatch(frame -> RUNNERS.stream().anyMatch(frame.getClassName()::startsWith)));
+        return StackWalker.getInstance().walk(frames -> frames.anyMatch(TestFrameworks::isRunner));
+    }
+
+    static boolean isRunner(StackWalker.StackFrame frame) {
+        return RUNNERS.stream().anyMatch(frame.getClassName()::startsWith);
     }
 
     /** Whether the thread is in the transaction of a {@code @Transactional} test. */
