@@ -28,7 +28,7 @@ record EffectCheck(MethodState body) {
                         Rule.UnmediatedEffect,
                         effect,
                         "This external call has no deduplication key or precondition, so a stale worker can repeat it.",
-                        "Send a key that is stable for this job and step (Idempotency-Key), or a precondition (If-Match).");
+                        "Send a key that is built from the id of the work and the step (Idempotency-Key), or a precondition (If-Match).");
             }
         }
     }
