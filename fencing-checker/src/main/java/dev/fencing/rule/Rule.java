@@ -35,7 +35,9 @@ public enum Rule {
     UnproxiedJob(Severity.WARNING, "A @FencedJob method runs without its proxy, and therefore without its lease"),
     MergedTransactions(Severity.WARNING, "A @FencedJob method merges a loop of transactions into one"),
     UnknownEntryPoint(Severity.WARNING, "A fenced table is written from an entry point that may be a job"),
-    RefusedWrite(Severity.WARNING, "The guards will refuse a write in a migration, a script or seed data");
+    RefusedWrite(Severity.WARNING, "The guards will refuse a write in a migration, a script or seed data"),
+    InvalidJob(Severity.WARNING, "A @FencedJob declaration stops the application at startup"),
+    LostWork(Severity.WARNING, "A @FencedJob method can drop a call or a message whose work nobody does");
 
     /** The command that prints a documentation page. Append the page's name. */
     public static final String EXPLAIN = "mvn fencing:explain -Dpage=";

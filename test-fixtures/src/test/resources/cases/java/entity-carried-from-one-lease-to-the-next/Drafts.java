@@ -51,22 +51,22 @@ public class Drafts {
             return proofs.findById(id).orElseThrow();
         }
 
-        @FencedJob("edit")
+        @FencedJob(value = "edit", ifTaken = FencedJob.IfTaken.WAIT)
         public void saveAll(List<Draft> changed) {
             drafts.saveAll(changed);
         }
 
-        @FencedJob("edit")
+        @FencedJob(value = "edit", ifTaken = FencedJob.IfTaken.WAIT)
         public void replace(long id, String text) {
             drafts.findById(id).orElseThrow().text = text;
         }
 
-        @FencedJob("edit")
+        @FencedJob(value = "edit", ifTaken = FencedJob.IfTaken.WAIT)
         public void clear(long id) {
             drafts.findById(id).orElseThrow().text = "";
         }
 
-        @FencedJob("edit")
+        @FencedJob(value = "edit", ifTaken = FencedJob.IfTaken.WAIT)
         public void approve(Proof proof) {
             proofs.save(proof);
         }

@@ -29,7 +29,7 @@ record Seasons(FencedJobs jobs, FencedTransactions transactions, JdbcTemplate jd
             jdbc.update("UPDATE league_table SET goals = ? WHERE team = ?", goals, team);
         }
 
-        @FencedJob("table")
+        @FencedJob(value = "table", ifTaken = FencedJob.IfTaken.WAIT)
         public void replace(long team, int goals) {
             jdbc.update("UPDATE league_table SET goals = ? WHERE team = ?", goals, team);
         }

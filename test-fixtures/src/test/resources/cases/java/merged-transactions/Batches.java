@@ -57,7 +57,7 @@ public class Batches {
     }
 
     // expect: MergedTransactions
-    @FencedJob("a")
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
     public void aNewTemplate(List<Long> ids) {
         ids.forEach(id -> new TransactionTemplate(manager).executeWithoutResult(status -> {}));
     }
@@ -69,7 +69,7 @@ public class Batches {
     }
 
     // expect: none
-    @FencedJob("a")
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
     public void templatesThatDoNotJoinOrOnlyRead(List<Long> ids) {
         TransactionTemplate local = new TransactionTemplate(manager);
         local.setPropagationBehaviorName("PROPAGATION_REQUIRES_NEW");
@@ -81,7 +81,7 @@ public class Batches {
     }
 
     // expect: none
-    @FencedJob("a")
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
     public void theLoopIsInOneTransactionAnyway(List<Long> ids) {
         template.executeWithoutResult(status -> ids.forEach(id -> inTransaction(() -> {})));
         inTransaction(() -> ids.forEach(id -> inTransaction(() -> {})));

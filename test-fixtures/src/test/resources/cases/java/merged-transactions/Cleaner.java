@@ -78,7 +78,7 @@ public class Cleaner {
     Executor executor;
 
     // expect: MergedTransactions
-    @FencedJob("a")
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
     public void aLoop(List<Long> ids) {
         for (long id : ids) {
             uploads.purge(id);
@@ -92,44 +92,44 @@ public class Cleaner {
     }
 
     // expect: MergedTransactions
-    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void aStream(List<Long> ids) {
         ids.stream().map(uploads::purge).toList();
     }
 
     // expect: MergedTransactions
-    @FencedJob("a")
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
     public void inACallee(List<Long> ids) {
         uploads.all(ids);
     }
 
     // expect: MergedTransactions
-    @FencedJob("a")
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
     public void savepoints(List<Long> ids) {
         ids.forEach(uploads::nested);
     }
 
     // expect: MergedTransactions
-    @FencedJob("a")
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
     public void aTransactionalClass(List<Long> ids) {
         ids.forEach(id -> quotas.release(id));
     }
 
     // expect: none
-    @FencedJob(value = "a", transactions = FencedJob.Transactions.EACH)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.EACH)
     public void each(List<Long> ids) {
         uploads.all(ids);
     }
 
     // expect: none
-    @FencedJob("a")
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
     @Transactional
     public void oneTransactionAnyway(List<Long> ids) {
         uploads.all(ids);
     }
 
     // expect: none
-    @FencedJob("a")
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
     public void noneOfTheseIsMerged(List<Long> ids) {
         for (long id : ids) {
             uploads.separate(id);
@@ -144,7 +144,7 @@ public class Cleaner {
     }
 
     // expect: none
-    @FencedJob("a")
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
     public void noTransactionIsRepeated(List<Long> ids, Optional<Long> last) {
         uploads.allAtOnce(ids);
         last.ifPresent(uploads::purge);

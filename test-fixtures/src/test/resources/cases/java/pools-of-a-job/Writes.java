@@ -52,7 +52,7 @@ class Writes {
         }
     }
 
-    @FencedJob(value = "other", transactions = FencedJob.Transactions.EACH)
+    @FencedJob(value = "other", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.EACH)
     public void otherPools(String url) throws SQLException {
         // expect: UnfencedWrite
         reports.update(CLOSE);

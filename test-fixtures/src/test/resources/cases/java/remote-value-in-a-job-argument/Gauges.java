@@ -37,13 +37,13 @@ public class Gauges {
         JdbcTemplate jdbc;
         Client client;
 
-        @FencedJob("gauges")
+        @FencedJob(value = "gauges", ifTaken = FencedJob.IfTaken.WAIT)
         public void put(String station, int degrees) {
             jdbc.update("UPDATE station SET degrees = ? WHERE code = ?", degrees, station);
         }
 
         // expect: none
-        @FencedJob("gauges")
+        @FencedJob(value = "gauges", ifTaken = FencedJob.IfTaken.WAIT)
         public void refresh(String station) {
             jdbc.update("UPDATE station SET degrees = ? WHERE code = ?", client.degrees(station), station);
         }

@@ -98,7 +98,7 @@ class Threads {
             task.run();
         }
 
-        @FencedJob("any")
+        @FencedJob(value = "any", ifTaken = FencedJob.IfTaken.WAIT)
         public void asJob(Runnable task) {
             task.run();
         }

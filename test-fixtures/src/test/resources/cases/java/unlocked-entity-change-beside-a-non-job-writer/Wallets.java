@@ -85,13 +85,13 @@ public class Wallets {
     }
 
     // expect: UnlockedRead
-    @FencedJob(value = "a", transactions = FencedJob.Transactions.EACH)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.EACH)
     public void onAnotherThread(long id, Executor executor, TransactionTemplate template) {
         Runnable task = () -> template.executeWithoutResult(status -> rows.findById(id).orElseThrow().add(1));
         CompletableFuture.runAsync(CurrentJob.carry(task), executor).join();
     }
 
-    @FencedJob("a")
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
     public void inAHelper(long id) {
         top(id);
     }
@@ -102,7 +102,7 @@ public class Wallets {
     }
 
     // expect: UnlockedRead
-    @FencedJob("a")
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
     public void anotherRowIsLocked(long id) {
         rows.findLockedById(id).orElseThrow().add(-1);
         rows.findById(id + 1).orElseThrow().add(1);
@@ -110,7 +110,7 @@ public class Wallets {
 
     // The lock comes after the read, and does not load the row again.
     // expect: UnlockedRead
-    @FencedJob("a")
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
     public void lockedTooLate(long id) {
         Wallet wallet = entities.find(Wallet.class, id);
         entities.lock(wallet, LockModeType.PESSIMISTIC_WRITE);
@@ -118,7 +118,7 @@ public class Wallets {
     }
 
     // expect: none
-    @FencedJob("a")
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
     public void locked(long id) {
         locking(id).add(1);
         rows.findFree().forEach(wallet -> wallet.add(1));
@@ -143,7 +143,7 @@ public class Wallets {
     }
 
     // expect: none
-    @FencedJob("a")
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
     public void refreshedUnderALock(long id) {
         Wallet wallet = entities.find(Wallet.class, id);
         entities.refresh(wallet, LockModeType.PESSIMISTIC_WRITE);

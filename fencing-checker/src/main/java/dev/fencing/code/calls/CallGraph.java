@@ -236,7 +236,7 @@ public final class CallGraph {
     }
 
     /** Lombok's methods exist only under javac and have no source. Both front ends go by their names instead. */
-    static boolean isGenerated(Member member) {
+    public static boolean isGenerated(Member member) {
         Method method = member.method();
         return member.field().isEmpty()
                 && !member.in()

@@ -2,21 +2,26 @@ package dev.fencing.code.checks;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.library.BackgroundWork;
+import dev.fencing.code.library.Containers;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.Parameter;
+import dev.fencing.rule.Rule;
 import java.util.Optional;
 
 /** Writes the {@code @FencedJob} that a fix suggests, so that following the fix skips no call with work of its own. */
 record JobAdvice(CallGraph graph) {
 
+    static final String WITHOUT_SPRING = "Take a lease with NamedLeases.runIfFree, and do the work inside"
+            + " FencingDataSource.runFenced, because @FencedJob does nothing without Spring; "
+            + Rule.EXPLAIN + "runtime has an example.";
+
     /** Returns the annotation for the method itself. */
     String annotation(Member member) {
-        return nameSuffix(member)
-                .map(suffix -> annotation(lease(member) + suffix, "WAIT"))
-                // A skipped run has no result to return.
-                .orElseGet(() -> annotation(lease(member), member.method().isVoid() ? "" : "THROW"));
+        // A skipped run has no result to return.
+        String ifTaken = takesData(member) ? "WAIT" : member.method().isVoid() ? "" : "THROW";
+        return annotation(lease(member) + nameSuffix(member).orElse(""), ifTaken);
     }
 
     /** Returns the annotation for a listener, which must wait, because a skipped call acknowledges its message. */
@@ -39,10 +44,15 @@ record JobAdvice(CallGraph graph) {
                         + ". If each call has an item of its own, end the name with its id, such as -#{#item.id}.";
     }
 
-    /** Returns the end of a name that tells the method's calls apart, if it has a parameter that carries data. */
+    /** Whether the method's calls can differ in their work. */
+    boolean takesData(Member member) {
+        return member.method().parameters().stream().anyMatch(parameter -> isData(parameter, member));
+    }
+
+    /** Returns the end of a name that tells the method's calls apart, if a parameter identifies their work. */
     Optional<String> nameSuffix(Member member) {
         return member.method().parameters().stream()
-                .filter(parameter -> isData(parameter, member))
+                .filter(parameter -> isData(parameter, member) && canName(parameter, member))
                 .findFirst()
                 .map(parameter -> "-#{#" + parameter.name() + (hasId(parameter, member) ? ".id" : "") + "}");
     }
@@ -53,6 +63,12 @@ record JobAdvice(CallGraph graph) {
                 && (parameter.many() || type.endsWith("[]"))
                 && Names.simple(type).startsWith("String");
         return !isCommandLine && !BackgroundWork.describesRun(type);
+    }
+
+    /** A collection makes too long a name, and a callback has no value. */
+    private boolean canName(Parameter parameter, Member member) {
+        String type = graph.module().qualified(parameter.type(), member.in());
+        return !parameter.many() && !Containers.isContainer(type) && !BackgroundWork.isCallback(type);
     }
 
     private boolean hasId(Parameter parameter, Member member) {

@@ -20,8 +20,10 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.Rule;
 import dev.fencing.table.FencedTable;
+import dev.fencing.table.TableName;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +38,7 @@ public final class JobStartCheck {
     private final JobMethods jobs;
     private final JobStarts starts;
     private final LostUpdateCheck lostUpdates;
+    private final LostWorkCheck lostWork;
     private final boolean isNeeded;
 
     public JobStartCheck(OrmAnalysis orm, Paths paths) {
@@ -45,6 +48,7 @@ public final class JobStartCheck {
         this.jobs = new JobMethods(graph);
         this.starts = new JobStarts(graph);
         this.lostUpdates = new LostUpdateCheck(orm);
+        this.lostWork = new LostWorkCheck(graph);
         // A module can start another module's job without naming the runtime.
         this.isNeeded = graph.module().files().stream().anyMatch(file -> ThreadTransactions.isUsedIn(file.text()))
                 || (orm.hasTransactionFence() && graph.module().outside().exists(FencingRuntime.JOBS));
@@ -64,7 +68,7 @@ public final class JobStartCheck {
             jobs.annotation(member)
                     .filter(member.method().annotations()::contains)
                     .ifPresent(annotation -> checkBaseClasses(member, annotation, findings));
-            new MergedTransactionsCheck(graph).check(member).ifPresent(problem -> findings.put(problem.in(file)));
+            JobSettings.of(graph, member).ifPresent(job -> checkDeclaration(job, findings));
             lostUpdates.check(member, findings);
             if (graph.isIndexed(member) && !starts.mayStart(member)) {
                 continue;
@@ -73,11 +77,38 @@ public final class JobStartCheck {
             for (Expression.Call call : body.syntax().calls()) {
                 checkProxy(body, call, findings);
                 starts.opener(body, call)
-                        .flatMap(opener ->
-                                starts.by(body, call, opener).map(start -> inTransaction(body, call, opener, start)))
+                        .flatMap(opener -> starts.by(body, call).map(start -> inTransaction(body, call, opener, start)))
                         .ifPresent(problem -> findings.put(problem.in(file)));
             }
         }
+    }
+
+    private void checkDeclaration(JobSettings job, FileFindings findings) {
+        Member member = job.member();
+        Stream.of(new MergedTransactionsCheck(graph).check(job), lostWork.check(job))
+                .flatMap(Optional::stream)
+                .forEach(problem -> findings.put(problem.in(member.in().file())));
+        new InvalidJobCheck(graph, job).refusal().ifPresent(refusal -> {
+            String message = "The @FencedJob " + PathMessages.name(member)
+                    + " stops the application at startup, because " + refusal.reason() + ".";
+            firstTable(member)
+                    .filter(any -> refusal.isCertain())
+                    .ifPresentOrElse(
+                            table -> findings.add(
+                                    member,
+                                    Rule.UnfencedWrite,
+                                    job.span(),
+                                    table,
+                                    message + " It is therefore no valid job, but writes the fenced table " + table
+                                            + ".",
+                                    refusal.fix()),
+                            () -> findings.put(new Problem(Rule.InvalidJob, job.span(), message, refusal.fix())
+                                    .in(member.in().file())));
+        });
+    }
+
+    private Optional<TableName> firstTable(Member job) {
+        return paths.tables(job).stream().map(FencedTable::name).min(Comparator.comparing(TableName::toString));
     }
 
     private void checkProxy(TypedBody body, Expression.Call call, FileFindings findings) {

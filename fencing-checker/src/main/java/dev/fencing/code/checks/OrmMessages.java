@@ -2,6 +2,7 @@ package dev.fencing.code.checks;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.execution.JobMethods;
+import dev.fencing.code.execution.SpringPresence;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.table.FencedTable;
 
@@ -15,6 +16,9 @@ final class OrmMessages {
 
     /** The fix for a {@code @FencedJob} method that no proxy can intercept. */
     static String allowProxy(Member member, CallGraph graph) {
+        if (SpringPresence.of(graph).isAbsent(member)) {
+            return JobAdvice.WITHOUT_SPRING;
+        }
         return new JobMethods(graph).isLifecycleCallback(member)
                 ? "To run a job at startup, use a @FencedJob method with @EventListener(ApplicationReadyEvent.class) instead."
                 : "Make it a public instance method of a bean, and remove final from it and its class. A record is final.";

@@ -6,6 +6,7 @@ import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.HandOffs;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.JobMethods;
+import dev.fencing.code.execution.SpringPresence;
 import dev.fencing.code.execution.Start;
 import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.Route;
@@ -180,7 +181,9 @@ final class PathFixes {
 
     private String startJob(Route route) {
         Member member = route.first().member();
-        if (route.start() == Start.STEP) {
+        if (SpringPresence.of(graph).isAbsent(member)) {
+            return JobAdvice.WITHOUT_SPRING;
+        } else if (route.start() == Start.STEP) {
             return "Launch the batch job in a method with " + jobs.forLauncher(member)
                     + ", and run its steps on that thread.";
         } else if (isPart(route)) {

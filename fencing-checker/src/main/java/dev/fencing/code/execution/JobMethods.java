@@ -43,6 +43,7 @@ public record JobMethods(CallGraph graph) {
      */
     public boolean canBeProxied(Member member) {
         return !isLifecycleCallback(member)
+                && !SpringPresence.of(graph).isAbsent(member)
                 && (!member.method().isFinal()
                         || member.method().annotations().stream().anyMatch(each -> each.is("Override"))
                         || graph.overridden(member).findAny().isPresent());

@@ -95,15 +95,15 @@ public final class JobStarts {
     }
 
     /** Returns a job that a call starts on its own thread, itself or through its callees. */
-    public Optional<Start> by(TypedBody body, Expression.Call call, Opener opener) {
+    public Optional<Start> by(TypedBody body, Expression.Call call) {
         return all(body, call)
-                .filter(start -> opener == Opener.JOB || !suspendsCaller(start))
+                .filter(start -> !suspendsCaller(start))
                 .min(Comparator.comparing((Start start) -> start.member().className())
                         .thenComparing(start -> start.member().method().name())
                         .thenComparing(start -> start.call().orElse("")));
     }
 
-    /** The propagation of a job's own method can suspend the caller's transaction, unless that is another job's. */
+    /** The propagation of a job's own method can suspend the caller's transaction, even that of another job. */
     private boolean suspendsCaller(Start start) {
         return start.call().isEmpty()
                 && declared.of(start.member())

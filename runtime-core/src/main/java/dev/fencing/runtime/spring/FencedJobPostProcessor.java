@@ -147,6 +147,7 @@ public final class FencedJobPostProcessor
             }
             if (checked.add(method)) {
                 NameWarnings.log(job);
+                ManualAcknowledgement.warnOf(job);
             }
             methods.put(method, new BeanJob(name, bean, job, jobs::obtain));
         }

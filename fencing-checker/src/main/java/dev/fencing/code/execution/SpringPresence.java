@@ -1,0 +1,49 @@
+package dev.fencing.code.execution;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.library.BackgroundWork;
+import dev.fencing.code.library.Frameworks;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+
+/**
+ * Finds code that runs without Spring, where {@code @FencedJob} does nothing. That a module lacks Spring does not show
+ * this, because a Spring application may use it as a library.
+ */
+public final class SpringPresence {
+
+    private final ProgramIndex module;
+    private final boolean isOtherApplication;
+
+    private SpringPresence(ProgramIndex module) {
+        this.module = module;
+        this.isOtherApplication = module.files().stream().noneMatch(file -> Frameworks.mentionsSpring(file.text()))
+                && !module.outside().exists(Frameworks.SPRING_AOP)
+                && (usesOtherContainer() || hasMainMethod());
+    }
+
+    public static SpringPresence of(CallGraph graph) {
+        return graph.module().shared(SpringPresence.class, "", () -> new SpringPresence(graph.module()));
+    }
+
+    /** Whether the member belongs to an application without Spring, or another container's scheduler calls it. */
+    public boolean isAbsent(Member member) {
+        return isOtherApplication
+                || member.method().annotations().stream()
+                        .anyMatch(each -> BackgroundWork.isSchedule(Names.simple(each.type()))
+                                && Frameworks.isOtherContainer(module.qualified(each.type(), member.in())));
+    }
+
+    private boolean usesOtherContainer() {
+        return module.files().stream()
+                .flatMap(file -> file.imports().stream())
+                .anyMatch(each -> Frameworks.isOtherContainer(each.name() + "."));
+    }
+
+    private boolean hasMainMethod() {
+        return module.allTypes()
+                .flatMap(in -> in.type().methods().stream())
+                .anyMatch(method -> method.name().equals("main") && method.isVoid());
+    }
+}

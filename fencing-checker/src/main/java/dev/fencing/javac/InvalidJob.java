@@ -1,0 +1,22 @@
+package dev.fencing.javac;
+
+import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
+import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
+
+import com.google.errorprone.BugPattern;
+import dev.fencing.rule.Rule;
+
+/** The rule {@link Rule#InvalidJob}. */
+@BugPattern(
+        summary = "A @FencedJob declaration stops the application at startup",
+        severity = WARNING,
+        linkType = CUSTOM,
+        link = Rule.EXPLAIN + "docs/rules/InvalidJob.md")
+public final class InvalidJob extends FencingCheck {
+
+    private static final long serialVersionUID = 1L;
+
+    public InvalidJob() {
+        super(Rule.InvalidJob);
+    }
+}

@@ -1,0 +1,22 @@
+package dev.fencing.javac;
+
+import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
+import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
+
+import com.google.errorprone.BugPattern;
+import dev.fencing.rule.Rule;
+
+/** The rule {@link Rule#LostWork}. */
+@BugPattern(
+        summary = "A @FencedJob method can drop a call or a message whose work nobody does",
+        severity = WARNING,
+        linkType = CUSTOM,
+        link = Rule.EXPLAIN + "docs/rules/LostWork.md")
+public final class LostWork extends FencingCheck {
+
+    private static final long serialVersionUID = 1L;
+
+    public LostWork() {
+        super(Rule.LostWork);
+    }
+}
