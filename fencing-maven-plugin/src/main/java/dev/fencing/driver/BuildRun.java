@@ -3,6 +3,9 @@ package dev.fencing.driver;
 import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.report.Report;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -14,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Checks all modules of a build at once, and keeps a report for each. It needs no module to be compiled. */
 public final class BuildRun {
@@ -93,14 +97,23 @@ public final class BuildRun {
         }
         // Generated classes can declare tables, or explain code that was reported as unknown.
         List<Path> built = module.config().declaring().built();
-        boolean needsClasses = !built.isEmpty()
-                && (!report.findings().isEmpty()
-                        || !report.coverage().tables().containsAll(DeclaredNames.sorted(DeclaredElsewhere.in(built))));
+        boolean needsClasses =
+                !report.coverage().tables().containsAll(DeclaredNames.sorted(DeclaredElsewhere.in(built)))
+                        || (!report.findings().isEmpty() && built.stream().anyMatch(BuildRun::hasClasses));
         InputState now = InputState.of(module.config(), LoadedModule.read(module.config()));
         return !needsClasses
                 && checked.stream()
                         .anyMatch(each -> each.module().name().equals(module.name())
                                 && each.state().covers(now));
+    }
+
+    /** A resource folder may hold an index too. */
+    private static boolean hasClasses(Path folder) {
+        try (Stream<Path> files = Files.walk(folder)) {
+            return files.anyMatch(file -> file.toString().endsWith(".class"));
+        } catch (IOException | UncheckedIOException unreadable) {
+            return Files.exists(folder);
+        }
     }
 
     /** Returns the entries of all baseline files, by the folder that their paths are relative to. */

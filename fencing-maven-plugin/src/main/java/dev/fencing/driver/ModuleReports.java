@@ -119,8 +119,8 @@ final class ModuleReports {
         // A module that only packages others, for example, has nothing to check.
         if (coverage.nothing()
                 && build.modules().stream()
-                        .allMatch(each -> each.equals(module)
-                                || each.inputs().analysed().isEmpty())) {
+                        .allMatch(each ->
+                                each.equals(module) || each.inputs().analysed().isEmpty())) {
             throw new ConfigurationException(
                     frontEnd -> "No SQL, mapper or Java file was found: correct or add paths with "
                             + frontEnd.pathArguments() + orAllowEmpty(frontEnd));

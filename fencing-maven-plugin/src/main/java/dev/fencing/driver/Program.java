@@ -1,10 +1,9 @@
 package dev.fencing.driver;
 
-import dev.fencing.code.resolve.ModuleGraph;
-import dev.fencing.code.tree.SourceFile;
 import dev.fencing.input.file.ReportPath;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.rule.parse.SqlParser;
+import dev.fencing.source.FileRelations;
 import dev.fencing.source.JavaFile;
 import dev.fencing.source.JavaSources;
 import dev.fencing.source.ProjectClassPath;
@@ -20,7 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Modules whose Java sources are analysed together, so that paths are followed from any of them into any other. */
-final class Program implements AutoCloseable, ModuleGraph {
+final class Program implements AutoCloseable {
 
     private final List<LoadedModule> own;
     private final List<LoadedModule> read;
@@ -121,7 +120,9 @@ final class Program implements AutoCloseable, ModuleGraph {
                             .max(),
                     classPath,
                     SqlParser.forDialect(config().dialect()),
-                    this);
+                    new FileRelations(
+                            ofFiles((user, used) -> relations.withUsed(user).contains(used)),
+                            ofFiles(relations::runTogether)));
         }
         return sources;
     }
@@ -133,21 +134,13 @@ final class Program implements AutoCloseable, ModuleGraph {
                 : ReportPath.of(config().root(), file.file());
     }
 
-    @Override
-    public boolean sees(SourceFile user, SourceFile used) {
-        return holds(user, used, (one, other) -> relations.withUsed(one).contains(other));
-    }
-
-    @Override
-    public boolean runTogether(SourceFile one, SourceFile other) {
-        return holds(one, other, relations::runTogether);
-    }
-
     /** A compiled class has no module, and is related to all. */
-    private boolean holds(SourceFile one, SourceFile other, BiPredicate<LoadedModule, LoadedModule> relation) {
-        LoadedModule first = moduleOfFile.get(one.path());
-        LoadedModule second = moduleOfFile.get(other.path());
-        return first == null || second == null || first.equals(second) || relation.test(first, second);
+    private BiPredicate<String, String> ofFiles(BiPredicate<LoadedModule, LoadedModule> relation) {
+        return (one, other) -> {
+            LoadedModule first = moduleOfFile.get(one);
+            LoadedModule second = moduleOfFile.get(other);
+            return first == null || second == null || first.equals(second) || relation.test(first, second);
+        };
     }
 
     /** Frees the syntax trees and the class path. */

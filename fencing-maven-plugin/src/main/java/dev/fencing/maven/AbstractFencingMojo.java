@@ -170,7 +170,9 @@ abstract class AbstractFencingMojo extends AbstractMojo {
     public final void execute() throws MojoExecutionException, MojoFailureException {
         try {
             List<AbstractFencingMojo> selected = (goals().isFromCommandLine()
-                            ? Stream.concat(Stream.of(project), session.getProjects().stream()).distinct().map(this::in)
+                            ? Stream.concat(Stream.of(project), session.getProjects().stream())
+                                    .distinct()
+                                    .map(this::in)
                             : Stream.of(this))
                     .filter(goal -> !goal.skip)
                     .toList();

@@ -11,7 +11,6 @@ import dev.fencing.code.ProjectChecker;
 import dev.fencing.code.Surroundings;
 import dev.fencing.code.TableDeclarations;
 import dev.fencing.code.UnseenStatements;
-import dev.fencing.code.resolve.ModuleGraph;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;
@@ -81,7 +80,7 @@ public final class JavaSources {
                 release,
                 new ProjectClassPath(List.of()),
                 SqlParser.detectingDialect(),
-                ModuleGraph.ONE_MODULE);
+                FileRelations.ONE_MODULE);
     }
 
     /** The same for the files of several modules, with a class path, and a parser with the configured SQL dialect. */
@@ -92,7 +91,7 @@ public final class JavaSources {
             OptionalInt release,
             ProjectClassPath classPath,
             SqlParser sql,
-            ModuleGraph modules) {
+            FileRelations modules) {
         List<JavaFile> sources = Stream.concat(files.stream(), others.stream()).toList();
         // Loading the parser is a visible part of a run that checks only SQL.
         Optional<SourceParser> parser = sources.isEmpty() ? Optional.empty() : Optional.of(new SourceParser(release));
