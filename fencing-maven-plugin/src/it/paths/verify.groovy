@@ -11,8 +11,8 @@ def log = new File(basedir, 'build.log').text
 // The service is judged with its callers in later modules.
 assert findings('core/parallel.sarif') == []
 assert findings('parallel.sarif') == ['jobs/src/main/java/shop/Jobs.java:18 UnfencedWrite']
-assert findings('selected.sarif') == ['core/src/main/java/shop/Accounts.java:14 UnfencedWrite']
+assert findings('selected.sarif') == []
 
 assert log.count('These modules are not checked, because their POMs do not run the plugin: loose.') == 2
-assert log.count('their own writes and jobs are not checked: jobs, last.') == 1
+assert log.count('their findings are not shown: jobs, last.') == 1
 return true

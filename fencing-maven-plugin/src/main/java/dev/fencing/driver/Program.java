@@ -8,6 +8,7 @@ import dev.fencing.source.JavaFile;
 import dev.fencing.source.JavaSources;
 import dev.fencing.source.ProjectClassPath;
 import dev.fencing.table.Declarations;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -51,6 +52,19 @@ final class Program implements AutoCloseable {
         return own.stream().filter(each -> each.module().checked()).toList();
     }
 
+    /**
+     * Returns the checked modules, and those left to another run that none of them depends on. The findings of the
+     * latter are not shown. They stay where a run of the whole build has them, and where baselines expect them.
+     */
+    private List<LoadedModule> judged() {
+        List<LoadedModule> checked = checked();
+        return own.stream()
+                .filter(each -> each.module().checked()
+                        || (each.module().role() == ModuleConfig.Role.LEFT_OUT
+                                && Collections.disjoint(relations.withUsers(each), checked)))
+                .toList();
+    }
+
     /** Returns the options that all its own modules share: the root, the dialect and the front end. */
     CheckConfig config() {
         return own.get(0).config();
@@ -85,7 +99,7 @@ final class Program implements AutoCloseable {
     JavaSources sources() {
         if (sources == null) {
             Set<String> judged = new HashSet<>();
-            for (LoadedModule module : checked()) {
+            for (LoadedModule module : judged()) {
                 Set<String> excluded = module.overrides().excludedPaths();
                 module.inputs().sources().stream()
                         .map(TextFile::path)

@@ -9,10 +9,13 @@ import dev.fencing.report.Report;
 import dev.fencing.table.DeclarationException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.maven.plugin.MojoFailureException;
+import org.apache.maven.project.MavenProject;
 
 /**
  * Checks the whole build when the first module asks, and gives each module its part of the result when its turn comes.
@@ -21,27 +24,37 @@ import org.apache.maven.plugin.MojoFailureException;
  */
 abstract class AbstractCheckMojo extends AbstractFencingMojo {
 
+    /**
+     * What the modules of one Maven run share. It is also their lock.
+     *
+     * @param runs the latest analysis for each execution and policy
+     * @param reported the modules that have had their result
+     */
+    private record Shared(Map<String, BuildRun> runs, Set<MavenProject> reported) {
+        Shared() {
+            this(new HashMap<>(), new HashSet<>());
+        }
+    }
+
     /** Returns the least severe finding that fails the module. */
     abstract String failOn();
 
     @Override
     final void run(List<AbstractFencingMojo> goals) throws MojoFailureException {
-        Map<String, BuildRun> runs = goals().isFromCommandLine()
-                ? new HashMap<>()
-                : SessionState.of(session(), AbstractCheckMojo.class, HashMap::new);
+        Shared shared =
+                goals().isFromCommandLine() ? new Shared() : SessionState.of(session(), Shared.class, Shared::new);
         if (goals().isFromCommandLine() && goals.size() > 1) {
-            checkAll(goals, runs);
+            checkAll(goals, shared);
         } else {
-            ((AbstractCheckMojo) goals.get(0)).check(runs);
+            ((AbstractCheckMojo) goals.get(0)).check(shared);
         }
     }
 
-    private static void checkAll(List<AbstractFencingMojo> goals, Map<String, BuildRun> runs)
-            throws MojoFailureException {
+    private static void checkAll(List<AbstractFencingMojo> goals, Shared shared) throws MojoFailureException {
         List<String> failures = new ArrayList<>();
         for (AbstractFencingMojo goal : goals) {
             try {
-                ((AbstractCheckMojo) goal).check(runs);
+                ((AbstractCheckMojo) goal).check(shared);
             } catch (MojoFailureException | ConfigurationException | DeclarationException failed) {
                 if (!(failed instanceof MojoFailureException) && goal.equals(goals.get(0))) {
                     // It is most likely the same in all modules.
@@ -56,7 +69,7 @@ abstract class AbstractCheckMojo extends AbstractFencingMojo {
     }
 
     /** Writes the module's reports and those of the build, and fails if a finding reaches the threshold. */
-    private void check(Map<String, BuildRun> runs) throws MojoFailureException {
+    private void check(Shared shared) throws MojoFailureException {
         Optional<AggregateReport> aggregate = AggregateReport.root(session())
                 .map(root -> new AggregateReport(session(), root, reactor().modules(), version(), getLog()));
         String execution = goals().execution().getExecutionId();
@@ -65,7 +78,7 @@ abstract class AbstractCheckMojo extends AbstractFencingMojo {
         try {
             threshold = FailOn.named(failOn());
             // A run that cannot fail promises nothing, so it may go on without a library.
-            report = report(runs, threshold != FailOn.NEVER);
+            report = report(shared, threshold != FailOn.NEVER);
         } catch (ConfigurationException | DeclarationException wrong) {
             aggregate.ifPresent(all -> all.addFailure(project(), execution, String.valueOf(wrong.getMessage())));
             throw wrong;
@@ -83,27 +96,28 @@ abstract class AbstractCheckMojo extends AbstractFencingMojo {
         }
     }
 
-    private Report report(Map<String, BuildRun> runs, boolean complete) {
+    private Report report(Shared shared, boolean complete) {
         ModuleConfig own = checkedModule(complete);
-        BuildRun run;
-        synchronized (runs) {
-            run = runs.get(policy());
-            if (run == null) {
-                if (runs.isEmpty()) {
-                    printUnchecked();
-                }
-                // A finding must not move to a module that is checked later, or by a lower standard.
-                run = BuildRun.of(
-                        build(own, other -> ((AbstractCheckMojo) other).policy().equals(policy())), moduleLog());
-                runs.put(policy(), run);
-                return run.report(own.name());
+        String key = goals().execution().getExecutionId() + " " + policy();
+        synchronized (shared) {
+            if (shared.runs().isEmpty()) {
+                printUnchecked();
             }
-        }
-        if (run.has(own.name()) && (goals().isFromCommandLine() || run.isCurrent(own))) {
+            BuildRun run = shared.runs().get(key);
+            if (run == null || !(goals().isFromCommandLine() ? run.has(own.name()) : run.isCurrent(own))) {
+                getLog().debug("Analysing this module and those that are still to come.");
+                // A finding must not move to a module that has had its turn, or is checked by a lower standard.
+                run = BuildRun.of(
+                        build(
+                                own,
+                                other -> !shared.reported().contains(other.project())
+                                        && ((AbstractCheckMojo) other).policy().equals(policy())),
+                        moduleLog());
+                shared.runs().put(key, run);
+            }
+            shared.reported().add(project());
             return run.report(own.name());
         }
-        getLog().debug("The module has changed since the build was checked, and is checked again.");
-        return BuildRun.of(build(own, other -> false), moduleLog()).report(own.name());
     }
 
     /** Modules are judged together if this is the same for them. */

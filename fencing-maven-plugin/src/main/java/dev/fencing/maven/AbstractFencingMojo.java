@@ -305,9 +305,21 @@ abstract class AbstractFencingMojo extends AbstractMojo {
                 Optional.ofNullable(baseline),
                 reactor.modules().size() <= 1,
                 allowEmpty || layout.isAggregator() || (everywhere && !project.equals(session.getTopLevelProject())),
-                role == Role.CHECKED ? Controls.parse(given(severities), given(excludes)) : Controls.NONE,
+                controls(role),
                 FrontEnd.MAVEN);
         return new ModuleConfig(Reactor.name(project), config, group, used.inMainCode(), used.onlyInTests(), role);
+    }
+
+    /** Only a module that is checked fails for a wrong severity. */
+    private Controls controls(Role role) {
+        try {
+            return Controls.parse(given(severities), given(excludes));
+        } catch (ConfigurationException wrong) {
+            if (role == Role.CHECKED) {
+                throw wrong;
+            }
+            return Controls.NONE;
+        }
     }
 
     /** The same as {@link #build(List)}, with the libraries of each module. */

@@ -29,8 +29,8 @@ final class Unchecked {
         }
         String leftOut = names(modules, runsCheck.and(each -> !selected.contains(each)));
         if (!leftOut.isEmpty()) {
-            log.info("This is a partial check. Calls from and into these modules are followed, but their own writes"
-                    + " and jobs are not checked: " + leftOut + ".");
+            log.info("This is a partial check. These modules are read, but their findings are not shown: " + leftOut
+                    + ".");
         }
         if (!searched) {
             log.info("fencing.searchModules is false, so the tables and callers in modules that Maven has not loaded"

@@ -1,0 +1,5 @@
+package shop;
+
+public interface Chore {
+    void perform();
+}
