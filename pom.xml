@@ -25,6 +25,8 @@
         <module>runtime-core</module>
         <module>test-fixtures/spring</module>
         <module>fencing-maven-plugin</module>
+        <module>fencing-gradle-plugin</module>
+        <module>fencing-gradle-plugin/marker</module>
         <module>test-fixtures/compilers</module>
         <module>test-fixtures</module>
         <module>test-fixtures/builds</module>
@@ -54,6 +56,9 @@
         <woodstox.version>7.1.1</woodstox.version>
         <jstachio.version>1.3.7</jstachio.version>
         <picocli.version>4.7.7</picocli.version>
+
+        <!-- The Gradle plugin -->
+        <gradle-api.version>8.11.1</gradle-api.version>
 
         <!-- The runtime's optional integrations: compiled against the oldest supported Spring Boot -->
         <spring-boot.version>3.5.16</spring-boot.version>
@@ -178,6 +183,11 @@
                 <artifactId>fencing-maven-plugin</artifactId>
                 <version>${project.version}</version>
             </dependency>
+            <dependency>
+                <groupId>dev.fencing</groupId>
+                <artifactId>fencing-gradle-plugin</artifactId>
+                <version>${project.version}</version>
+            </dependency>
 
             <dependency>
                 <groupId>org.jspecify</groupId>
@@ -260,6 +270,23 @@
                 <groupId>info.picocli</groupId>
                 <artifactId>picocli</artifactId>
                 <version>${picocli.version}</version>
+            </dependency>
+
+            <!-- The Gradle plugin: Gradle itself does not publish its API on Maven Central -->
+            <dependency>
+                <groupId>dev.gradleplugins</groupId>
+                <artifactId>gradle-api</artifactId>
+                <version>${gradle-api.version}</version>
+                <exclusions>
+                    <exclusion>
+                        <groupId>org.codehaus.groovy</groupId>
+                        <artifactId>groovy-all</artifactId>
+                    </exclusion>
+                    <exclusion>
+                        <groupId>org.jetbrains.kotlin</groupId>
+                        <artifactId>*</artifactId>
+                    </exclusion>
+                </exclusions>
             </dependency>
 
             <!-- Tests -->

@@ -513,8 +513,24 @@
             </build>
         </profile>
         <profile>
-            <!-- The javac checks and the command line under Gradle, which must be on the path: -Pgradle; see CONTRIBUTING.md. -->
+            <!-- The plugin and the released scripts under Gradle, which must be on the path: -Pgradle; see CONTRIBUTING.md. -->
             <id>gradle</id>
+            <dependencies>
+                <!-- Built before, and not on this class path. -->
+                <dependency>
+                    <groupId>dev.fencing</groupId>
+                    <artifactId>dev.fencing.gradle.plugin</artifactId>
+                    <version>${project.version}</version>
+                    <type>pom</type>
+                    <scope>test</scope>
+                    <exclusions>
+                        <exclusion>
+                            <groupId>*</groupId>
+                            <artifactId>*</artifactId>
+                        </exclusion>
+                    </exclusions>
+                </dependency>
+            </dependencies>
             <properties>
                 <test.groups>gradle</test.groups>
                 <test.excludedGroups/>

@@ -31,6 +31,12 @@
             <groupId>dev.fencing</groupId>
             <artifactId>fencing-maven-plugin</artifactId>
         </dependency>
+        <dependency>
+            <groupId>dev.fencing</groupId>
+            <artifactId>dev.fencing.gradle.plugin</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+        </dependency>
     </dependencies>
 
     <build>

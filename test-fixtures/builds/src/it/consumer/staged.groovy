@@ -10,6 +10,8 @@ def modules = [
     'fencing-checker': suffixes,
     'fencing-runtime-core': suffixes,
     'fencing-maven-plugin': suffixes + '-cli.jar',
+    'fencing-gradle-plugin': suffixes,
+    'dev.fencing.gradle.plugin': ['.pom'],
 ]
 assert group.listFiles().findAll { it.directory }*.name.sort() == modules.keySet().sort()
 

@@ -45,6 +45,13 @@ assert entry(cli, 'META-INF/NOTICE').contains('Jackson')
 assert entries(artifact('maven-plugin', '.jar')).every { !it.endsWith('.class') || it.startsWith('dev/fencing/') }
 assert artifact('maven-plugin', '.pom').text.contains('javaparser-core')
 
+// Gradle finds its plugin through the marker, and gets no library on its class path.
+assert new File(repository, "dev/fencing/dev.fencing.gradle.plugin/$version/dev.fencing.gradle.plugin-${version}.pom")
+        .text.contains('<artifactId>fencing-gradle-plugin</artifactId>')
+assert !artifact('gradle-plugin', '.pom').text.contains('<scope>compile</scope>')
+assert entries(artifact('gradle-plugin', '.jar'))
+        .containsAll(['META-INF/gradle-plugins/dev.fencing.properties', 'dev/fencing/gradle/fencing-cli.jar'])
+
 def documented = [
     'annotations': 'annotations/FencedTable',
     'runtime-core': 'runtime/FencingToken',

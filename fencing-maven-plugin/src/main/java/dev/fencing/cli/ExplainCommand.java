@@ -29,14 +29,17 @@ final class ExplainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        terminal.out()
-                .println(page.map(ExplainCommand::text)
-                        .orElseGet(
-                                () -> HelpPage.ofRules() + "\n\nTopics: " + String.join(", ", HelpPage.GUIDES) + "."));
+        terminal.out().println(text(page));
         return Main.CLEAN;
     }
 
-    private static String text(String name) {
+    /** Returns a page, or the list of all pages. */
+    static String text(Optional<String> page) {
+        return page.map(ExplainCommand::named)
+                .orElseGet(() -> HelpPage.ofRules() + "\n\nTopics: " + String.join(", ", HelpPage.GUIDES) + ".");
+    }
+
+    private static String named(String name) {
         List<String> pages = Stream.concat(Stream.of(Rule.values()).map(Rule::id), HelpPage.GUIDES.stream())
                 .toList();
         return HelpPage.named(name)

@@ -49,15 +49,19 @@ final class ReportOptions {
     /** Prints the report and writes its files. */
     void publish(Report report, Path folder, Terminal terminal) {
         for (ConsoleReport.Message message : ConsoleReport.of(report, "'baseline --prune'")) {
-            // Only findings have several lines, and they state their own severity.
-            boolean needsLevel = message.level() == ConsoleReport.Level.WARNING
-                    && !message.text().contains("\n");
-            terminal.out().println((needsLevel ? "warning: " : "") + message.text());
+            terminal.out().println(withLevel(message));
         }
         sarif.ifPresent(file -> write(folder, terminal, file, SarifReport.of(report, Main.version())));
         html.ifPresent(file ->
                 write(folder, terminal, file, HtmlReport.of(report, Objects.toString(folder.getFileName(), "/"))));
         junit.ifPresent(file -> write(folder, terminal, file, JUnitReport.of(report)));
+    }
+
+    /** Only findings have several lines, and they state their own severity. */
+    static String withLevel(ConsoleReport.Message message) {
+        boolean needsLevel = message.level() == ConsoleReport.Level.WARNING
+                && !message.text().contains("\n");
+        return (needsLevel ? "warning: " : "") + message.text();
     }
 
     /**

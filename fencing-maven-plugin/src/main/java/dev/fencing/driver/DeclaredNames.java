@@ -40,7 +40,7 @@ final class DeclaredNames {
     /** Returns the error for a run without tables, with no full stop. */
     static String nothingDeclared(FrontEnd frontEnd) {
         return "No table is declared, so there is nothing to protect: declare one with @FencedTable"
-                + frontEnd.choose(", in <tables>,", "") + " or with " + frontEnd.argument(Option.TABLES)
+                + frontEnd.choose(", in <tables>,", "", "") + " or with " + frontEnd.argument(Option.TABLES)
                 + "=inventory:writer_epoch";
     }
 

@@ -3,9 +3,11 @@ package dev.fencing.driver;
 /** How the user started a check. Messages take the names of options from it. */
 public enum FrontEnd {
     MAVEN,
+    /** Its options have the names of Maven's. */
+    GRADLE,
     COMMAND_LINE;
 
-    /** An option that both front ends have. */
+    /** An option that all front ends have. */
     enum Option {
         TABLES("tables", "--tables"),
         CLAIM_TABLES("claimTables", "--claim-tables"),
@@ -45,7 +47,15 @@ public enum FrontEnd {
     }
 
     /** Returns the wording for this front end. */
-    String choose(String maven, String commandLine) {
-        return this == MAVEN ? maven : commandLine;
+    String choose(String buildTool, String commandLine) {
+        return choose(buildTool, buildTool, commandLine);
+    }
+
+    String choose(String maven, String gradle, String commandLine) {
+        return switch (this) {
+            case MAVEN -> maven;
+            case GRADLE -> gradle;
+            case COMMAND_LINE -> commandLine;
+        };
     }
 }

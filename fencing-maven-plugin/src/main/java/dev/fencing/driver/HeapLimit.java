@@ -22,8 +22,9 @@ final class HeapLimit {
                         " The largest file is " + file + " (" + file.toFile().length() / MEGABYTE + " MB).")
                 .orElse("");
         return new ConfigurationException("The check exceeds the heap limit of "
-                + Runtime.getRuntime().maxMemory() / MEGABYTE + " MB." + largest + " Raise -Xmx"
-                + modules.get(0).frontEnd().choose(" in MAVEN_OPTS", "") + ", or scan fewer files.");
+                + Runtime.getRuntime().maxMemory() / MEGABYTE + " MB." + largest + " Raise "
+                + modules.get(0).frontEnd().choose("-Xmx in MAVEN_OPTS", "fencing.maxHeapSize", "-Xmx")
+                + ", or scan fewer files.");
     }
 
     private static Stream<Path> files(CheckConfig config) {

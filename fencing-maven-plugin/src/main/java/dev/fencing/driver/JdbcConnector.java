@@ -51,12 +51,14 @@ final class JdbcConnector {
                             .orElse("") + ".");
         } catch (ServiceConfigurationError broken) {
             throw new ConfigurationException(
-                    frontEnd -> "A JDBC driver " + frontEnd.choose("among the plugin's dependencies", "on --class-path")
+                    frontEnd -> "A JDBC driver " + frontEnd.choose("among the dependencies", "on --class-path")
                             + " cannot be loaded: " + broken.getMessage() + ".");
         }
         throw new ConfigurationException(frontEnd -> "No JDBC driver accepts " + frontEnd.name(FrontEnd.Option.URL)
                 + ": add the database's driver to "
                 + frontEnd.choose(
-                        "the <dependencies> of fencing-maven-plugin in the project's pom.xml.", "--class-path."));
+                        "the <dependencies> of fencing-maven-plugin in the project's pom.xml.",
+                        "the runtimeOnly dependencies of a project.",
+                        "--class-path."));
     }
 }

@@ -128,6 +128,6 @@ final class ModuleReports {
     }
 
     private static String orAllowEmpty(FrontEnd frontEnd) {
-        return frontEnd.choose(" (or set -Dfencing.allowEmpty=true).", ".");
+        return frontEnd.choose(" (or set -Dfencing.allowEmpty=true).", ".", ".");
     }
 }

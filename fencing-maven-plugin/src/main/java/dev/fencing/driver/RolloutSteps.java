@@ -53,8 +53,9 @@ final class RolloutSteps {
         if (changes.stream()
                 .anyMatch(each -> List.of("mysql", "mariadb").contains(each.dialect())
                         && !each.guards().locked().isEmpty())) {
-            steps.add("On MySQL and MariaDB, creating triggers can fail concurrent transactions with a deadlock, so apply"
-                    + " this when traffic is low. Switching the mode later creates no trigger.");
+            steps.add(
+                    "On MySQL and MariaDB, creating triggers can fail concurrent transactions with a deadlock, so apply"
+                            + " this when traffic is low. Switching the mode later creates no trigger.");
         }
         changes.stream()
                 .filter(each -> each.dialect().equals("postgresql"))

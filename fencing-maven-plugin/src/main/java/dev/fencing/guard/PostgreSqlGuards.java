@@ -102,7 +102,8 @@ final class PostgreSqlGuards implements GuardDialect {
                                     .replace("{table}", new PostgreSqlGuards().modeKey(table))
                             + PostgreSqlRecording.block(table) + "RETURN COALESCE(NEW, OLD);";
                 case OBSERVING ->
-                    PostgreSqlRecording.block(table) + "IF TG_OP = 'DELETE' THEN\n    RETURN OLD;\nEND IF;\nRETURN NEW;";
+                    PostgreSqlRecording.block(table)
+                            + "IF TG_OP = 'DELETE' THEN\n    RETURN OLD;\nEND IF;\nRETURN NEW;";
                 case ENFORCING, JOBS_ONLY -> RAISE;
             };
             return template.replace(

@@ -1,16 +1,12 @@
 package dev.fencing.maven;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import dev.fencing.driver.UsualPlaces;
+import dev.fencing.driver.UsualPlaces.ModuleFolder;
 import java.nio.file.Path;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.apache.maven.project.MavenProject;
 
-/** Divides the default locations between nested modules, so that a file is checked once and build output never. */
+/** Describes the modules of a Maven build to {@link UsualPlaces}. */
 final class ModulePlaces {
 
     private ModulePlaces() {}
@@ -24,54 +20,17 @@ final class ModulePlaces {
         if (project.getFile() == null) {
             return places;
         }
-        Path folder = new ModulePom(project).folder();
-        Set<Path> excluded = new HashSet<>();
-        boolean inDefaultLocation = false;
-        for (MavenProject module : modules) {
-            ModulePom pom = new ModulePom(module);
-            excluded.addAll(
-                    List.of(pom.buildFolder(), pom.classes(), pom.folder().resolve("target")));
-            if (!folder.startsWith(pom.folder())) {
-                boolean checksItself = everywhere || module.getPlugin(ModulePom.PLUGIN) != null;
-                excluded.add(checksItself ? pom.folder() : pom.folder().resolve("src/test"));
-            }
-            inDefaultLocation |= isInDefaultLocation(project, module);
-        }
-        Set<Path> result = new LinkedHashSet<>();
-        places.forEach(place -> add(place, excluded, result));
-        if (inDefaultLocation) {
-            // The enclosing module leaves all of db/ to the module there, which may keep SQL in any folder.
-            excluded.addAll(places);
-            excluded.addAll(Stream.of("src/test", "pom.xml", "fencing-baseline.json")
-                    .map(folder::resolve)
-                    .toList());
-            add(folder, excluded, result);
-        }
-        return List.copyOf(result);
+        return UsualPlaces.of(
+                new ModulePom(project).folder(),
+                places,
+                modules.stream().map(module -> folder(module, everywhere)).toList());
     }
 
-    private static boolean isInDefaultLocation(MavenProject inner, MavenProject outer) {
-        return PomInputs.OTHER_PLACES.stream()
-                .map(new ModulePom(outer).folder()::resolve)
-                .anyMatch(new ModulePom(inner).folder()::startsWith);
-    }
-
-    /** Adds a location, split into its entries if something inside it is excluded. */
-    private static void add(Path place, Set<Path> excluded, Set<Path> result) {
-        if (excluded.contains(place)) {
-            return;
-        }
-        if (!Files.isDirectory(place) || excluded.stream().noneMatch(each -> each.startsWith(place))) {
-            result.add(place);
-            return;
-        }
-        try (Stream<Path> entries = Files.list(place)) {
-            entries.filter(entry -> !entry.endsWith("node_modules") && !entry.endsWith(".git"))
-                    .sorted()
-                    .forEach(entry -> add(entry, excluded, result));
-        } catch (IOException e) {
-            // The directory walk reports the folder as unreadable.
-            result.add(place);
-        }
+    private static ModuleFolder folder(MavenProject module, boolean everywhere) {
+        ModulePom pom = new ModulePom(module);
+        return new ModuleFolder(
+                pom.folder(),
+                List.of(pom.buildFolder(), pom.classes(), pom.folder().resolve("target")),
+                everywhere || module.getPlugin(ModulePom.PLUGIN) != null);
     }
 }

@@ -1,5 +1,6 @@
 package dev.fencing.maven;
 
+import dev.fencing.driver.UsualPlaces;
 import dev.fencing.input.file.Glob;
 import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ResourceDirectory;
@@ -25,29 +26,6 @@ public final class PomInputs {
 
     private static final String NAME = "([\\w.-]{1,200}+)";
 
-    /** The usual places for scripts, deployment files and code in other languages. */
-    static final List<String> OTHER_PLACES = List.of(
-            "src/main/kotlin",
-            "src/main/groovy",
-            "src/main/scala",
-            "src/main/sql",
-            "src/main/db",
-            "src/main/webapp/WEB-INF",
-            "db",
-            "database",
-            "sql",
-            "scripts",
-            "deploy",
-            "docker",
-            "helm",
-            "k8s",
-            ".github/workflows",
-            ".gitlab-ci.yml",
-            "Makefile",
-            "Dockerfile",
-            "compose.yaml",
-            "docker-compose.yml");
-
     private PomInputs() {}
 
     /** Returns the locations that are read without being named, besides the resources and Java sources. */
@@ -57,7 +35,7 @@ public final class PomInputs {
                 .filter(plugin -> plugin.getArtifactId().equals("flyway-maven-plugin"))
                 .map(plugin -> "src/main/resources/db/migration");
         return Stream.concat(
-                        Stream.concat(OTHER_PLACES.stream(), flyway).map(folder(pom)::resolve),
+                        Stream.concat(UsualPlaces.OTHER.stream(), flyway).map(folder(pom)::resolve),
                         originalSources(pom, folder(pom)).stream())
                 .toList();
     }

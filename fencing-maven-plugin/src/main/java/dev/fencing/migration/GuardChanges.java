@@ -17,7 +17,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The guards that one database lacks after the existing migrations, or has in the wrong mode or version, or no longer needs.
+ * The guards that one database lacks after the existing migrations, or has in the wrong mode or version, or no longer
+ * needs.
  *
  * @param sql the statements, each ending with the dialect's delimiter
  * @param switches the statements that switch modes, each ending with a semicolon, if nothing else changes
@@ -161,7 +162,8 @@ public record GuardChanges(
                 .toList();
     }
 
-    private static boolean has(List<GuardState> states, List<GuardedTable> spellings, String dialect, GuardVersion version) {
+    private static boolean has(
+            List<GuardState> states, List<GuardedTable> spellings, String dialect, GuardVersion version) {
         return spellings.stream()
                 .map(table -> GuardState.generated(table, dialect, version))
                 .anyMatch(expected -> states.stream().anyMatch(state -> state.includes(expected)));

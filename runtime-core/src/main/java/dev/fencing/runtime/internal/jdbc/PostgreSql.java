@@ -102,8 +102,8 @@ public final class PostgreSql implements Dialect {
 
     /**
      * Finds BEFORE row triggers that can return NULL, BEFORE UPDATE triggers that can return OLD, and INSTEAD rules.
-     * Returning OLD is not reported for a trigger that also fires on DELETE, where it is the normal result.
-     * The observing guards of earlier releases share one function between their triggers, and swallow nothing.
+     * Returning OLD is not reported for a trigger that also fires on DELETE, where it is the normal result. The
+     * observing guards of earlier releases share one function between their triggers, and swallow nothing.
      */
     @Override
     public Optional<String> swallowingTriggers() {

@@ -1,0 +1,210 @@
+package dev.fencing.cli;
+
+import dev.fencing.driver.BaselineRun;
+import dev.fencing.driver.BuildRun;
+import dev.fencing.driver.ConfigurationException;
+import dev.fencing.driver.DatabaseRun;
+import dev.fencing.driver.FailOn;
+import dev.fencing.driver.MigrationOptions;
+import dev.fencing.driver.MigrationRun;
+import dev.fencing.driver.ModuleConfig;
+import dev.fencing.driver.Outputs;
+import dev.fencing.input.file.ReportPath;
+import dev.fencing.report.BuildReport;
+import dev.fencing.report.ConsoleReport;
+import dev.fencing.report.Coverage;
+import dev.fencing.report.ModuleReport;
+import dev.fencing.report.Report;
+import dev.fencing.table.DeclarationException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * Runs a task of the Gradle plugin, which bundles this jar. The request is a properties file on standard input, and is
+ * no supported format. The exit codes are the command line's, and standard error gets only the reason for a failure.
+ */
+final class GradleMain {
+
+    private final GradleBuild build;
+    private final Terminal terminal;
+
+    private GradleMain(GradleBuild build, Terminal terminal) {
+        this.build = build;
+        this.terminal = terminal;
+    }
+
+    public static void main(String[] arguments) throws IOException {
+        Properties request = new Properties();
+        request.load(System.in);
+        System.exit(run(
+                request,
+                new Terminal(
+                        new PrintWriter(System.out, true, Charset.defaultCharset()),
+                        new PrintWriter(System.err, true, Charset.defaultCharset()))));
+    }
+
+    static int run(Properties request, Terminal terminal) {
+        try {
+            return new GradleMain(new GradleBuild(request), terminal).run();
+        } catch (ConfigurationException wrong) {
+            terminal.err().println(GradleWording.of(wrong.inGradle()));
+        } catch (DeclarationException wrong) {
+            terminal.err().println(wrong.getMessage());
+        } catch (IOException | RuntimeException | Error crash) {
+            terminal.err().println("An internal error stopped Fencing: please report this stack trace.");
+            crash.printStackTrace(terminal.err());
+        }
+        return Main.FAILED;
+    }
+
+    private int run() throws IOException {
+        String command = build.required("command");
+        switch (command) {
+            case "check" -> {
+                return check();
+            }
+            case "verify-database" -> {
+                return verifyDatabase();
+            }
+            case "baseline" ->
+                print(
+                        build.option("prune").orElse("false").equals("false")
+                                ? BaselineRun.write(build.modules(), this::print)
+                                : BaselineRun.pruneBuild(build.modules(), this::print));
+            case "migration" ->
+                MigrationRun.of(
+                                build.withDependencies(),
+                                MigrationOptions.of(
+                                        build.option("guardMode").orElse(null),
+                                        build.option("guardTables").orElse(null),
+                                        build.option("existingTables").orElse(null)),
+                                LocalDateTime.now(ZoneOffset.UTC))
+                        .print(this::print, this::print);
+            case "explain" -> print(ExplainCommand.text(build.option("page")));
+            default -> throw new IllegalArgumentException(command);
+        }
+        return Main.CLEAN;
+    }
+
+    private int check() {
+        FailOn threshold = threshold();
+        List<ModuleConfig> modules = build.modules();
+        BuildRun run = BuildRun.of(modules, this::print);
+        Map<String, Report> reports = new LinkedHashMap<>();
+        modules.forEach(module -> reports.put(module.name(), run.report(module.name())));
+        listReadPaths(List.copyOf(reports.values()));
+        reports.values().removeIf(Report::isEmpty);
+        List<ModuleReport> parts = new ArrayList<>();
+        List<String> failures = new ArrayList<>();
+        reports.forEach((name, report) -> {
+            String prefix = modules.size() == 1 ? "" : "[" + name + "] ";
+            print(report, prefix);
+            parts.add(ModuleReport.of(name, report, UnaryOperator.identity()));
+            if (threshold.fails(report)) {
+                failures.add(prefix + threshold.verdict(report));
+            }
+        });
+        Outputs outputs = outputs("fencing.sarif", "index.html");
+        outputs.write(new BuildReport(build.required("title"), parts), Main.version());
+        Outputs.write(
+                outputs.html().resolveSibling("inputs.txt"),
+                reports.values().stream()
+                        .flatMap(report -> report.coverage().inputs().stream())
+                        .map(Coverage.Input::line)
+                        .collect(Collectors.joining("\n", "", "\n")));
+        return finish(failures, outputs);
+    }
+
+    /**
+     * Tells the plugin which paths to watch. It gets no list, and so repeats the check, if a file was included from
+     * elsewhere or may have been missed.
+     */
+    private void listReadPaths(List<Report> reports) {
+        List<Path> paths = build.readPaths();
+        // The name of a part of a file need not be a valid path, so names are compared as text.
+        List<String> shown =
+                paths.stream().map(path -> ReportPath.of(build.root(), path)).toList();
+        boolean isComplete = reports.stream()
+                .flatMap(report -> report.coverage().inputs().stream())
+                .allMatch(input -> input.status() != Coverage.Status.UNREAD && isIn(shown, input.path()));
+        if (isComplete) {
+            Outputs.write(
+                    Path.of(build.required("readList")),
+                    paths.stream().map(Path::toString).collect(Collectors.joining("\n")));
+        }
+    }
+
+    private static boolean isIn(List<String> paths, String input) {
+        return paths.stream().anyMatch(path -> input.equals(path) || input.startsWith(path + "/"));
+    }
+
+    private int verifyDatabase() throws IOException {
+        FailOn threshold = threshold();
+        String url = build.option("url")
+                .orElseThrow(() ->
+                        new ConfigurationException("No database is configured: set its JDBC URL with -Pfencing.url."));
+        List<URL> jars = new ArrayList<>();
+        for (Path library : build.libraries()) {
+            jars.add(library.toUri().toURL());
+        }
+        Report report;
+        try (URLClassLoader drivers = new URLClassLoader(jars.toArray(URL[]::new), Main.class.getClassLoader())) {
+            report = DatabaseRun.of(
+                    build.modules(),
+                    drivers,
+                    url,
+                    build.option("user"),
+                    build.option("password").or(() -> Optional.ofNullable(System.getenv("FENCING_PASSWORD"))));
+        }
+        print(report, "");
+        Outputs outputs = outputs("database.sarif", "database.html");
+        outputs.write(report, build.required("title"), Main.version());
+        return finish(threshold.fails(report) ? List.of(threshold.verdict(report)) : List.of(), outputs);
+    }
+
+    private int finish(List<String> failures, Outputs outputs) {
+        String report = "Report: " + outputs.html();
+        if (failures.isEmpty()) {
+            print(report);
+            return Main.CLEAN;
+        }
+        terminal.err().println("Fencing found " + String.join("; ", failures) + ". " + report);
+        return Main.FINDINGS;
+    }
+
+    private FailOn threshold() {
+        return FailOn.named(build.option("failOn").orElse("error"));
+    }
+
+    private Outputs outputs(String sarif, String html) {
+        Path folder = Path.of(build.required("reports"));
+        return new Outputs(
+                folder.resolve(sarif),
+                folder.resolve(html),
+                build.option("junit").map(build.root()::resolve));
+    }
+
+    private void print(Report report, String prefix) {
+        for (ConsoleReport.Message message : ConsoleReport.of(report)) {
+            print((message.level() == ConsoleReport.Level.INFO ? prefix : "") + ReportOptions.withLevel(message));
+        }
+    }
+
+    private void print(String text) {
+        terminal.out().println(GradleWording.of(text));
+    }
+}
