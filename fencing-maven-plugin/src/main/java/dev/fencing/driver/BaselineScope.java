@@ -30,6 +30,7 @@ final class BaselineScope {
 
     private final CheckConfig config;
     private final boolean allPaths;
+    private final List<Path> moduleFolders;
     private final List<Path> searched;
     private final Set<String> read = new HashSet<>();
     private final Set<String> incomplete = new HashSet<>();
@@ -38,8 +39,10 @@ final class BaselineScope {
     /**
      * @param report the result with the baseline applied, so that accepted unread parts do not block pruning
      * @param allPaths whether every module was judged through which a path to this one's writes can lead
+     * @param moduleFolders the folders of the build's modules
      */
-    BaselineScope(CheckConfig config, Report report, boolean allPaths) {
+    BaselineScope(CheckConfig config, Report report, boolean allPaths, List<Path> moduleFolders) {
+        this.moduleFolders = moduleFolders;
         this.allPaths = allPaths;
         this.config = config;
         // A project's folder is searched as a whole. Without a project, only the named paths are.
@@ -96,7 +99,7 @@ final class BaselineScope {
         return config.complete()
                 || (file.startsWith(folder)
                         && Stream.iterate(file, at -> !at.equals(folder), Path::getParent)
-                                .noneMatch(at -> Files.exists(at.resolve("pom.xml"))));
+                                .noneMatch(at -> moduleFolders.contains(at) || Files.exists(at.resolve("pom.xml"))));
     }
 
     private Optional<Path> file(BaselineEntry entry) {

@@ -175,6 +175,7 @@ public final class BuildRun {
                     module.module(),
                     report.get(),
                     program.hasAllPaths(),
+                    modules.stream().map(each -> each.config().folder()).toList(),
                     // Hashing is a visible part of a run on large scripts, and only a later module reuses a report.
                     modules.size() == 1 ? InputState.UNKNOWN : InputState.of(module.config(), module.inputs())));
         } catch (ConfigurationException wrong) {

@@ -3,6 +3,7 @@ package dev.fencing.driver;
 import dev.fencing.report.Report;
 import dev.fencing.report.ReportedFinding;
 import dev.fencing.rule.Finding;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -11,9 +12,10 @@ import java.util.Set;
  * A module with its report, before any baseline is applied.
  *
  * @param allPaths whether this run has judged every module through which a path to its writes can lead
+ * @param moduleFolders the folders of the build's modules
  * @param state what the report was computed from
  */
-record CheckedModule(ModuleConfig module, Report report, boolean allPaths, InputState state) {
+record CheckedModule(ModuleConfig module, Report report, boolean allPaths, List<Path> moduleFolders, InputState state) {
 
     CheckConfig config() {
         return module.config();
@@ -53,6 +55,6 @@ record CheckedModule(ModuleConfig module, Report report, boolean allPaths, Input
 
     /** Returns the entries that this run has checked, given the report of all modules with their baseline applied. */
     BaselineScope scope(Report together) {
-        return new BaselineScope(config(), suppressedAs(together), allPaths);
+        return new BaselineScope(config(), suppressedAs(together), allPaths, moduleFolders);
     }
 }
