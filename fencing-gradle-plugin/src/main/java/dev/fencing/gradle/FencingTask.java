@@ -68,6 +68,7 @@ public abstract class FencingTask extends DefaultTask {
     public abstract DirectoryProperty getReports();
 
     @Inject
+    @SuppressWarnings("JavaxInjectOnAbstractMethod") // Gradle implements it.
     protected abstract ExecOperations getExec();
 
     @TaskAction
