@@ -60,7 +60,7 @@
         <!-- The Gradle plugin -->
         <gradle-api.version>8.11.1</gradle-api.version>
 
-        <!-- The runtime's optional integrations: compiled against the oldest supported Spring Boot -->
+        <!-- The runtime's optional integrations: also tested on Boot 3.2, so use no newer API -->
         <spring-boot.version>3.5.16</spring-boot.version>
         <micrometer.version>1.15.12</micrometer.version>
 

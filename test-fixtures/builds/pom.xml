@@ -127,6 +127,21 @@
             </build>
         </profile>
         <profile>
+            <id>boot3.2</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-invoker-plugin</artifactId>
+                        <configuration>
+                            <profiles>
+                                <profile>boot3.2</profile>
+                            </profiles>
+                        </configuration>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
             <!-- Builds the consumer with a new local repository, so that Fencing can come only from the staged folder. -->
             <id>release</id>
             <build>

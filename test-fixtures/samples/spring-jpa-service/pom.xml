@@ -21,6 +21,7 @@
         <fencing.failOn>warning</fencing.failOn>
         <spring-boot.version>4.2.0</spring-boot.version>
         <flyway.starter>spring-boot-starter-flyway</flyway.starter>
+        <flyway.database>flyway-database-postgresql</flyway.database>
     </properties>
 
     <dependencyManagement>
@@ -126,6 +127,15 @@
                 <spring-boot.version>3.5.16</spring-boot.version>
                 <!-- Boot 3 configures Flyway without a starter of its own. -->
                 <flyway.starter>spring-boot-starter-jdbc</flyway.starter>
+            </properties>
+        </profile>
+        <profile>
+            <!-- The oldest supported version. Its Flyway has no separate module for PostgreSQL. -->
+            <id>boot3.2</id>
+            <properties>
+                <spring-boot.version>3.2.12</spring-boot.version>
+                <flyway.starter>spring-boot-starter-jdbc</flyway.starter>
+                <flyway.database>flyway-core</flyway.database>
             </properties>
         </profile>
     </profiles>
