@@ -111,6 +111,7 @@
         <activemq.version>6.1.8</activemq.version>
         <spring-kafka.version>3.3.16</spring-kafka.version>
         <db-scheduler.version>16.12.0</db-scheduler.version>
+        <dynamic-datasource.version>4.3.1</dynamic-datasource.version>
         <shedlock.version>6.10.0</shedlock.version>
         <quartz.version>2.5.2</quartz.version>
         <jobrunr.version>8.7.0</jobrunr.version>

@@ -67,7 +67,7 @@ public final class CurrentJob {
     public static void runUnfenced(Runnable task) {
         // A lost lease interrupts the thread, and pools lend no connection to an interrupted thread.
         boolean wasInterrupted = Thread.interrupted();
-        ThreadScope scope = ThreadScope.unfenced();
+        ThreadScope scope = ThreadScope.detached();
         try (scope) {
             task.run();
         } finally {

@@ -298,7 +298,7 @@ public final class Execution {
     }
 
     RunningJob newRunningJob() {
-        return new RunningJob(arbiter.fences(), kept, this);
+        return arbiter.fences().newJob(kept, this);
     }
 
     /**

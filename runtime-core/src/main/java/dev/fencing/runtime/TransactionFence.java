@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@link #run}, and <b>roll back if it throws</b>;
  *   <li>{@link #beforeCommit}, the commit, and {@link #afterCommit} if it succeeds;
  *   <li>{@link #release} after the commit or rollback, before the connection returns to its pool;
- *   <li>if anything has failed, after the connection has returned to its pool: {@link #restart}, and unless that
- *       returns true, {@link #resolve}.
+ *   <li>if anything has failed, after the connection has returned to its pool: {@link #resolve}.
  * </ol>
  *
- * <p>On a connection of a {@link FencingDataSource}, the claim is checked inside {@code commit()} instead of at the end
- * of {@link #run}. The job's row is then not locked while the framework's callbacks run.
+ * <p>On a connection of a {@link FencingDataSource}, the session is marked at the work's first statement, and the claim
+ * is checked inside {@code commit()} instead of at the end of {@link #run}. The job's row is then not locked while the
+ * framework's callbacks run.
  *
  * <p>Not thread-safe.
  */
@@ -49,12 +49,15 @@ public final class TransactionFence {
     }
 
     /**
-     * Returns true if {@link #run} has failed before the work began, because a renewal changed the job's row after the
-     * transaction's snapshot. Begin another transaction then, and call {@code run} again.
+     * Returns false.
+     *
+     * @deprecated A transaction no longer has to begin again because of a renewal. Remove the call.
      */
+    @Deprecated(since = "0.4.0")
     @CheckReturnValue
+    @SuppressWarnings("InlineMeSuggester")
     public boolean restart() {
-        return fence.restart();
+        return false;
     }
 
     /** Call just before the commit. Takes a round trip only if the lease has run out. Roll back if it throws. */

@@ -71,7 +71,7 @@ class ServerCheckTest {
         AtomicBoolean isChecked = new AtomicBoolean();
         DataSource pausing = Intercepted.of(replaying, (connection, sql, call) -> {
             Object result = call.proceed();
-            if (sql.contains(" jobs ") && !isChecked.getAndSet(true)) {
+            if (sql.contains(".jobs ") && !isChecked.getAndSet(true)) {
                 assertThat(arbiter.claim(JobId.of(7), "successor", MINUTE)).isPresent();
             }
             return result;

@@ -2,6 +2,7 @@ package dev.fencing.runtime.spring;
 
 import dev.fencing.runtime.StartupFinding;
 import java.lang.reflect.Method;
+import java.sql.Array;
 import java.sql.CallableStatement;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
@@ -41,6 +42,7 @@ final class AheadOfTimeHints implements BeanFactoryInitializationAotProcessor {
             PreparedStatement.class,
             CallableStatement.class,
             ResultSet.class,
+            Array.class,
             DatabaseMetaData.class);
 
     @Override
@@ -75,6 +77,8 @@ final class AheadOfTimeHints implements BeanFactoryInitializationAotProcessor {
 
     private static void registerRuntime(RuntimeHints hints, @Nullable ClassLoader loader) {
         hints.reflection().registerTypeIfPresent(loader, JobMethods.ANNOTATION, MemberCategory.INVOKE_PUBLIC_METHODS);
+        hints.reflection()
+                .registerTypeIfPresent(loader, "org.postgresql.PGConnection", MemberCategory.INVOKE_PUBLIC_METHODS);
         OPTIONAL_TYPES.forEach(type -> hints.reflection().registerTypeIfPresent(loader, type));
         hints.reflection()
                 .registerTypeIfPresent(

@@ -134,7 +134,8 @@ public final class FencedJobs {
      * @see FencedTransactions#inTransaction
      */
     public <X extends Exception> boolean runIfFree(String name, FencedTransaction.Action<X> action) throws X {
-        return this.<X>executeIfFree(
+        FencedTransactions.requireNoTransaction();
+        return this.<X>underLease(
                 name,
                 execution -> transactions.<X>runInTransaction(execution, transaction -> {
                     // Free the name in the same commit as the work. If that took a second transaction, a takeover in

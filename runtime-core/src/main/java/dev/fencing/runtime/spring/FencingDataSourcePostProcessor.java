@@ -2,6 +2,7 @@ package dev.fencing.runtime.spring;
 
 import dev.fencing.runtime.CurrentJob;
 import dev.fencing.runtime.FencingDataSource;
+import dev.fencing.runtime.internal.fence.JdbcProxy;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.util.List;
@@ -13,6 +14,9 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.core.PriorityOrdered;
 
@@ -21,7 +25,8 @@ import org.springframework.core.PriorityOrdered;
  * entity managers of jobs bypass the second-level cache. Boot registers it if the application has a job or a non-job
  * writer; in other applications, {@code @Import} this class.
  */
-public final class FencingDataSourcePostProcessor implements SmartInstantiationAwareBeanPostProcessor, PriorityOrdered {
+public final class FencingDataSourcePostProcessor
+        implements SmartInstantiationAwareBeanPostProcessor, BeanFactoryAware, PriorityOrdered {
     /**
      * A pool such as Druid declares its own class of connection, so it has two methods {@code getConnection()}. Only a
      * pointcut can tell them apart: an interceptor always gets the one with the more specific type.
@@ -35,10 +40,20 @@ public final class FencingDataSourcePostProcessor implements SmartInstantiationA
             advisor(
                     method -> method.getName().equals("isWrapperFor")
                             || method.getName().equals("unwrap"),
-                    FencingDataSourcePostProcessor::unwrap));
+                    FencingDataSourcePostProcessor::unwrap),
+            advisor(
+                    method -> List.of(method.getParameterTypes()).contains(Connection.class),
+                    FencingDataSourcePostProcessor::passOwnConnection));
+
+    private @Nullable ConfigurableListableBeanFactory beans;
 
     /** Creates the post-processor. */
     public FencingDataSourcePostProcessor() {}
+
+    @Override
+    public void setBeanFactory(BeanFactory factory) {
+        beans = factory instanceof ConfigurableListableBeanFactory listable ? listable : null;
+    }
 
     /** Runs first, so that it gets each pool before another post-processor uses or wraps it. */
     @Override
@@ -59,9 +74,14 @@ public final class FencingDataSourcePostProcessor implements SmartInstantiationA
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
-        if (bean instanceof FencingDataSource) {
+        if (bean instanceof FencingDataSource
+                || (beans != null && bean instanceof DataSource && PoolInjections.needsOwnClass(beans, bean, name))) {
             return bean;
         }
+        return DynamicDataSources.wrapPoolsOf(wrapPool(bean), FencingDataSourcePostProcessor::wrapPool);
+    }
+
+    private static Object wrapPool(Object bean) {
         Object advised = bean;
         for (Advisor advisor : ADVISORS) {
             advised = PoolProxies.advise(advised, advisor);
@@ -71,6 +91,15 @@ public final class FencingDataSourcePostProcessor implements SmartInstantiationA
 
     private static @Nullable Object wrap(MethodInvocation call) throws Throwable {
         return call.proceed() instanceof Connection connection ? FencingDataSource.wrap(connection) : null;
+    }
+
+    /** A pool knows only its own connections, as in HikariCP's {@code evictConnection}. */
+    private static @Nullable Object passOwnConnection(MethodInvocation call) throws Throwable {
+        Object[] arguments = call.getArguments();
+        for (int i = 0; i < arguments.length; i++) {
+            arguments[i] = JdbcProxy.target(arguments[i]);
+        }
+        return call.proceed();
     }
 
     private static @Nullable Object refuseInJob(MethodInvocation call) throws Throwable {

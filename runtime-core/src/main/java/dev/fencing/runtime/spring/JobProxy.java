@@ -80,7 +80,8 @@ record JobProxy(Object bean, Advised advised) {
     void add(JobInterceptor interceptor) {
         List<Advisor> advisors = List.of(advised.getAdvisors());
         int position = IntStream.range(0, advisors.size())
-                .filter(i -> advisors.get(i).getAdvice() instanceof TransactionAspectSupport)
+                .filter(i -> advisors.get(i).getAdvice() instanceof TransactionAspectSupport
+                        || DynamicDataSources.beginsTransaction(advisors.get(i).getAdvice()))
                 .findFirst()
                 .orElse(advisors.size());
         for (Advisor inner : advisors.subList(position, advisors.size())) {

@@ -55,7 +55,7 @@ final class PoolProxies {
      * Whether a subclass can intercept the pool's connections. Other final methods are accepted, because pools use them
      * internally, and an application that injects the pool by its class would not start without a subclass.
      */
-    private static boolean canSubclass(Class<?> type) {
+    static boolean canSubclass(Class<?> type) {
         return !Modifier.isFinal(type.getModifiers())
                 && !type.isSealed()
                 && Stream.of(type.getDeclaredConstructors()).anyMatch(each -> !Modifier.isPrivate(each.getModifiers()))

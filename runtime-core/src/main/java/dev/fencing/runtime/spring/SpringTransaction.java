@@ -66,9 +66,6 @@ record SpringTransaction(
         try {
             commit(execution, progress, work, result);
         } catch (Exception failure) {
-            if (progress.fence().restart()) {
-                return attempt(execution, progress, work);
-            }
             // If the commit has succeeded, the exception comes from an after-commit callback, and is rethrown.
             if (progress.isCommitted() || !progress.fence().resolve(failure)) {
                 throw failure;

@@ -56,6 +56,7 @@ public final class ClaimState {
     private volatile Deadline expiry = Deadline.after(Duration.ZERO);
     private volatile boolean isNamedLease;
     private volatile boolean isCompletion;
+    private volatile boolean hasStraySession;
     private volatile boolean recordsEnd;
     private volatile Duration minInterval = Duration.ZERO;
     private volatile Optional<Route> route = Optional.empty();
@@ -181,6 +182,14 @@ public final class ClaimState {
         return markedTransactions.get() > 0 || !openTransactions.isEmpty();
     }
 
+    /**
+     * Records that a session may still commit without a claim check, and could not be ended. The claim must then expire
+     * instead of being ended, because only a takeover looks for such sessions.
+     */
+    public void leftStraySession() {
+        hasStraySession = true;
+    }
+
     /** The open transactions that have locked the job's row, each with its thread. */
     public Map<Object, Thread> rowLockers() {
         return rowLockers;
@@ -197,6 +206,11 @@ public final class ClaimState {
      * @param connection the connection on which the job is to be ended; empty if the runtime borrows one itself
      */
     public void requireNoOtherTransaction(Optional<Connection> connection) throws SQLException {
+        if (hasStraySession) {
+            throw new IllegalStateException(
+                    "The job cannot end while one of its sessions may still commit. Its lease is"
+                            + " left to expire, and the takeover ends that session.");
+        }
         for (RestrictedConnection transaction : openTransactions) {
             if (connection.isEmpty() || !transaction.isReachedBy(connection.get())) {
                 throw new IllegalStateException("The job cannot end outside its open fenced transaction, whose writes"

@@ -4,33 +4,26 @@ import dev.fencing.runtime.Acknowledgement;
 import dev.fencing.runtime.FencedOutException;
 import dev.fencing.runtime.FencingToken;
 import dev.fencing.runtime.InternalAccess;
-import dev.fencing.runtime.internal.claim.Acknowledger;
 import dev.fencing.runtime.internal.claim.ClaimState;
-import dev.fencing.runtime.internal.jdbc.Dialect;
-import dev.fencing.runtime.internal.jdbc.RetryableFailure;
 import dev.fencing.runtime.internal.store.JobStatements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientException;
 
 /**
- * The claim check of one transaction among several of the same job: it locks the job's row, but never waits for a lock
- * that another of them holds and cannot release meanwhile.
+ * The lock on a job's row of one transaction among several of the same job. It never waits for a lock that another of
+ * them holds and cannot release meanwhile.
  */
 final class ClaimLock {
     /** The SQLSTATE with which guards refuse a write. */
     private static final String FENCED_OUT = "45FEN";
 
-    private final Dialect dialect;
-    private final Acknowledger acknowledger;
-    private final JobStatements statements;
+    private final HeldClaim claim;
     private final FencingToken token;
 
-    ClaimLock(Dialect dialect, Acknowledger acknowledger, FencingToken token) {
-        this.dialect = dialect;
-        this.acknowledger = acknowledger;
-        this.statements = acknowledger.statements();
-        this.token = token;
+    ClaimLock(HeldClaim claim) {
+        this.claim = claim;
+        this.token = claim.token();
     }
 
     /**
@@ -39,14 +32,10 @@ final class ClaimLock {
      * @throws FencedOutException if the claim is lost
      */
     void acquire(Connection transaction) throws SQLException {
-        try {
-            if (ClaimState.of(token).phase() == ClaimState.Step.RUNNING) {
-                acquireWhileRunning(transaction);
-            } else {
-                acquireAfterEnd(transaction);
-            }
-        } catch (SQLException e) {
-            throw RetryableFailure.of(e);
+        if (claim.isRunning()) {
+            acquireWhileRunning(transaction);
+        } else {
+            acquireAfterEnd(transaction);
         }
     }
 
@@ -56,35 +45,35 @@ final class ClaimLock {
      * @throws FencedOutException if a rescue or a newer claim has changed the row instead
      */
     void requireEnded(Connection transaction, ClaimState.Uncommitted ending) throws SQLException {
-        Acknowledgement state = statements.confirm(transaction, token);
+        Acknowledgement state = claim.statements().confirm(transaction, token);
         boolean isEnded = state instanceof Acknowledgement.NotHeld notHeld
-                && (!ending.isFinal() || acknowledger.jobs().isEnded(notHeld.status()));
+                && (!ending.isFinal() || claim.home().jobs().isEnded(notHeld.status()));
         if (!isEnded) {
-            throw InternalAccess.fencedOut(state);
+            throw claim.cancel(InternalAccess.fencedOut(state));
         }
     }
 
     void forget() {
-        ClaimState.of(token).rowLockers().remove(this);
+        claim.state().rowLockers().remove(this);
     }
 
     private void acquireWhileRunning(Connection transaction) throws SQLException {
         // H2 and clusters have no shared row lock. A suspended transaction of this thread keeps its lock until this one
         // has ended.
-        boolean isLockedAlready = !dialect.hasSharedRowLocks()
-                && ClaimState.of(token).rowLockers().entrySet().stream()
+        boolean isLockedAlready = !claim.dialect().hasSharedRowLocks()
+                && claim.state().rowLockers().entrySet().stream()
                         .anyMatch(
                                 locker -> !locker.getKey().equals(this) && locker.getValue() == Thread.currentThread());
-        if (isLockedAlready && dialect.clusterStep().isPresent()) {
+        if (isLockedAlready && claim.dialect().clusterStep().isPresent()) {
             throw new IllegalStateException(
                     "On a cluster, this transaction cannot check " + token + " while a suspended one has"
                             + " locked the job's row. Run the outer transaction at READ COMMITTED, or end it first.");
         }
         if (isLockedAlready) {
-            statements.read(transaction, token).orThrow();
+            claim.require(claim.statements().read(transaction, token));
         } else {
-            acknowledger.confirm(transaction, token).orThrow();
-            ClaimState.of(token).rowLockers().put(this, Thread.currentThread());
+            claim.confirm(transaction);
+            claim.state().rowLockers().put(this, Thread.currentThread());
         }
     }
 
@@ -93,7 +82,8 @@ final class ClaimLock {
      * row is no longer claimed then, but a write is not stale as long as it has this epoch.
      */
     private void acquireAfterEnd(Connection transaction) throws SQLException {
-        if (ClaimState.of(token).phase() instanceof ClaimState.Uncommitted
+        JobStatements statements = claim.statements();
+        if (claim.state().phase() instanceof ClaimState.Uncommitted
                 && !statements.isHeldAndUnlocked(transaction, token)
                 && statements.read(transaction, token).isAccepted()) {
             throw new IllegalStateException("This transaction would wait for the one that has ended " + token
@@ -103,8 +93,8 @@ final class ClaimLock {
         if (state.isAccepted() || state instanceof Acknowledgement.NotHeld) {
             return;
         }
-        if (ClaimState.of(token).phase() != ClaimState.Step.ENDED) {
-            throw InternalAccess.fencedOut(state);
+        if (claim.state().phase() != ClaimState.Step.ENDED) {
+            throw claim.cancel(InternalAccess.fencedOut(state));
         }
         // Not a FencedOutException, which would tell the caller that the job's own transaction had rolled back.
         throw new SQLNonTransientException(

@@ -5,17 +5,14 @@ import dev.fencing.runtime.ExecutionCancelledException;
 import dev.fencing.runtime.FencedOutException;
 import dev.fencing.runtime.FencingToken;
 import dev.fencing.runtime.InternalAccess;
-import dev.fencing.runtime.internal.claim.Acknowledger;
 import dev.fencing.runtime.internal.claim.ClaimState;
-import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.claim.RenewalGate;
+import dev.fencing.runtime.internal.fence.ClaimCheck.Goal;
 import dev.fencing.runtime.internal.jdbc.Failures;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
-import dev.fencing.runtime.internal.jdbc.NetworkTimeout;
+import dev.fencing.runtime.internal.jdbc.PostgreSqlDriver;
 import dev.fencing.runtime.internal.jdbc.RetryableFailure;
-import dev.fencing.runtime.internal.renewal.KeptClaim;
-import dev.fencing.runtime.internal.store.ClaimMark;
-import dev.fencing.runtime.internal.takeover.Sessions;
-import dev.fencing.runtime.internal.takeover.Takeover;
+import dev.fencing.runtime.internal.takeover.Marked;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
@@ -23,12 +20,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fences one transaction: marks its session, checks the claim before the commit, and finds out the outcome after a
- * failure. {@code TransactionFence} gives the order of the calls. Not thread-safe.
+ * Fences one transaction: marks its session, checks the claims of its job and of the enclosing jobs before the commit,
+ * and finds out the outcome after a failure. {@code TransactionFence} gives the order of the calls. Not thread-safe.
  */
 public final class CommitFence {
 
@@ -38,219 +34,98 @@ public final class CommitFence {
         COMMITTED
     }
 
-    /**
-     * A transaction restarts only if a renewal happens just as it begins. Renewals are a third of a lease apart, so a
-     * few restarts are enough.
-     */
-    private static final int MAX_RESTARTS = 3;
+    private final HeldClaim claim;
+    private final List<HeldClaim> enclosing;
 
-    private final Dialect dialect;
-    private final Sessions sessions;
-    private final Acknowledger acknowledger;
-    private final Takeover takeover;
-    private final ClaimMark claim;
-    private final FencingToken token;
-    private final Optional<KeptClaim> execution;
-    private final ClaimLock claimLock;
+    /** The checks of the enclosing jobs, and last that of the own claim. Empty until the transaction is marked. */
+    private final List<ClaimCheck> checks = new ArrayList<>();
+
     private @Nullable Connection connection;
-    private Sessions.@Nullable Marked marked;
+    private @Nullable TransactionBody body;
+    private Runnable closeBody = () -> {};
     private Optional<ClaimState.Uncommitted> ending = Optional.empty();
     private Stage stage = Stage.OPEN;
+    private boolean isMarked;
     private boolean hasSessionSurvived;
-    private boolean hasOutdatedSnapshot;
-    private int restarts;
     private boolean isReleased;
     private boolean isRunningWork;
 
-    /** The steps that remove this transaction from the {@link ClaimState}. */
-    private final List<Runnable> untracking = new ArrayList<>();
-
-    /** The check of the work that has run, while it is left to the connection's {@code commit()}. */
-    private Jdbc.@Nullable Cleanup pendingCheck;
+    /** Whether the check of the work is left to a wrapped connection's {@code commit()}. */
+    private boolean defersCheck;
 
     /** Why that check failed. The framework may have wrapped this exception on its way out of {@code commit()}. */
     private @Nullable Exception checkFailure;
 
-    public CommitFence(
-            Dialect dialect,
-            Acknowledger acknowledger,
-            Takeover takeover,
-            ClaimMark claim,
-            FencingToken token,
-            Optional<KeptClaim> execution) {
-        this.dialect = dialect;
-        this.sessions = Sessions.of(dialect);
-        this.acknowledger = acknowledger;
-        this.takeover = takeover;
+    CommitFence(HeldClaim claim, List<HeldClaim> enclosing) {
         this.claim = claim;
-        this.token = token;
-        this.execution = execution;
-        this.claimLock = new ClaimLock(dialect, acknowledger, token);
+        this.enclosing = enclosing;
     }
 
-    /** Marks the session and runs the work. Checks the claim afterwards, unless a wrapper's commit is to do that. */
+    /**
+     * Marks the session, runs the work and checks the claim.
+     *
+     * @param isWrapped whether a wrapper has adopted this fence. It then marks and checks in place of this method.
+     */
     public <T extends @Nullable Object, X extends Exception> T run(
-            Connection transaction, TransactionBody.Work<T, X> work, boolean defersCheck) throws SQLException, X {
-        boolean isCheckPending = false;
+            Connection transaction, TransactionBody.Work<T, X> work, boolean isWrapped) throws SQLException, X {
+        requireUnused(transaction);
+        TransactionBody fenced = new TransactionBody(claim.acknowledger(), token(), transaction);
+        body = fenced;
         try {
-            begin(transaction);
-            TransactionBody fenced = new TransactionBody(acknowledger, token, transaction);
-            untracking.add(fenced.open());
+            if (!isWrapped) {
+                mark(transaction);
+            }
+            closeBody = fenced.open();
             isRunningWork = true;
             T result = fenced.<T, X>run(work);
-            throwIfLost();
-            Jdbc.Cleanup check = () -> ending = fenced.check();
-            if (defersCheck) {
-                pendingCheck = check;
-                isCheckPending = true;
-            } else {
-                check.close();
+            isRunningWork = false;
+            claim.throwIfLost();
+            defersCheck = isWrapped;
+            if (!isWrapped) {
+                checkAll(false);
             }
             return result;
         } catch (FencedOutException refused) {
-            throw cancel(refused);
+            throw claim.cancel(refused);
         } catch (SQLException e) {
             throw RetryableFailure.of(e);
         } finally {
             isRunningWork = false;
-            if (!isCheckPending) {
+            if (!defersCheck) {
                 stopTracking();
             }
         }
     }
 
-    /** Presents the epoch and marks the session. Above READ COMMITTED, it also locks the job's row. */
-    public void begin(Connection transaction) throws SQLException {
-        requireUnused(transaction);
-        connection = transaction;
-        untracking.add(ClaimState.of(token).trackMarked());
-        mark(transaction);
-    }
-
-    /** Marks the transaction that follows a commit or rollback which the work has made itself. */
-    public void markAgain() throws SQLException {
-        Objects.requireNonNull(marked).remove(ClaimState.of(token).mayHaveExpired());
-        marked = null;
-        mark(Objects.requireNonNull(connection));
-    }
-
-    /** Checks the claim, and locks the job's row until the transaction ends. */
-    public void lockClaim() throws SQLException {
-        throwIfLost();
-        try {
-            claimLock.acquire(Objects.requireNonNull(connection));
-        } catch (FencedOutException refused) {
-            throw cancel(refused);
-        }
-    }
-
-    /** Called by a wrapped connection just before it commits. Roll back if it throws. */
-    public void checkAtCommit() throws SQLException {
-        try {
-            if (pendingCheck == null) {
-                lockClaim();
-            } else {
-                pendingCheck.close();
-            }
-            checkAgainIfExpired();
-        } catch (FencedOutException refused) {
-            checkFailure = refused;
-            throw cancel(refused);
-        } catch (SQLException e) {
-            SQLException failure = RetryableFailure.of(e);
-            checkFailure = failure;
-            throw failure;
-        }
-    }
-
-    /** Whether a statement of this kind may commit the transaction by itself, so that the check must come first. */
-    public boolean mayCommit(StatementKind kind) {
-        return kind == StatementKind.SCRIPT
-                || ((kind == StatementKind.OTHER || kind == StatementKind.BEGIN) && dialect.commitsImplicitly());
-    }
-
-    public FencingToken token() {
-        return token;
-    }
-
-    public boolean isRunningWork() {
-        return isRunningWork;
-    }
-
-    public boolean hasOutdatedSnapshot() {
-        return hasOutdatedSnapshot;
-    }
-
-    /** Tells the {@link ClaimState} that this transaction has been checked or has ended. */
-    public void stopTracking() {
-        untracking.forEach(Runnable::run);
-        untracking.clear();
-        claimLock.forget();
-    }
-
-    /**
-     * Returns true if {@link #run} has failed before the work began, because a renewal changed the job's row after the
-     * transaction's snapshot. Begin another transaction then, and call {@code run} again.
-     */
-    @CheckReturnValue
-    public boolean restart() {
-        if (!hasOutdatedSnapshot || restarts++ == MAX_RESTARTS) {
-            return false;
-        }
-        hasOutdatedSnapshot = false;
-        hasSessionSurvived = false;
-        isReleased = false;
-        connection = null;
-        marked = null;
-        return true;
-    }
-
     /** Call just before the commit. Takes a round trip only if the lease has run out. Roll back if it throws. */
     public void beforeCommit() throws SQLException {
-        if (pendingCheck == null) {
+        if (!defersCheck) {
             checkAgainIfExpired();
         }
-    }
-
-    private void checkAgainIfExpired() throws SQLException {
-        if (ClaimState.of(token).mayHaveExpired()) {
-            // Check the claim once more. If the session was ended during a pause, a failure here is certainly a
-            // rollback, whereas a failed commit has an unknown outcome. Any other statement would not do: a driver may
-            // reconnect and replay the transaction without looking at the result of its first check.
-            try {
-                if (ending.isEmpty()) {
-                    lockClaim();
-                } else {
-                    claimLock.requireEnded(Objects.requireNonNull(connection), ending.get());
-                }
-            } catch (FencedOutException refused) {
-                throw cancel(refused);
-            }
-        }
-        stage = Stage.COMMITTING;
     }
 
     /** Records that the commit has succeeded. */
     public void afterCommit() {
         stage = Stage.COMMITTED;
         if (ending.isPresent()) {
-            ClaimState.of(token).set(ClaimState.Step.ENDED);
+            claim.state().set(ClaimState.Step.ENDED);
         }
     }
 
     /** Removes the epoch and the mark from the session. If it throws, the connection must be discarded. */
     public void release() throws SQLException {
-        if (connection == null || isReleased) {
+        if (isReleased || connection == null) {
             return;
         }
         isReleased = true;
-        if (pendingCheck == null) {
+        isMarked = false;
+        if (!defersCheck) {
             stopTracking();
         }
-        if (marked == null) {
-            throw new SQLException("The session may have been marked in part.");
+        checks.forEach(ClaimCheck::stopRenewing);
+        for (int i = checks.size() - 1; i >= 0; i--) {
+            checks.get(i).release(stage != Stage.OPEN);
         }
-        marked.remove(stage == Stage.OPEN || ClaimState.of(token).mayHaveExpired());
         hasSessionSurvived = !connection.isClosed();
     }
 
@@ -261,19 +136,19 @@ public final class CommitFence {
             return true;
         }
         if (checkFailure instanceof FencedOutException refused) {
-            throw cancel(refused);
+            throw claim.cancel(refused);
         }
-        if (marked == null || failure instanceof ExecutionCancelledException || failure instanceof Error) {
+        Optional<Marked> marked = checks.isEmpty() ? Optional.empty() : own().marked();
+        if (marked.isEmpty() || failure instanceof ExecutionCancelledException || failure instanceof Error) {
             return false;
         }
-        LostSession lost = new LostSession(
-                acknowledger.dataSource(), dialect, acknowledger.statements(), takeover, claim, token, marked, failure);
+        LostSession lost = new LostSession(claim, marked.get(), failure);
         if (hasSessionSurvived && (stage == Stage.OPEN || !Failures.mayHaveTakenEffect(failure))) {
             if (Failures.isLockTimeout(failure)) {
                 lost.reportLockTimeout();
             }
             // A cluster reports a takeover on another node as a deadlock.
-            if (dialect.clusterStep().isPresent() && Failures.isRolledBack(failure)) {
+            if (claim.dialect().clusterStep().isPresent() && Failures.isRolledBack(failure)) {
                 throwIfRefused(lost.beforeCommit(), failure);
             }
             if (checkFailure instanceof SQLException cause) {
@@ -295,57 +170,186 @@ public final class CommitFence {
     }
 
     public void requireUnused(Connection transaction) throws SQLException {
-        if (connection != null) {
+        if (body != null) {
             throw new IllegalStateException("A fence serves one transaction. Ask the execution for a new one.");
         }
         Jdbc.requireTransaction(transaction);
     }
 
-    private void mark(Connection transaction) throws SQLException {
-        int lockWait = NetworkTimeout.seconds(ClaimState.of(token).lease());
-        marked = sessions.mark(transaction, claim, lockWait);
-        // Check the claim after marking the session. A worker that took the job over before the mark will not look for
-        // this session again, so nobody would free the locks that the work takes.
-        execution.ifPresent(KeptClaim::throwIfCancelled);
-        if (sessions.failsOnChangedRows(transaction, marked)) {
-            keepRowUnchanged();
+    FencingToken token() {
+        return claim.token();
+    }
+
+    boolean isRunningWork() {
+        return isRunningWork;
+    }
+
+    /** Marks the transaction unless it is marked. Above READ COMMITTED, this takes its snapshot. */
+    void mark(Connection transaction) throws SQLException {
+        if (!isMarked) {
+            markAfter(transaction, () -> null);
         }
     }
 
-    /**
-     * Prevents renewals during a transaction above READ COMMITTED, whose claim check would fail if the job's row
-     * changed. In an execution, this locks the row; the keeper then sends {@linkplain Sessions#signal signals} instead
-     * of renewing. {@code Arbiter.renew} throws until the transaction has been checked.
-     */
-    private void keepRowUnchanged() throws SQLException {
-        if (execution.isPresent()) {
-            try {
-                lockClaim();
-            } catch (SQLTransactionRollbackException e) {
-                hasOutdatedSnapshot = !Failures.isLockTimeout(e);
+    /** Makes a call that may undo the marks, and marks the transaction before a renewal can come between. */
+    @Nullable
+    Object markAfter(Connection transaction, JdbcCall call) throws SQLException {
+        if (checks.isEmpty()) {
+            connection = transaction;
+            for (HeldClaim outer : enclosing) {
+                if (outer.encloses(transaction)) {
+                    checks.add(new ClaimCheck(outer, transaction, checks.size()));
+                }
+            }
+            checks.add(new ClaimCheck(claim, transaction, checks.size()));
+        }
+        List<RenewalGate.Pass> passes = new ArrayList<>();
+        try {
+            for (ClaimCheck check : checks) {
+                passes.add(check.holdRenewals());
+            }
+            Object result = call.proceed();
+            isMarked = false;
+            isReleased = false;
+            for (ClaimCheck check : checks) {
+                check.mark();
+            }
+            isMarked = true;
+            return result;
+        } finally {
+            passes.forEach(RenewalGate.Pass::close);
+        }
+    }
+
+    boolean hasMarked() {
+        return !checks.isEmpty();
+    }
+
+    /** Notes a call that may have ended the transaction. Whatever follows it must be marked again. */
+    void mayHaveEnded() {
+        isMarked = false;
+        checks.forEach(ClaimCheck::stopRenewing);
+    }
+
+    /** Checks the claims, and keeps successors from beginning until the transaction ends. */
+    void lockClaims() throws SQLException {
+        for (ClaimCheck check : checks) {
+            lock(check);
+        }
+    }
+
+    /** Called by a wrapped connection before it commits. Roll back if it throws. It may commit; see the result. */
+    boolean checkAtCommit(boolean mayCommit) throws SQLException {
+        try {
+            if (!checkAll(mayCommit && PostgreSqlDriver.commitsAtOnce(Objects.requireNonNull(connection)))) {
+                checkAgainIfExpired();
+            }
+            return stage == Stage.COMMITTED;
+        } catch (FencedOutException refused) {
+            checkFailure = refused;
+            throw claim.cancel(refused);
+        } catch (SQLException e) {
+            // A failure of the commit itself, such as a deferred constraint, is the application's.
+            if (stage != Stage.OPEN) {
                 throw e;
             }
+            SQLException failure = RetryableFailure.of(e);
+            checkFailure = failure;
+            throw failure;
         }
-        AtomicInteger snapshotTransactions = ClaimState.of(token).snapshotTransactions();
-        snapshotTransactions.incrementAndGet();
-        untracking.add(snapshotTransactions::decrementAndGet);
+    }
+
+    /** Tells the {@link ClaimState} that this transaction has been checked or has ended. */
+    void stopTracking() {
+        closeBody.run();
+        checks.forEach(ClaimCheck::stopTracking);
+    }
+
+    /** Returns whether the last check has committed too. */
+    private boolean checkAll(boolean mayCommit) throws SQLException {
+        Connection transaction = Objects.requireNonNull(connection);
+        claim.throwIfLost();
+        for (ClaimCheck check : checks.subList(0, checks.size() - 1)) {
+            lock(check);
+        }
+        ending = body == null ? Optional.empty() : body.ending(transaction, claim.statements());
+        if (ending.isPresent()) {
+            return false;
+        }
+        boolean completes = body != null && body.completesJob();
+        if (completes) {
+            // Only the job's other open transactions must keep it from ending.
+            closeBody.run();
+        }
+        // After a pause, a separate check shows whether the session was ended. A failed commit would leave that open.
+        if (own().mayCheckAtOnce()
+                && tryAtOnce(transaction, completes, mayCommit && !claim.state().mayHaveExpired())) {
+            return stage == Stage.COMMITTED;
+        }
+        own().check(completes ? Goal.COMPLETED : body == null ? Goal.NOT_SUPERSEDED : Goal.HELD);
+        if (completes && claim.state().phase() instanceof ClaimState.Uncommitted ended) {
+            ending = Optional.of(ended);
+        }
+        return false;
+    }
+
+    private boolean tryAtOnce(Connection transaction, boolean completes, boolean commits) throws SQLException {
+        if (completes) {
+            claim.state().sending(transaction);
+        }
+        ending = completes ? Optional.of(new ClaimState.Uncommitted(transaction, true)) : Optional.empty();
+        stage = commits ? Stage.COMMITTING : Stage.OPEN;
+        boolean isHeld = false;
+        try {
+            isHeld = own().tryAtOnce(completes, commits);
+        } finally {
+            if (completes && isHeld) {
+                claim.state().set(ending.orElseThrow());
+            } else if (completes) {
+                claim.state().notEnded();
+            }
+        }
+        if (!isHeld) {
+            stage = Stage.OPEN;
+            ending = Optional.empty();
+        } else if (commits) {
+            afterCommit();
+        }
+        return isHeld;
+    }
+
+    private void lock(ClaimCheck check) throws SQLException {
+        check.throwIfLost();
+        if (!check.mayCheckAtOnce() || !check.tryAtOnce(false, false)) {
+            check.check(Goal.NOT_SUPERSEDED);
+        }
+    }
+
+    private void checkAgainIfExpired() throws SQLException {
+        if (claim.state().mayHaveExpired()) {
+            // Check the claim once more. If the session was ended during a pause, a failure here is certainly a
+            // rollback, whereas a failed commit has an unknown outcome. Any other statement would not do: a driver may
+            // reconnect and replay the transaction without looking at the result of its first check.
+            if (ending.isEmpty()) {
+                lock(own());
+            } else {
+                own().requireEnded(ending.get());
+            }
+        }
+        stage = Stage.COMMITTING;
+    }
+
+    private ClaimCheck own() {
+        return checks.get(checks.size() - 1);
     }
 
     private void throwIfRefused(LostSession.Outcome outcome, Throwable failure) {
         if (outcome.refusal().isPresent()) {
-            acknowledger.listener().refused(outcome.refusal().get());
+            claim.acknowledger().listener().refused(outcome.refusal().get());
             FencedOutException refused =
                     InternalAccess.fencedOut(outcome.refusal().get());
             refused.addSuppressed(failure);
-            throw cancel(refused);
+            throw claim.cancel(refused);
         }
-    }
-
-    private void throwIfLost() {
-        execution.ifPresent(kept -> kept.cancellation().throwIfCancelled());
-    }
-
-    private FencedOutException cancel(FencedOutException refused) {
-        return execution.isPresent() ? execution.get().cancelIfOwn(refused) : refused;
     }
 }

@@ -1,48 +1,53 @@
 package dev.fencing.runtime.internal.fence;
 
-import dev.fencing.runtime.internal.jdbc.Dialect;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.OwnConnection;
-import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the transactions on one connection of a {@code FencingDataSource}. It protects a transaction from its first
- * statement that may write, as the thread's {@link ThreadScope} requires, and gives such a statement a transaction of
- * its own in auto-commit mode. Not thread-safe, like the connection.
+ * Follows one connection of a {@code FencingDataSource}. It hands each call that can write or end a transaction to
+ * {@link JobWrites} or {@link NonJobWrites}, as the thread's {@link ThreadScope} requires. Not thread-safe, like the
+ * connection.
  */
-public final class ConnectionFence implements OwnConnection.Bypassable {
-    /** PostgreSQL's SQLSTATE for a statement such as VACUUM, which cannot run in a transaction and writes no row. */
-    private static final String NOT_IN_TRANSACTION = "25001";
-
-    /** PostgreSQL's SQLSTATE for a procedure that tries to commit its caller's transaction. */
-    private static final String COMMITS_ITSELF = "2D000";
-
-    /** What has run in the current transaction. */
-    private enum Progress {
-        EMPTY,
-        SETTINGS,
-        STATEMENTS
-    }
-
+public final class ConnectionFence implements OwnConnection.Bypassable, JobSessions.Kept {
     private final Connection connection;
-    private final ConnectionSettings settings = new ConnectionSettings();
-    private final ProtectedTransaction transaction;
+    private final Session session;
+    private final JobWrites jobWrites;
+    private final NonJobWrites nonJobWrites;
     private @Nullable ConnectionFence innermost;
     private boolean isBypassed;
-    private Progress progress = Progress.EMPTY;
+    private boolean isKept;
 
-    /** Whether this class has turned auto-commit off, because the application has sent BEGIN as SQL. */
-    private boolean isBegunBySql;
+    /** The jobs for which {@link #job} was found. */
+    private List<RunningJob> jobs = List.of();
 
-    public ConnectionFence(Connection connection) {
+    private Optional<RunningJob> job = Optional.empty();
+
+    private ConnectionFence(Connection connection) {
         this.connection = connection;
-        this.transaction = new ProtectedTransaction(connection);
+        this.session = new Session(connection);
+        this.jobWrites = new JobWrites(session);
+        this.nonJobWrites = new NonJobWrites(session);
+    }
+
+    /** Returns the fence for a connection that was just borrowed, or that of a connection which the job has kept. */
+    static ConnectionFence borrow(Connection connection) {
+        Optional<RunningJob> job = ThreadScope.currentJob();
+        try {
+            Optional<ConnectionFence> kept = job.isEmpty()
+                    ? Optional.empty()
+                    : job.get().sessions().takeKept(connection).map(ConnectionFence.class::cast);
+            if (kept.isPresent()) {
+                connection.close();
+            }
+            return kept.orElseGet(() -> new ConnectionFence(connection));
+        } catch (SQLException e) {
+            throw new IllegalStateException("The job's open transaction cannot be continued.", e);
+        }
     }
 
     /** Returns the fence behind a connection, which may be another library's wrapper. */
@@ -64,232 +69,191 @@ public final class ConnectionFence implements OwnConnection.Bypassable {
     /** Ignores the thread's scope until the returned step is run. For the runtime's own statements. */
     @Override
     public Runnable bypass() {
+        if (isKept) {
+            throw new IllegalStateException("The job has begun a transaction with SQL, which this call would join."
+                    + " Send COMMIT or ROLLBACK first.");
+        }
         isBypassed = true;
         return () -> isBypassed = false;
     }
 
-    /** Lets the open transaction's commit run the claim check of a fence that a framework has begun. */
+    /** Lets the open transaction mark and check with a fence that a framework has begun. */
     public void adopt(CommitFence fence) {
-        transaction.adopt(fence);
-    }
-
-    public boolean isProtecting() {
-        return transaction.isOpen();
+        jobWrites.transaction().adopt(fence);
     }
 
     public boolean isFenced() {
-        return transaction.isFenced();
+        return jobWrites.transaction().isFenced();
     }
 
-    public boolean isAbandoned() {
-        return transaction.isAbandoned();
+    @Override
+    public Connection connection() {
+        return connection;
+    }
+
+    boolean isAbandoned() {
+        return session.isAbandoned();
+    }
+
+    boolean isInJob() throws SQLException {
+        return job().isPresent();
     }
 
     @Nullable
-    public Object execute(Supplier<StatementKind> kind, @Nullable Statement statement, JdbcCall call)
-            throws SQLException {
-        if (isBegunBySql || transaction.isOpen() || followsScope()) {
-            return executeInScope(kind.get(), statement, call);
+    Object execute(StatementCall call) throws SQLException {
+        Optional<RunningJob> current = job();
+        StatementCall sent = call;
+        if (isNonJobWriter() && !isFenced()) {
+            sent = call.through(() -> nonJobWrites.execute(call));
+        } else if (nonJobWrites.isActive()) {
+            nonJobWrites.beforeOther(call);
+            sent = call.through(() -> nonJobWrites.executeOther(call));
         }
-        progress = Progress.STATEMENTS;
-        return call.proceed();
+        return current.isPresent() || jobWrites.isActive() ? jobWrites.execute(current, sent) : sent.proceed();
     }
 
-    /** Protects the open transaction now, because the application may write where this class cannot see it. */
-    public void expectUnseenWrites() throws SQLException {
-        if (followsScope() && !connection.getAutoCommit()) {
-            protect(StatementKind.QUERY);
-            progress = Progress.STATEMENTS;
+    /**
+     * Called before the application gets an object of the driver. Returns false if a job could commit through that
+     * object without a fence.
+     *
+     * @param checksAgain whether to check the claim even if the job has such an object already
+     */
+    boolean expectUnseenWrites(boolean checksAgain) throws SQLException {
+        Optional<RunningJob> current = job();
+        if (current.isPresent()) {
+            return jobWrites.expectUnseenWrites(current.get(), checksAgain);
+        }
+        if (isNonJobWriter()) {
+            nonJobWrites.expectUnseenWrites();
+        }
+        return true;
+    }
+
+    @Nullable
+    Object commit(JdbcCall call) throws SQLException {
+        try {
+            if (!jobWrites.isActive()) {
+                return call.proceed();
+            }
+            // In auto-commit mode, some drivers refuse this call, and others end a transaction that SQL has begun.
+            return connection.getAutoCommit() ? jobWrites.mayCommit(call) : jobWrites.commit(call, true);
+        } finally {
+            nonJobWrites.afterTransaction();
         }
     }
 
     @Nullable
-    public Object commit(JdbcCall call) throws SQLException {
-        return end(() -> transaction.commit(call));
+    Object rollback(JdbcCall call) throws SQLException {
+        try {
+            if (jobWrites.isActive() && (connection.isClosed() || !connection.getAutoCommit())) {
+                return jobWrites.rollback(call);
+            }
+            jobWrites.transaction().mayHaveEnded();
+            return call.proceed();
+        } finally {
+            nonJobWrites.afterTransaction();
+        }
     }
 
     @Nullable
-    public Object rollback(JdbcCall call) throws SQLException {
-        return end(() -> transaction.rollback(call));
+    Object rollbackToSavepoint(JdbcCall call) throws SQLException {
+        nonJobWrites.afterRollbackToSavepoint();
+        return jobWrites.transaction().rollbackToSavepoint(call);
     }
 
     /** Turning auto-commit on commits the open transaction, so that commit is made here, with its check. */
-    public void setAutoCommit(boolean autoCommit) throws SQLException {
-        isBegunBySql = false;
-        if (autoCommit && transaction.isOpen()) {
-            commit(this::commitConnection);
+    void setAutoCommit(boolean autoCommit) throws SQLException {
+        boolean changes = (jobWrites.isActive() || nonJobWrites.isActive()) && connection.getAutoCommit() != autoCommit;
+        if (changes && autoCommit && jobWrites.isActive()) {
+            commit(session::commit);
         }
-        if (!isAbandoned()) {
-            if (connection.getAutoCommit() != autoCommit) {
-                progress = Progress.EMPTY;
-            }
-            connection.setAutoCommit(autoCommit);
+        if (isAbandoned()) {
+            return;
         }
-    }
-
-    public void setIsolation(int level) throws SQLException {
-        // On H2, changing the level commits.
-        transaction.execute(StatementKind.OTHER, () -> {
-            connection.setTransactionIsolation(level);
+        JdbcCall call = () -> {
+            session.setAutoCommit(autoCommit);
             return null;
+        };
+        // SQL may have turned auto-commit off without the driver knowing, and the call then commits.
+        if (autoCommit && session.isInDoubt() && !session.isPostgreSql()) {
+            jobWrites.mayCommit(call);
+        } else {
+            call.proceed();
+        }
+        if (changes) {
+            nonJobWrites.afterTransaction();
+        }
+    }
+
+    void setIsolation(int level, JdbcCall call) throws SQLException {
+        if (jobWrites.isActive() && session.dialect().commitsToChangeIsolation()) {
+            jobWrites.mayCommit(call);
+        } else {
+            call.proceed();
+        }
+        session.settings().isolation(level);
+    }
+
+    /** Returns the connection to its pool, unless the job must get it again; see {@link JobSessions#keep}. */
+    void close() throws SQLException {
+        isKept = false;
+        Optional<RunningJob> current = session.isInDoubt() ? ThreadScope.currentJob() : Optional.empty();
+        if (current.isPresent()) {
+            session.reset(() -> {
+                isKept = session.isInTransactionBySql();
+                current.get().claim().throwIfLost();
+            });
+        }
+        if (isKept && !isAbandoned()) {
+            current.orElseThrow().sessions().keep(this);
+        } else {
+            release();
+        }
+    }
+
+    @Override
+    public boolean closeKept() {
+        boolean[] hasWrites = {true};
+        session.reset(() -> hasWrites[0] = jobWrites.mayHaveUncommittedWrites());
+        session.reset(() -> {
+            jobWrites.close();
+            session.rollBack();
         });
-        settings.isolation(level);
+        session.reset(this::release);
+        return hasWrites[0];
     }
 
-    public void setReadOnly(boolean isReadOnly) throws SQLException {
-        connection.setReadOnly(isReadOnly);
-        settings.readOnly(isReadOnly);
-    }
-
-    /** Rolls back a fenced transaction that is still open, since a pool or driver might commit it. */
-    public void close() throws SQLException {
-        transaction.beforeClose();
-        if (transaction.isOpen() || isBegunBySql) {
-            rollback(this::rollBackConnection);
+    private void release() throws SQLException {
+        if (jobWrites.isActive()) {
+            jobWrites.close();
+        }
+        if (nonJobWrites.isActive()) {
+            nonJobWrites.close();
         }
         if (!isAbandoned()) {
             connection.close();
         }
     }
 
-    private boolean followsScope() throws SQLException {
-        return ThreadScope.isOpen() && !isBypassed && equals(innermost());
-    }
-
-    private @Nullable Object executeInScope(StatementKind kind, @Nullable Statement statement, JdbcCall call)
-            throws SQLException {
-        if (kind == StatementKind.COMMIT) {
-            return commit(call);
-        }
-        if (kind == StatementKind.ROLLBACK) {
-            return rollback(call);
-        }
-        if (connection.getAutoCommit()) {
-            if (!needsTransaction(kind)) {
-                return call.proceed();
+    /** Returns the thread's innermost job whose claim this connection can check. */
+    @SuppressWarnings("ReferenceEquality") // A scope keeps its list, so identity shows that nothing has changed.
+    private Optional<RunningJob> job() throws SQLException {
+        List<RunningJob> current = isBypassed ? List.of() : ThreadScope.fencingJobs();
+        if (current != jobs) {
+            Optional<RunningJob> found = Optional.empty();
+            for (int i = current.size() - 1; i >= 0 && found.isEmpty() && equals(innermost()); i--) {
+                HeldClaim claim = current.get(i).claim();
+                if (i == current.size() - 1 ? claim.isReachedBy(connection) : claim.encloses(connection)) {
+                    found = Optional.of(current.get(i));
+                }
             }
-            connection.setAutoCommit(false);
-            progress = Progress.EMPTY;
-            if (kind != StatementKind.BEGIN) {
-                return executeAlone(kind, statement, call);
-            }
-            isBegunBySql = true;
+            jobs = current;
+            job = found;
         }
-        if (followsScope()) {
-            protect(kind);
-        }
-        if (kind == StatementKind.SETTING || kind == StatementKind.BEGIN) {
-            settings.changedBySql();
-            progress = progress == Progress.EMPTY ? Progress.SETTINGS : progress;
-        } else {
-            progress = Progress.STATEMENTS;
-        }
-        return transaction.execute(kind, call);
+        return job;
     }
 
-    /** Whether a statement in auto-commit mode must be run in a transaction that this class begins. */
-    private boolean needsTransaction(StatementKind kind) throws SQLException {
-        if (!kind.mayWrite() && kind != StatementKind.BEGIN) {
-            return false;
-        }
-        Optional<RunningJob> job = ThreadScope.currentJob();
-        // A non-job writer's query is left alone: it may stream its result, and guards refuse it if it does write.
-        return job.isPresent()
-                ? job.get().isCheckableOn(connection)
-                : kind != StatementKind.QUERY && ThreadScope.isNonJobWriter() && Dialect.isSupported(connection);
-    }
-
-    private void protect(StatementKind kind) throws SQLException {
-        Optional<RunningJob> job = ThreadScope.currentJob();
-        if (job.isEmpty()) {
-            if (kind.mayWrite() && ThreadScope.isNonJobWriter()) {
-                transaction.declareNonJob();
-            }
-        } else if (transaction.isFenced()) {
-            if (kind.mayWrite()) {
-                transaction.requireFencedBy(job.get());
-            }
-        } else if (kind.mayWrite()
-                ? job.get().isCheckableOn(connection)
-                : kind == StatementKind.READ
-                        && progress != Progress.STATEMENTS
-                        && job.get().mustLockFirst(connection, settings)) {
-            transaction.fence(job.get(), settings.mayBeReadOnly(), progress == Progress.EMPTY);
-        }
-    }
-
-    /** Runs a statement of auto-commit mode in the transaction that was just begun, and commits it. */
-    private @Nullable Object executeAlone(StatementKind kind, @Nullable Statement statement, JdbcCall call)
-            throws SQLException {
-        Jdbc.Cleanup restoreAutoCommit = () -> transaction.reset(() -> connection.setAutoCommit(true));
-        try (restoreAutoCommit) {
-            try {
-                protect(kind);
-                Object result = executeAndKeepBatch(kind, statement, call);
-                commit(this::commitConnection);
-                return result;
-            } catch (SQLException | RuntimeException | Error failure) {
-                transaction.reset(() -> rollback(this::rollBackConnection));
-                throw failure;
-            }
-        } catch (SQLException failure) {
-            String state = failure.getSQLState();
-            if (!NOT_IN_TRANSACTION.equals(state) && !(COMMITS_ITSELF.equals(state) && ThreadScope.isNonJobWriter())) {
-                throw failure;
-            }
-        }
-        return call.proceed();
-    }
-
-    private @Nullable Object executeAndKeepBatch(StatementKind kind, @Nullable Statement statement, JdbcCall call)
-            throws SQLException {
-        try {
-            return transaction.execute(kind, () -> withWholeResult(statement, call));
-        } catch (BatchUpdateException failure) {
-            // In auto-commit mode, the other statements of the batch would have been committed. PostgreSQL has aborted
-            // the transaction instead, as it does with a batch in that mode.
-            try {
-                commit(this::commitConnection);
-            } catch (SQLException e) {
-                failure.addSuppressed(e);
-            }
-            throw failure;
-        }
-    }
-
-    /** Makes the driver fetch the whole result, because a cursor or stream would not outlast the commit. */
-    private static @Nullable Object withWholeResult(@Nullable Statement statement, JdbcCall call) throws SQLException {
-        int fetchSize = statement == null ? 0 : statement.getFetchSize();
-        if (statement == null || fetchSize == 0) {
-            return call.proceed();
-        }
-        statement.setFetchSize(0);
-        Jdbc.Cleanup restore = () -> statement.setFetchSize(fetchSize);
-        try (restore) {
-            return call.proceed();
-        }
-    }
-
-    private @Nullable Object end(JdbcCall ending) throws SQLException {
-        try {
-            Object result = ending.proceed();
-            progress = Progress.EMPTY;
-            return result;
-        } finally {
-            if (isBegunBySql) {
-                isBegunBySql = false;
-                transaction.reset(() -> connection.setAutoCommit(true));
-            }
-        }
-    }
-
-    private @Nullable Object commitConnection() throws SQLException {
-        connection.commit();
-        return null;
-    }
-
-    private @Nullable Object rollBackConnection() throws SQLException {
-        connection.rollback();
-        return null;
+    private boolean isNonJobWriter() throws SQLException {
+        return ThreadScope.isNonJobWriter() && !isBypassed && equals(innermost()) && session.isSupported();
     }
 }

@@ -6,23 +6,18 @@ import java.sql.SQLException;
 /** What the borrower has set on a connection. Remembering it saves asking the database in each transaction. */
 final class ConnectionSettings {
     private int isolation = Connection.TRANSACTION_NONE;
-    private boolean isReadOnly;
     private boolean isChangedBySql;
 
     void isolation(int level) {
         isolation = level;
     }
 
-    void readOnly(boolean value) {
-        isReadOnly = value;
-    }
-
     void changedBySql() {
         isChangedBySql = true;
     }
 
-    boolean mayBeReadOnly() {
-        return isReadOnly || isChangedBySql;
+    boolean isChangedBySql() {
+        return isChangedBySql;
     }
 
     boolean mayHaveOwnIsolation() {

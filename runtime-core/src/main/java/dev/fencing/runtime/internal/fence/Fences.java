@@ -7,7 +7,6 @@ import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.OwnConnection;
 import dev.fencing.runtime.internal.jdbc.RetryableFailure;
 import dev.fencing.runtime.internal.renewal.KeptClaim;
-import dev.fencing.runtime.internal.store.ClaimMark;
 import dev.fencing.runtime.internal.store.Epochs;
 import dev.fencing.runtime.internal.takeover.Takeover;
 import java.sql.Connection;
@@ -25,7 +24,17 @@ public record Fences(Dialect dialect, Epochs epochs, Acknowledger acknowledger, 
     /** Returns the fence for one transaction of a claim, which a keeper may be running. */
     public CommitFence newFence(FencingToken token, Optional<KeptClaim> execution) {
         epochs.requireOwn(token);
-        return new CommitFence(dialect, acknowledger, takeover, ClaimMark.of(epochs.jobs(), token), token, execution);
+        return new CommitFence(
+                new HeldClaim(acknowledger, takeover, token, execution),
+                ThreadScope.enclosing(token).stream().map(RunningJob::claim).toList());
+    }
+
+    /** Returns a job that runs within the jobs of this thread. */
+    public RunningJob newJob(KeptClaim kept, Object execution) {
+        return new RunningJob(
+                new HeldClaim(acknowledger, takeover, kept.token(), Optional.of(kept)),
+                execution,
+                ThreadScope.enclosing(kept.token()));
     }
 
     /** Runs the work in a transaction on a connection of this pool, and commits it. */
@@ -59,9 +68,6 @@ public record Fences(Dialect dialect, Epochs epochs, Acknowledger acknowledger, 
             own.commit();
             fence.afterCommit();
         } catch (Exception failure) {
-            if (fence.restart()) {
-                return commit(fence, dataSource, isolation, work);
-            }
             if (!fence.resolve(failure)) {
                 throw failure;
             }
@@ -78,6 +84,11 @@ public record Fences(Dialect dialect, Epochs epochs, Acknowledger acknowledger, 
         try {
             T result = transaction.run(work);
             transaction.check();
+            for (RunningJob job : ThreadScope.enclosing(token)) {
+                if (job.claim().encloses(connection)) {
+                    job.claim().confirm(connection);
+                }
+            }
             return result;
         } catch (SQLException e) {
             throw RetryableFailure.of(e);

@@ -1,15 +1,11 @@
 package dev.fencing.runtime.internal.fence;
 
 import dev.fencing.runtime.internal.jdbc.OwnConnection;
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
-import java.lang.reflect.Array;
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.lang.reflect.UndeclaredThrowableException;
+import java.sql.Array;
+import java.sql.CallableStatement;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
@@ -17,13 +13,13 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Wrapper;
-import java.util.Arrays;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The JDBC objects that a {@code FencingDataSource} hands out. They route the calls that can write or end a transaction
- * to the {@link ConnectionFence}, and pass all others on.
+ * to the {@link ConnectionFence}, and pass all others on. Whatever they return leads back to the wrapper, or else the
+ * fence is told about it.
  */
 public final class JdbcProxy {
     /** The calls with which frameworks clean up a connection. They must not hide the outcome of its transaction. */
@@ -38,57 +34,32 @@ public final class JdbcProxy {
             "getWarnings",
             "clearWarnings");
 
-    private static final MethodHandle NEW_CONNECTION = constructor(Connection.class);
-    private static final MethodHandle NEW_PREPARED_STATEMENT = constructor(PreparedStatement.class);
-
     private final ConnectionFence fence;
     private final Connection view;
 
-    private JdbcProxy(Connection connection) {
-        this.fence = new ConnectionFence(connection);
-        this.view = (Connection) proxy(Connection.class, new ConnectionHandler(connection));
+    /** The fence may live on in another view; see {@link JobSessions#keep}. */
+    private boolean isClosed;
+
+    private JdbcProxy(ConnectionFence fence) {
+        this.fence = fence;
+        this.view = Proxies.create(Connection.class, new ConnectionHandler(fence.connection()));
     }
 
     public static Connection of(Connection connection) {
-        return new JdbcProxy(connection).view;
+        return new JdbcProxy(ConnectionFence.borrow(connection)).view;
     }
 
-    private static Object proxy(Class<?> type, InvocationHandler handler) {
-        try {
-            if (type == PreparedStatement.class) {
-                return (Object) NEW_PREPARED_STATEMENT.invokeExact(handler);
-            }
-            return type == Connection.class ? (Object) NEW_CONNECTION.invokeExact(handler) : anyProxy(type, handler);
-        } catch (RuntimeException | Error e) {
-            throw e;
-        } catch (Throwable e) {
-            throw new LinkageError("The constructor of a proxy throws no checked exception.", e);
-        }
-    }
-
-    private static Object anyProxy(Class<?> type, InvocationHandler handler) {
-        return Proxy.newProxyInstance(JdbcProxy.class.getClassLoader(), new Class<?>[] {type}, handler);
-    }
-
-    private static MethodHandle constructor(Class<?> type) {
-        try {
-            Class<?> proxyClass =
-                    anyProxy(type, (proxy, method, arguments) -> null).getClass();
-            return MethodHandles.lookup()
-                    .findConstructor(proxyClass, MethodType.methodType(void.class, InvocationHandler.class))
-                    .asType(MethodType.methodType(Object.class, InvocationHandler.class));
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("The proxy of a public interface has a public constructor.", e);
-        }
-    }
-
-    /** Whether the arguments of a new statement ask for result sets that can write. */
-    private static boolean isUpdatable(Object @Nullable [] arguments) {
-        return arguments != null && Arrays.asList(arguments).contains(ResultSet.CONCUR_UPDATABLE);
+    /** Returns the object behind one of these proxies, and any other object as it is. */
+    public static @Nullable Object target(@Nullable Object object) {
+        return object != null
+                        && Proxy.isProxyClass(object.getClass())
+                        && Proxy.getInvocationHandler(object) instanceof Handler<?> handler
+                ? handler.target
+                : object;
     }
 
     /** What all the objects have in common: their identity, unwrapping, and the way back to the connection. */
-    private class Handler<T extends Wrapper> implements InvocationHandler {
+    private class Handler<T> implements InvocationHandler {
         final T target;
 
         Handler(T target) {
@@ -99,10 +70,7 @@ public final class JdbcProxy {
         public final @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws SQLException {
             Object result = handle(proxy, method, arguments);
             // A call has no result if the fence has answered it in place of a connection that is gone.
-            Class<?> type = method.getReturnType();
-            return result == null && type.isPrimitive() && type != void.class
-                    ? Array.get(Array.newInstance(type, 1), 0)
-                    : result;
+            return result == null ? Proxies.defaultValue(method.getReturnType()) : result;
         }
 
         @Nullable
@@ -110,45 +78,61 @@ public final class JdbcProxy {
             return switch (method.getName()) {
                 case "equals" -> proxy == arguments[0];
                 case "hashCode" -> System.identityHashCode(proxy);
-                case "getConnection" -> view;
-                case "isWrapperFor" ->
-                    isOwn(proxy, (Class<?>) arguments[0]) || target.isWrapperFor((Class<?>) arguments[0]);
+                case "getConnection" -> {
+                    Proxies.call(target, method, arguments); // throws if the object is closed
+                    yield view;
+                }
+                case "isWrapperFor" -> isFence((Class<?>) arguments[0]) || isWrapperFor((Class<?>) arguments[0]);
                 case "unwrap" -> unwrap(proxy, (Class<?>) arguments[0]);
-                default -> call(method, arguments);
+                case "setArray", "setObject", "updateArray", "updateObject" -> {
+                    arguments[1] = arguments[1] instanceof Array ? target(arguments[1]) : arguments[1];
+                    yield Proxies.call(target, method, arguments);
+                }
+                default -> wrap(proxy, method.getReturnType(), Proxies.call(target, method, arguments));
             };
         }
 
-        private boolean isOwn(Object proxy, Class<?> type) {
-            return isFence(type) || type.isInstance(proxy) || type.isInstance(target);
+        /** Whether the driver refuses other statements until this object has been read to its end. */
+        boolean isStreaming() throws SQLException {
+            return false;
+        }
+
+        final @Nullable Object wrap(Object proxy, Class<?> type, @Nullable Object result) throws SQLException {
+            if (result == null || (type != Object.class && !type.isInterface())) {
+                return result;
+            }
+            if (result instanceof ResultSet rows && type.isAssignableFrom(ResultSet.class)) {
+                return rows(proxy, rows);
+            }
+            if (result instanceof DatabaseMetaData metadata) {
+                return Proxies.create(DatabaseMetaData.class, new Handler<>(metadata));
+            }
+            if (result instanceof Array array && fence.isInJob()) {
+                if (type == Array.class) {
+                    return Proxies.create(Array.class, new Handler<>(array));
+                }
+                // Code that asks for an Object may cast it to the driver's class.
+                fence.expectUnseenWrites(false);
+            }
+            return result;
+        }
+
+        Object rows(Object proxy, ResultSet rows) {
+            return Proxies.create(ResultSet.class, new RowsHandler(rows, null));
+        }
+
+        private boolean isWrapperFor(Class<?> type) throws SQLException {
+            return ((Wrapper) target).isWrapperFor(type) || type.isInstance(target);
         }
 
         private Object unwrap(Object proxy, Class<?> type) throws SQLException {
             if (isFence(type)) {
                 return fence.innermost();
             }
-            if (type.isInstance(proxy)) {
-                return proxy;
-            }
-            fence.expectUnseenWrites();
-            return type.isInstance(target) ? target : target.unwrap(type);
-        }
-
-        final @Nullable Object call(Method method, Object[] arguments) throws SQLException {
-            try {
-                return method.invoke(target, arguments);
-            } catch (InvocationTargetException e) {
-                Throwable failure = e.getTargetException();
-                if (failure instanceof SQLException checked) {
-                    throw checked;
-                } else if (failure instanceof Error error) {
-                    throw error;
-                }
-                throw failure instanceof RuntimeException unchecked
-                        ? unchecked
-                        : new UndeclaredThrowableException(failure);
-            } catch (IllegalAccessException e) {
-                throw new LinkageError("The methods of JDBC's interfaces are public.", e);
-            }
+            Wrapper wrapper = (Wrapper) target;
+            Object found = type.isInstance(target) && !wrapper.isWrapperFor(type) ? target : wrapper.unwrap(type);
+            boolean isProtected = !isStreaming() && fence.expectUnseenWrites(target instanceof Connection);
+            return isProtected || !type.isInstance(proxy) ? found : proxy;
         }
     }
 
@@ -160,35 +144,31 @@ public final class JdbcProxy {
         @Override
         @Nullable
         Object handle(Object proxy, Method method, Object[] arguments) throws SQLException {
-            if (fence.isAbandoned() && CLEANUP.contains(method.getName())) {
+            String name = method.getName();
+            if ((fence.isAbandoned() && CLEANUP.contains(name)) || (isClosed && name.equals("close"))) {
                 return null;
             }
-            JdbcCall call = () -> call(method, arguments);
-            switch (method.getName()) {
+            JdbcCall call = () -> Proxies.call(target, method, arguments);
+            switch (name) {
                 case "createStatement", "prepareStatement", "prepareCall" -> {
                     String sql = arguments != null && arguments[0] instanceof String text ? text : null;
                     return call.proceed() instanceof Statement statement
-                            ? proxy(
-                                    method.getReturnType(),
-                                    new StatementHandler(statement, sql, isUpdatable(arguments)))
+                            ? Proxies.create(method.getReturnType(), new StatementHandler(statement, sql))
                             : null;
-                }
-                case "getMetaData" -> {
-                    return proxy(DatabaseMetaData.class, new Handler<>(target.getMetaData()));
                 }
                 case "commit" -> fence.commit(call);
                 case "rollback" -> {
-                    return arguments == null ? fence.rollback(call) : call.proceed();
-                }
-                case "setSavepoint" -> {
-                    // Rolling back to a savepoint would undo a mark that was set after it.
-                    fence.expectUnseenWrites();
-                    return call.proceed();
+                    return arguments == null ? fence.rollback(call) : fence.rollbackToSavepoint(call);
                 }
                 case "setAutoCommit" -> fence.setAutoCommit((Boolean) arguments[0]);
-                case "setTransactionIsolation" -> fence.setIsolation((Integer) arguments[0]);
-                case "setReadOnly" -> fence.setReadOnly((Boolean) arguments[0]);
-                case "close" -> fence.close();
+                case "setTransactionIsolation" -> fence.setIsolation((Integer) arguments[0], call);
+                case "isClosed" -> {
+                    return isClosed || target.isClosed();
+                }
+                case "close" -> {
+                    isClosed = true;
+                    fence.close();
+                }
                 default -> {
                     return super.handle(proxy, method, arguments);
                 }
@@ -198,57 +178,63 @@ public final class JdbcProxy {
     }
 
     private final class StatementHandler extends Handler<Statement> {
-        private final @Nullable String preparedSql;
-        private final boolean isUpdatable;
-        private @Nullable StatementKind preparedKind;
-        private StatementKind batchKind = StatementKind.WRITE;
+        private final SentStatement statement;
 
-        StatementHandler(Statement target, @Nullable String preparedSql, boolean isUpdatable) {
+        /** The last result set and its proxy, since a caller may ask for it twice. */
+        private @Nullable ResultSet rows;
+
+        private @Nullable Object rowsView;
+
+        StatementHandler(Statement target, @Nullable String preparedSql) {
             super(target);
-            this.isUpdatable = isUpdatable;
-            this.preparedSql = preparedSql;
+            this.statement = new SentStatement(target, preparedSql);
         }
 
         @Override
         @Nullable
         Object handle(Object proxy, Method method, Object[] arguments) throws SQLException {
-            String name = method.getName();
-            if (name.equals("addBatch") && arguments != null && !isPlainWrite((String) arguments[0])) {
-                batchKind = StatementKind.SCRIPT;
+            switch (method.getName()) {
+                case "execute", "executeQuery", "executeUpdate", "executeLargeUpdate" -> {
+                    StatementCall call = statement.call(
+                            arguments == null ? null : (String) arguments[0],
+                            () -> Proxies.call(target, method, arguments));
+                    return wrap(proxy, method.getReturnType(), fence.execute(call));
+                }
+                case "executeBatch", "executeLargeBatch" -> {
+                    return fence.execute(statement.batch(() -> Proxies.call(target, method, arguments)));
+                }
+                case "getWarnings" -> {
+                    return statement.warnings();
+                }
+                default -> {
+                    Object result = super.handle(proxy, method, arguments);
+                    statement.after(method.getName(), arguments);
+                    return result;
+                }
             }
-            Object result = name.startsWith("execute")
-                    ? fence.execute(() -> kind(arguments), target, () -> call(method, arguments))
-                    : super.handle(proxy, method, arguments);
-            // Other result sets are not wrapped, since reading them is where a proxy would cost time.
-            return method.getReturnType() == ResultSet.class
-                            && result instanceof ResultSet rows
-                            && (fence.isProtecting() || isUpdatable)
-                    ? proxy(ResultSet.class, new RowsHandler(rows, proxy))
-                    : result;
         }
 
-        private boolean isPlainWrite(String sql) {
-            return ThreadScope.isOpen() && StatementKind.of(sql) == StatementKind.WRITE;
+        @Override
+        boolean isStreaming() throws SQLException {
+            return rows != null && !rows.isClosed() && target.getFetchSize() < 0;
         }
 
-        private StatementKind kind(Object @Nullable [] arguments) {
-            if (arguments != null) {
-                return StatementKind.of((String) arguments[0]);
+        @Override
+        @SuppressWarnings("ReferenceEquality")
+        Object rows(Object proxy, ResultSet result) {
+            if (rowsView == null || rows != result) {
+                rows = result;
+                rowsView = Proxies.create(ResultSet.class, new RowsHandler(result, proxy));
             }
-            if (preparedSql == null || batchKind == StatementKind.SCRIPT) {
-                return batchKind;
-            }
-            if (preparedKind == null) {
-                preparedKind = StatementKind.of(preparedSql);
-            }
-            return preparedKind;
+            return rowsView;
         }
     }
 
     private final class RowsHandler extends Handler<ResultSet> {
-        private final Object statement;
+        private @Nullable Object statement;
 
-        RowsHandler(ResultSet target, Object statement) {
+        /** @param statement null if the driver has made the query, as for metadata or a cursor */
+        RowsHandler(ResultSet target, @Nullable Object statement) {
             super(target);
             this.statement = statement;
         }
@@ -257,11 +243,28 @@ public final class JdbcProxy {
         @Nullable
         Object handle(Object proxy, Method method, Object[] arguments) throws SQLException {
             return switch (method.getName()) {
-                case "getStatement" -> statement;
+                case "next" -> target.next();
+                case "getStatement" -> statement();
                 case "insertRow", "updateRow", "deleteRow" ->
-                    fence.execute(() -> StatementKind.WRITE, null, () -> call(method, arguments));
+                    fence.execute(StatementCall.write(() -> Proxies.call(target, method, arguments)));
                 default -> super.handle(proxy, method, arguments);
             };
+        }
+
+        @Override
+        boolean isStreaming() throws SQLException {
+            return statement instanceof Statement owner && owner.getFetchSize() < 0;
+        }
+
+        private @Nullable Object statement() throws SQLException {
+            Statement own = target.getStatement();
+            if (own != null && statement == null) {
+                Class<?> type = own instanceof CallableStatement
+                        ? CallableStatement.class
+                        : own instanceof PreparedStatement ? PreparedStatement.class : Statement.class;
+                statement = Proxies.create(type, new StatementHandler(own, null));
+            }
+            return own == null ? null : statement;
         }
     }
 

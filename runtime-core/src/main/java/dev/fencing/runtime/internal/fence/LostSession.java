@@ -12,7 +12,7 @@ import dev.fencing.runtime.internal.jdbc.NetworkTimeout;
 import dev.fencing.runtime.internal.jdbc.OwnWork;
 import dev.fencing.runtime.internal.store.ClaimMark;
 import dev.fencing.runtime.internal.store.JobStatements;
-import dev.fencing.runtime.internal.takeover.Sessions;
+import dev.fencing.runtime.internal.takeover.Marked;
 import dev.fencing.runtime.internal.takeover.Takeover;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -32,8 +32,20 @@ record LostSession(
         Takeover takeover,
         ClaimMark claim,
         FencingToken token,
-        Sessions.Marked marked,
+        Marked marked,
         Throwable failure) {
+
+    LostSession(HeldClaim claim, Marked marked, Throwable failure) {
+        this(
+                claim.acknowledger().dataSource(),
+                claim.dialect(),
+                claim.statements(),
+                claim.takeover(),
+                claim.mark(),
+                claim.token(),
+                marked,
+                failure);
+    }
 
     /**
      * How long to wait for the server to finish the transaction, and for the worker that has ended its session to claim

@@ -64,13 +64,6 @@ public final class NonJobFlag implements AutoCloseable {
         }
     }
 
-    /** As {@link #close}, after the commit or rollback. PostgreSQL's setting has ended with the transaction. */
-    public void afterTransaction() throws SQLException {
-        if (flag.equals(SESSION_VARIABLE)) {
-            clear();
-        }
-    }
-
     public void clear() throws SQLException {
         if (ownsFlag) {
             if (flag.equals(SESSION_VARIABLE)) {

@@ -5,80 +5,123 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Splits SQL of any supported database into lower-case words and single signs, for {@link StatementKind}.
+ * Splits SQL into lower-case words and single signs, for {@link SqlShape}.
  *
- * <p>Literals, quoted names and comments are skipped only while all databases agree on where they end. After a
- * backslash in a literal, for example, the rest is read as code. Text may then be taken for code, but never the
- * reverse.
+ * <p>Literals, quoted names and comments are skipped only while it is certain where they end. That can depend on the
+ * server's settings, as after a backslash in a literal, and the rest is then read as code. Text may therefore be taken
+ * for code, but never the reverse.
  */
 final class SqlTokens {
+    /** The token that marks the place from which text may be taken for code. */
+    static final String DOUBT = "?!";
+
+    private static final int NONE = -1;
+    private static final int AMBIGUOUS = -2;
+
     private SqlTokens() {}
 
-    /** Returns the tokens. A literal or quoted name appears as its quote, and final semicolons are left out. */
-    static List<String> of(String sql) {
+    /** Returns the tokens. A literal or quoted name appears as its first sign. */
+    static List<String> of(String sql, boolean isPostgreSql) {
         List<String> tokens = new ArrayList<>();
         boolean isUnambiguous = true;
         for (int at = 0; at < sql.length(); ) {
             char sign = sql.charAt(at);
             int end = at + 1;
-            if (isWordPart(sign)) {
-                while (end < sql.length() && isWordPart(sql.charAt(end))) {
-                    end++;
-                }
+            if (isWordStart(sign)) {
+                end = endOfWord(sql, at, true);
                 tokens.add(sql.substring(at, end).toLowerCase(Locale.ROOT));
             } else if (!Character.isWhitespace(sign)) {
-                int skipped = isUnambiguous ? endOfSkipped(sql, at) : at;
-                isUnambiguous &= skipped >= 0;
+                int skipped = !isUnambiguous ? NONE : isPostgreSql ? skipOnPostgreSql(sql, at) : skipOnOthers(sql, at);
+                if (skipped == AMBIGUOUS) {
+                    isUnambiguous = false;
+                    tokens.add(DOUBT);
+                }
                 end = Math.max(end, skipped);
-                if (skipped <= at || isQuote(sign)) {
+                if (skipped < 0 || (sign != '-' && sign != '/')) {
                     tokens.add(String.valueOf(sign));
                 }
             }
             at = end;
         }
-        while (!tokens.isEmpty() && tokens.get(tokens.size() - 1).equals(";")) {
-            tokens.remove(tokens.size() - 1);
-        }
         return tokens;
     }
 
-    /** Whether the token is a word or a quoted name. */
-    static boolean isName(String token) {
-        return isWordPart(token.charAt(0)) || token.equals("\"") || token.equals("`");
+    static boolean isWord(String token) {
+        return isWordStart(token.charAt(0));
     }
 
-    /**
-     * Returns the end of the literal, quoted name or comment that starts here; {@code start} if there is none, and -1
-     * if databases disagree.
-     */
-    private static int endOfSkipped(String sql, int start) {
+    static boolean isQuotedName(String token) {
+        return token.equals("\"") || token.equals("`");
+    }
+
+    /** Returns the end of the literal, quoted name or comment that starts here. */
+    private static int skipOnPostgreSql(String sql, int start) {
         char sign = sql.charAt(start);
-        if (isQuote(sign)) {
+        if (sign == '$') {
+            int tagEnd = endOfWord(sql, start + 1, false);
+            if (!sql.startsWith("$", tagEnd) || Character.isDigit(sql.charAt(start + 1))) {
+                return NONE;
+            }
+            String tag = sql.substring(start, tagEnd + 1);
+            int close = sql.indexOf(tag, tagEnd + 1);
+            return close < 0 ? AMBIGUOUS : close + tag.length();
+        }
+        return sql.startsWith("--", start) ? endOfLine(sql, start) : sign == '`' ? NONE : skipOnAll(sql, start);
+    }
+
+    private static int skipOnOthers(String sql, int start) {
+        if (sql.startsWith("-- ", start)) {
+            int end = endOfLine(sql, start);
+            // A carriage return alone ends the comment on H2, but not on MySQL.
+            return sql.startsWith("\r", end) && !sql.startsWith("\r\n", end) ? AMBIGUOUS : end;
+        }
+        // MySQL and MariaDB run the text of a comment that begins with "!" or "M!".
+        for (String opening : List.of("$", "#", "--", "//", "/*!", "/*M!")) {
+            if (sql.startsWith(opening, start)) {
+                return AMBIGUOUS;
+            }
+        }
+        return skipOnAll(sql, start);
+    }
+
+    private static int skipOnAll(String sql, int start) {
+        char sign = sql.charAt(start);
+        if (sign == '\'' || sign == '"' || sign == '`') {
             int close = sql.indexOf(sign, start + 1);
-            return close < 0 || sql.substring(start, close).contains("\\") ? -1 : close + 1;
+            int backslashes = 0;
+            while (close > 0 && sql.charAt(close - 1 - backslashes) == '\\') {
+                backslashes++;
+            }
+            return close < 0 || backslashes % 2 == 1 ? AMBIGUOUS : close + 1;
         }
         if (sql.startsWith("/*", start)) {
             int close = sql.indexOf("*/", start + 2);
-            String comment = close < 0 ? "!" : sql.substring(start + 2, close + 1);
-            // MySQL and MariaDB run the text of such a comment, and only PostgreSQL and H2 nest comments.
-            return comment.startsWith("!") || comment.startsWith("M!") || comment.contains("/*") ? -1 : close + 2;
+            // Only some databases nest comments.
+            return close < 0 || sql.substring(start + 2, close + 1).contains("/*") ? AMBIGUOUS : close + 2;
         }
-        if (sql.startsWith("-- ", start)) {
-            int end = start;
-            while (end < sql.length() && sql.charAt(end) != '\n' && sql.charAt(end) != '\r') {
-                end++;
-            }
-            // A carriage return alone ends the comment on PostgreSQL, but not on MySQL.
-            return sql.startsWith("\r", end) && !sql.startsWith("\r\n", end) ? -1 : end;
-        }
-        return sign == '$' || sign == '#' || sql.startsWith("--", start) || sql.startsWith("//", start) ? -1 : start;
+        return NONE;
     }
 
-    private static boolean isQuote(char sign) {
-        return sign == '\'' || sign == '"' || sign == '`';
+    private static int endOfLine(String sql, int start) {
+        int end = start;
+        while (end < sql.length() && sql.charAt(end) != '\n' && sql.charAt(end) != '\r') {
+            end++;
+        }
+        return end;
     }
 
-    private static boolean isWordPart(char sign) {
-        return Character.isLetterOrDigit(sign) || sign == '_';
+    /** A dollar sign continues a name, but not a number, after which it may open a literal. */
+    private static int endOfWord(String sql, int start, boolean isName) {
+        boolean takesDollars = isName && !Character.isDigit(sql.charAt(start));
+        int end = start;
+        while (end < sql.length() && (isWordStart(sql.charAt(end)) || (takesDollars && sql.charAt(end) == '$'))) {
+            end++;
+        }
+        return end;
+    }
+
+    /** The servers accept every character beyond ASCII in a name. */
+    private static boolean isWordStart(char sign) {
+        return Character.isLetterOrDigit(sign) || sign == '_' || sign >= 0x80;
     }
 }

@@ -1,5 +1,6 @@
 package dev.fencing.runtime.internal.fence;
 
+import dev.fencing.runtime.FencingToken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,12 +14,17 @@ public final class ThreadScope implements AutoCloseable {
     /**
      * The open scopes of a thread.
      *
-     * @param isInJob whether job code is running; its commits are fenced only if {@code job} is set
+     * @param isInJob whether job code is running; its commits are fenced only if {@code isFenced}
+     * @param jobs the jobs that enclose this code, outermost first
      * @param nonJobScopes listed one by one, because a scope that lasts until the end of a transaction need not be
      *     nested within the others
      */
-    private record State(boolean isInJob, @Nullable RunningJob job, List<Runnable> nonJobScopes) {
-        static final State NONE = new State(false, null, List.of());
+    private record State(boolean isInJob, boolean isFenced, List<RunningJob> jobs, List<Runnable> nonJobScopes) {
+        static final State NONE = new State(false, false, List.of(), List.of());
+
+        State with(List<Runnable> scopes) {
+            return new State(isInJob, isFenced, jobs, scopes);
+        }
     }
 
     private final Runnable end;
@@ -32,14 +38,23 @@ public final class ThreadScope implements AutoCloseable {
     public static ThreadScope job(RunningJob job) {
         ThreadScope scope = inJob(job);
         return new ThreadScope(() -> {
-            job.end();
-            scope.close();
+            try (scope) {
+                job.end();
+            }
         });
     }
 
-    /** Marks job code whose commits are not fenced. Guards refuse its writes, even those of a non-job writer. */
+    /**
+     * Marks job code whose commits are not fenced. Guards refuse its writes, even those of a non-job writer. A job that
+     * it starts is still enclosed by the current ones.
+     */
     public static ThreadScope unfenced() {
-        return inJob(null);
+        return enter(false, state().jobs());
+    }
+
+    /** As {@link #unfenced}, but a job that it starts has only its own lease. */
+    public static ThreadScope detached() {
+        return enter(false, List.of());
     }
 
     /** Declares this thread's writes as non-job writes. It has no effect on job code. */
@@ -80,18 +95,32 @@ public final class ThreadScope implements AutoCloseable {
         }
     }
 
-    public static ThreadScope inJob(@Nullable RunningJob job) {
-        State outer = state();
-        set(new State(true, job, outer.nonJobScopes()));
-        return new ThreadScope(() -> set(new State(outer.isInJob(), outer.job(), state().nonJobScopes())));
-    }
-
-    public static boolean isOpen() {
-        return STATE.get() != null;
+    /** Makes this thread work for a job that is running, and for the jobs that enclose it. */
+    public static ThreadScope inJob(RunningJob job) {
+        boolean isEntered = state().jobs().contains(job);
+        ThreadScope scope = enter(true, job.withEnclosing());
+        return new ThreadScope(() -> {
+            scope.close();
+            if (!isEntered) {
+                job.sessions().leave();
+            }
+        });
     }
 
     public static Optional<RunningJob> currentJob() {
-        return Optional.ofNullable(state().job());
+        List<RunningJob> jobs = fencingJobs();
+        return jobs.isEmpty() ? Optional.empty() : Optional.of(jobs.get(jobs.size() - 1));
+    }
+
+    /** Returns the jobs whose claims a commit on this thread must check, outermost first. */
+    static List<RunningJob> fencingJobs() {
+        State state = state();
+        return state.isFenced() ? state.jobs() : List.of();
+    }
+
+    /** Returns the other jobs that enclose what this thread now begins under a claim. */
+    static List<RunningJob> enclosing(FencingToken token) {
+        return state().jobs().stream().filter(job -> !job.token().equals(token)).toList();
     }
 
     public static boolean isNonJobWriter() {
@@ -104,9 +133,15 @@ public final class ThreadScope implements AutoCloseable {
         scopes.get(scopes.size() - 1).run();
     }
 
+    private static ThreadScope enter(boolean isFenced, List<RunningJob> jobs) {
+        State outer = state();
+        set(new State(true, isFenced, jobs, outer.nonJobScopes()));
+        return new ThreadScope(() -> set(outer.with(state().nonJobScopes())));
+    }
+
     private static void changeNonJobScopes(UnaryOperator<List<Runnable>> change) {
         State state = state();
-        set(new State(state.isInJob(), state.job(), change.apply(new ArrayList<>(state.nonJobScopes()))));
+        set(state.with(change.apply(new ArrayList<>(state.nonJobScopes()))));
     }
 
     private static State state() {

@@ -66,28 +66,30 @@ public final class TransactionBody {
         }
     }
 
+    boolean completesJob() {
+        return completesJob;
+    }
+
     /**
-     * Checks the claim and locks the job's row. Returns the completion, failure, retry or release that commits with
-     * this transaction, if any.
+     * Returns the completion, failure, retry or release that the work has sent itself, as by
+     * {@code execution.complete(tx.connection())}. The row is checked, since a rollback to a savepoint undoes that
+     * update and releases its lock.
      */
-    public Optional<ClaimState.Uncommitted> check() throws SQLException {
-        return checkClaim() && ClaimState.of(token).phase() instanceof ClaimState.Uncommitted ended
+    Optional<ClaimState.Uncommitted> ending(Connection transaction, JobStatements statements) throws SQLException {
+        return ClaimState.of(token).phase() instanceof ClaimState.Uncommitted ended
+                        && !ended.equals(before)
+                        && statements.confirm(transaction, token) instanceof Acknowledgement.NotHeld
                 ? Optional.of(ended)
                 : Optional.empty();
     }
 
-    /** Locks the job's row and throws unless the claim is current. Returns whether the job has ended. */
-    private boolean checkClaim() throws SQLException {
-        // The work may have ended the job itself, as by execution.complete(tx.connection()). The row is still checked,
-        // since a rollback to a savepoint undoes that update and releases its lock.
-        if (ClaimState.of(token).phase() instanceof ClaimState.Uncommitted ended
-                && !ended.equals(before)
-                && acknowledger.statements().confirm(own, token) instanceof Acknowledgement.NotHeld) {
-            return true;
+    /** In a transaction that has no {@link CommitFence}, locks the job's row and throws unless the claim is current. */
+    void check() throws SQLException {
+        if (ending(own, acknowledger.statements()).isPresent()) {
+            return;
         }
         Acknowledgement answer =
                 completesJob ? acknowledger.send(own, JobStatements.COMPLETE, token) : acknowledger.confirm(own, token);
         answer.orThrow();
-        return completesJob;
     }
 }

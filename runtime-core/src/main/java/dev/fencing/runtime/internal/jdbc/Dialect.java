@@ -101,17 +101,34 @@ public sealed interface Dialect permits PostgreSql, MariaDb, H2 {
         return true;
     }
 
-    /** Whether statements such as DDL, or a procedure, can commit the transaction in which they run. */
-    default boolean commitsImplicitly() {
-        return true;
+    /** Whether {@code setTransactionIsolation} commits an open transaction. */
+    default boolean commitsToChangeIsolation() {
+        return false;
+    }
+
+    /** Whether the next statement on a connection will commit by itself, and why not. */
+    enum CommitMode {
+        AUTO_COMMIT,
+        /** Auto-commit is on, but SQL has begun a transaction. */
+        BEGUN_BY_SQL,
+        MANUAL
+    }
+
+    /** Returns the session's mode as the server has it, which SQL may have changed behind the driver's back. */
+    default CommitMode commitMode(Connection connection) throws SQLException {
+        return connection.getAutoCommit() ? CommitMode.AUTO_COMMIT : CommitMode.MANUAL;
+    }
+
+    /** Whether a transaction has begun and not ended, even one that has only read. */
+    default boolean hasBegun(Connection connection) throws SQLException {
+        return hasOpenTransaction(connection);
     }
 
     /**
-     * Whether the server refuses writes in the connection's transaction. JDBC's read-only flag is only a hint.
-     *
-     * @param mayBeReadOnly false if the borrower has not asked for that
+     * Returns a query for the names of the functions that may write, in lower case, among those that replace
+     * {@code {names}}.
      */
-    boolean refusesWrites(Connection connection, boolean mayBeReadOnly) throws SQLException;
+    String writingFunctions();
 
     /**
      * Whether an upsert that changed nothing can have an update count of 1, so that only the row shows if it was

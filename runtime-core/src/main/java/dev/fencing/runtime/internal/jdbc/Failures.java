@@ -50,6 +50,19 @@ public final class Failures {
                 || Set.of(1044, 1142, 1143, 90096).contains(failure.getErrorCode());
     }
 
+    /** Whether MySQL or MariaDB has refused a statement because the whole transaction is read-only. */
+    public static boolean isReadOnlyTransaction(SQLException failure) {
+        return failure.getErrorCode() == 1792;
+    }
+
+    /**
+     * Whether MySQL or MariaDB keeps this session from a table and lets the transaction go on: for lack of a privilege,
+     * after LOCK TABLES (1099, 1100), or on a read-only server (1290).
+     */
+    public static boolean isOutOfReach(SQLException failure) {
+        return Set.of(1044, 1142, 1143, 1099, 1100, 1290).contains(failure.getErrorCode());
+    }
+
     /** Whether PostgreSQL has refused the statement because an earlier one failed. It will not commit either. */
     public static boolean isAbortedTransaction(SQLException failure) {
         return "25P02".equals(failure.getSQLState());

@@ -55,8 +55,13 @@ public final class H2 implements Dialect {
     }
 
     @Override
-    public boolean refusesWrites(Connection connection, boolean mayBeReadOnly) {
-        return false;
+    public boolean commitsToChangeIsolation() {
+        return true;
+    }
+
+    @Override
+    public String writingFunctions() {
+        return "SELECT LOWER(ROUTINE_NAME) FROM INFORMATION_SCHEMA.ROUTINES WHERE LOWER(ROUTINE_NAME) IN ({names})";
     }
 
     @Override

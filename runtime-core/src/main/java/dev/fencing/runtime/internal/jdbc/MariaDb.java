@@ -17,6 +17,7 @@ import java.util.UUID;
 public final class MariaDb implements Dialect {
 
     private static final String ACTIVE_TRANSACTION = "25001";
+    private static final int NO_SUCH_SAVEPOINT = 1305;
 
     /**
      * Sets the time zone for one statement on MariaDB; {@link #UTC_ON_MYSQL} does so on MySQL 8.0.17 and later. Both
@@ -139,11 +140,30 @@ public final class MariaDb implements Dialect {
         return "LOCK IN SHARE MODE";
     }
 
+    /** Only MariaDB has {@code @@in_transaction}, but both servers forget a savepoint outside a transaction. */
     @Override
-    public boolean refusesWrites(Connection connection, boolean mayBeReadOnly) throws SQLException {
-        return mayBeReadOnly && Jdbc.exists(connection, """
-                SHOW SESSION VARIABLES WHERE variable_name IN ('transaction_read_only', 'tx_read_only') AND value = 'ON'
-                """);
+    public CommitMode commitMode(Connection connection) throws SQLException {
+        if (Jdbc.numbers(connection, "SELECT @@autocommit + 0").contains(0L)) {
+            return CommitMode.MANUAL;
+        }
+        Jdbc.execute(connection, "SAVEPOINT fencing_probe");
+        try {
+            Jdbc.execute(connection, "RELEASE SAVEPOINT fencing_probe");
+            return CommitMode.BEGUN_BY_SQL;
+        } catch (SQLException e) {
+            if (e.getErrorCode() == NO_SUCH_SAVEPOINT) {
+                return CommitMode.AUTO_COMMIT;
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public String writingFunctions() {
+        return """
+                SELECT LOWER(routine_name) FROM information_schema.routines
+                 WHERE routine_type = 'FUNCTION' AND routine_name IN ({names})
+                """;
     }
 
     /** {@code ON DUPLICATE KEY UPDATE} counts 1 for an unchanged row ("INSERT ON DUPLICATE KEY UPDATE"). */

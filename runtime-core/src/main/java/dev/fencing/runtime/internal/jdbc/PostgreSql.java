@@ -59,15 +59,38 @@ public final class PostgreSql implements Dialect {
     }
 
     @Override
-    public boolean commitsImplicitly() {
-        return false;
+    public CommitMode commitMode(Connection connection) throws SQLException {
+        if (!connection.getAutoCommit()) {
+            return CommitMode.MANUAL;
+        }
+        return hasBegun(connection) ? CommitMode.BEGUN_BY_SQL : CommitMode.AUTO_COMMIT;
     }
 
-    /** The driver knows the flag of a read-only pool without a round trip. */
+    /**
+     * Tries {@code setReadOnly}, which JDBC forbids during a transaction. The server reports its state with every
+     * answer, so this takes no round trip.
+     */
     @Override
-    public boolean refusesWrites(Connection connection, boolean mayBeReadOnly) throws SQLException {
-        return (mayBeReadOnly || connection.isReadOnly())
-                && Jdbc.exists(connection, "SELECT 1 WHERE current_setting('transaction_read_only') = 'on'");
+    public boolean hasBegun(Connection connection) throws SQLException {
+        boolean isReadOnly = connection.isReadOnly();
+        try {
+            connection.setReadOnly(isReadOnly);
+            return false;
+        } catch (SQLException inTransaction) {
+            return true;
+        }
+    }
+
+    /**
+     * Only a volatile function can write, but one in SQL or a procedural language can call a volatile one whatever it
+     * declares. The numbers are the fixed ids of {@code pg_catalog}, and of the languages {@code internal} and C.
+     */
+    @Override
+    public String writingFunctions() {
+        return """
+                SELECT proname FROM pg_proc
+                 WHERE proname IN ({names}) AND (provolatile = 'v' OR pronamespace <> 11 AND prolang NOT IN (12, 13))
+                """;
     }
 
     @Override
@@ -208,21 +231,13 @@ public final class PostgreSql implements Dialect {
         return Optional.of("SELECT set_config('fencing.epoch', CAST(? AS text), true)");
     }
 
-    /**
-     * Tries {@code setReadOnly}, which JDBC forbids during a transaction, so the common case needs no round trip. If it
-     * throws, the transaction counts only if it holds locks. One that was left open by the pool's setup or validation
-     * query holds none.
-     */
+    /** A transaction that was left open by the pool's setup or validation query holds no locks, and does not count. */
     @Override
     public boolean hasOpenTransaction(Connection connection) throws SQLException {
-        try {
-            connection.setReadOnly(connection.isReadOnly());
-            return false;
-        } catch (SQLException inTransaction) {
-            return Jdbc.exists(
-                    connection,
-                    "SELECT 1 FROM pg_lock_status() WHERE pid = pg_backend_pid() AND locktype <> 'virtualxid'");
-        }
+        return hasBegun(connection)
+                && Jdbc.exists(
+                        connection,
+                        "SELECT 1 FROM pg_lock_status() WHERE pid = pg_backend_pid() AND locktype <> 'virtualxid'");
     }
 
     @Override

@@ -3,6 +3,15 @@ package dev.fencing.runtime.internal.renewal;
 import dev.fencing.runtime.FencedOutException;
 import dev.fencing.runtime.FencingToken;
 import dev.fencing.runtime.internal.claim.Cancellation;
+import dev.fencing.runtime.internal.jdbc.Deadline;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** A claim that a keeper is running. It is cancelled when it is lost. */
 public record KeptClaim(FencingToken token, Renewal renewal, Cancellation cancellation) {
@@ -11,6 +20,35 @@ public record KeptClaim(FencingToken token, Renewal renewal, Cancellation cancel
     public void throwIfCancelled() {
         renewal.verifyIfLapsed();
         cancellation.throwIfCancelled();
+    }
+
+    /**
+     * Runs the work on one of the keeper's connections. An interrupt does not end the wait, since it would not end the
+     * application's own statement either.
+     */
+    public <T> T onOtherConnection(Duration limit, Jdbc.Work<T> work) throws SQLException {
+        Future<T> answer = renewal.submit(work);
+        Deadline end = Deadline.after(limit);
+        boolean wasInterrupted = false;
+        try {
+            while (true) {
+                try {
+                    return answer.get(end.remaining().toNanos(), TimeUnit.NANOSECONDS);
+                } catch (InterruptedException e) {
+                    wasInterrupted = true;
+                }
+            }
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof SQLException cause ? cause : new SQLException(e.getCause());
+        } catch (TimeoutException e) {
+            answer.cancel(true);
+            throw new SQLTimeoutException(
+                    "No second connection answered for " + token + ". Give the pool a connection to spare.", e);
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     /** Cancels the execution and throws if the refusal is for this claim. Otherwise returns the refusal. */

@@ -15,14 +15,8 @@ record H2Sessions(Dialect dialect) implements Sessions {
      * {@code LOCK_TIMEOUT} already limits every lock wait.
      */
     @Override
-    public Marked mark(Connection connection, ClaimMark claim, int lockWaitSeconds) throws SQLException {
-        Jdbc.update(connection, dialect.presentEpoch(), claim.epoch());
-        return mayBeStale -> Jdbc.execute(connection, dialect.withdrawEpoch());
-    }
-
-    @Override
-    public boolean failsOnChangedRows(Connection connection, Marked transaction) throws SQLException {
-        return connection.getTransactionIsolation() > Connection.TRANSACTION_READ_COMMITTED;
+    public Marked mark(Connection connection, ClaimMark claim, int lockWaitSeconds, int depth) throws SQLException {
+        return new PresentedOnly(connection, dialect, claim.epoch(), true).again();
     }
 
     /** Returns all other sessions with uncommitted changes. H2 shows other sessions only to an administrator. */

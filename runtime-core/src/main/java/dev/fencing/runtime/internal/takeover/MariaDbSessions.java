@@ -8,10 +8,15 @@ import dev.fencing.runtime.internal.store.ClaimMark;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
+import java.sql.SQLTransientException;
 import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -20,9 +25,11 @@ import java.util.stream.IntStream;
  *
  * <p>A fenced transaction takes a <em>job lock</em>, which shows that some transaction of the job is open, and a
  * <em>slot lock</em>, whose name is the claim's followed by a digit. A worker that takes the job over kills the owners
- * of the slot locks. Meanwhile it holds the <em>gate lock</em>, whose name is the claim's without a digit.
+ * of the slot locks. Meanwhile it holds the <em>gate lock</em>, whose name is the claim's without a digit. The
+ * unchecked mark is a lock whose name has no epoch, so that a worker finds it even if an earlier takeover did not
+ * finish.
  */
-record MariaDbSessions(Dialect dialect, boolean hasSnapshotIsolation) implements Sessions {
+final class MariaDbSessions implements Sessions {
 
     /**
      * How many concurrent transactions of one claim can be marked. A user lock has only one owner, so each transaction
@@ -30,31 +37,53 @@ record MariaDbSessions(Dialect dialect, boolean hasSnapshotIsolation) implements
      */
     private static final int SLOTS = 8;
 
+    /** How many sessions of one job can have the unchecked mark at a time. */
+    private static final int UNCHECKED_SLOTS = 64;
+
     /**
      * Presents the epoch, and takes the job lock and the first free slot lock. If another session has the job lock, it
      * also shortens this session's lock wait timeout. While the gate lock is held, it takes no slot. The expression for
-     * a system variable may be evaluated twice, so GET_LOCK appears only in those for user variables.
+     * a system variable may be evaluated twice, so GET_LOCK appears only in those for user variables. Each enclosing
+     * job has variables of its own, whose names end in {@code {depth}}.
      */
     private static final String MARK = """
-            SET @fencing_epoch = ?, @fencing_lock_wait = @@innodb_lock_wait_timeout,
+            SET @fencing_epoch = ?,
+                @fencing_lock_wait{depth} = IF({must wait less}, @@innodb_lock_wait_timeout, NULL),
                 SESSION innodb_lock_wait_timeout = CAST(
-                    IF(IS_USED_LOCK(CONCAT({table}, ?)) <> CONNECTION_ID(),
-                       LEAST(@@innodb_lock_wait_timeout, ?), @@innodb_lock_wait_timeout) AS UNSIGNED),
-                @fencing_job = CONCAT({table}, ?, LEFT(GET_LOCK(CONCAT({table}, ?), 0), 0)),
-                @fencing_mark = (SELECT CONCAT(n, CASE WHEN NOT IS_FREE_LOCK(n) THEN '-' %s ELSE '-' END)
-                                   FROM (SELECT CONCAT({table}, ?) AS n LIMIT 1) AS claim)
-            """.formatted(eachSlot("WHEN GET_LOCK(CONCAT(n, '#'), 0) THEN '#'", " "));
+                    IF({must wait less}, {wait}, @@innodb_lock_wait_timeout) AS UNSIGNED),
+                @fencing_job{depth} = CONCAT({job}, LEFT(GET_LOCK({job}, 0), 0)),
+                @fencing_mark{depth} = (SELECT CONCAT(n, CASE WHEN NOT IS_FREE_LOCK(n) THEN '-' %s ELSE '-' END)
+                                          FROM (SELECT {claim} AS n LIMIT 1) AS claim)
+            """.formatted(eachSlot(SLOTS, "WHEN GET_LOCK(CONCAT(n, '#'), 0) THEN '#'", " "))
+            .replace(
+                    "{must wait less}",
+                    "IS_USED_LOCK({job}) <> CONNECTION_ID() AND @@innodb_lock_wait_timeout > {wait}");
 
     /**
-     * Undoes {@link #MARK}, then waits for the gate lock if another worker holds it. That worker may already have
-     * chosen to kill this session, and the KILL must hit this statement, not the pool's next borrower.
+     * Waits for the gate lock if another worker holds it. That worker may already have chosen to kill this session, and
+     * the KILL must hit this statement, not the pool's next borrower.
      */
+    private static final String PASS_GATE = """
+            CASE WHEN RELEASE_LOCK({slot}) IS NULL OR IS_FREE_LOCK({gate}) THEN NULL
+                 WHEN GET_LOCK({gate}, 1) THEN RELEASE_LOCK({gate}) END""";
+
+    /** Undoes {@link #MARK}. */
     private static final String UNMARK = """
-            SET @fencing_epoch = NULL, @fencing_job = CAST(RELEASE_LOCK(@fencing_job) AS CHAR),
-                SESSION innodb_lock_wait_timeout = CAST(@fencing_lock_wait AS UNSIGNED),
-                @fencing_mark = CAST(CASE WHEN RELEASE_LOCK(@fencing_mark) IS NULL OR IS_FREE_LOCK({gate}) THEN NULL
-                                          WHEN GET_LOCK({gate}, 1) THEN RELEASE_LOCK({gate}) END AS CHAR)
-            """.replace("{gate}", "LEFT(@fencing_mark, CHAR_LENGTH(@fencing_mark) - 1)");
+            SET @fencing_epoch = NULL, @fencing_job{depth} = CAST(RELEASE_LOCK(@fencing_job{depth}) AS CHAR),
+                SESSION innodb_lock_wait_timeout = CAST(
+                    IFNULL(@fencing_lock_wait{depth}, @@innodb_lock_wait_timeout) AS UNSIGNED),
+                @fencing_mark{depth} = CAST(%s AS CHAR)
+            """.formatted(PASS_GATE
+            .replace("{gate}", "LEFT({slot}, CHAR_LENGTH({slot}) - 1)")
+            .replace("{slot}", "@fencing_mark{depth}"));
+
+    /** Takes the first free lock of the unchecked mark and the first free slot lock, and selects their numbers. */
+    private static final String MARK_UNCHECKED = """
+            SELECT CONNECTION_ID(), CASE %s ELSE -1 END, CASE %s ELSE -1 END
+              FROM (SELECT {unchecked} AS u, {claim} AS n LIMIT 1) AS claim
+            """.formatted(
+                    eachSlot(UNCHECKED_SLOTS, "WHEN GET_LOCK(CONCAT(u, '#'), 0) THEN #", " "),
+                    eachSlot(SLOTS, "WHEN GET_LOCK(CONCAT(n, '#'), 0) THEN #", " "));
 
     private static final String HAS_LEASE =
             "SELECT 1 FROM {jobs} WHERE {id} = ? AND {epoch} = ? AND {status} = {claimed} AND {lease} >= {now}";
@@ -64,31 +93,106 @@ record MariaDbSessions(Dialect dialect, boolean hasSnapshotIsolation) implements
     /** The errors by which a Galera cluster may refuse user locks. */
     private static final Set<Integer> NO_USER_LOCKS = Set.of(1105, 1235);
 
+    private final Dialect dialect;
+    private final boolean hasSnapshotIsolation;
+
+    MariaDbSessions(Dialect dialect, boolean hasSnapshotIsolation) {
+        this.dialect = dialect;
+        this.hasSnapshotIsolation = hasSnapshotIsolation;
+    }
+
     @Override
-    public Marked mark(Connection connection, ClaimMark claim, int lockWaitSeconds) throws SQLException {
-        String sql = MARK.replace("{table}", lockPrefix(claim));
+    public Marked mark(Connection connection, ClaimMark claim, int lockWaitSeconds, int depth) throws SQLException {
+        PresentedOnly epoch = new PresentedOnly(connection, dialect, claim.epoch(), hasSnapshotIsolation);
+        String suffix = depth == 0 ? "" : "_" + depth;
+        String sql = MARK.replace("{depth}", suffix)
+                .replace("{wait}", Integer.toString(lockWaitSeconds))
+                .replace("{job}", lock(claim, jobName(claim)))
+                .replace("{claim}", lock(claim, claimName(claim)));
         try {
-            String job = jobName(claim);
             // Not an update, which MySQL's driver would refuse on a connection that is declared read-only.
-            Jdbc.execute(connection, sql, claim.epoch(), job, lockWaitSeconds, job, job, claimName(claim));
-            return mayBeStale -> Jdbc.execute(connection, UNMARK);
+            Jdbc.execute(connection, sql, claim.epoch());
+            return new Transaction(connection, claim, epoch, UNMARK.replace("{depth}", suffix));
         } catch (SQLException e) {
             if (!NO_USER_LOCKS.contains(e.getErrorCode())) {
                 throw e;
             }
-            Jdbc.update(connection, dialect.presentEpoch(), claim.epoch());
-            return mayBeStale -> Jdbc.execute(connection, dialect.withdrawEpoch());
+            return epoch.again();
         }
+    }
+
+    @Override
+    public Optional<Unchecked> markSession(Connection connection, ClaimMark claim) throws SQLException {
+        Optional<Unchecked> mark = takeUnchecked(connection, claim);
+        if (mark.isPresent()) {
+            Resets.orDiscard(connection, () -> Jdbc.execute(connection, dialect.presentEpoch(), claim.epoch()));
+        }
+        return mark;
+    }
+
+    @Override
+    public List<Long> uncheckedSessions(Connection connection, ClaimMark claim) throws SQLException {
+        return List.copyOf(uncheckedLocks(connection, claim).values());
+    }
+
+    @Override
+    public void endUnchecked(Connection connection, ClaimMark claim, LongPredicate filter) throws SQLException {
+        for (Map.Entry<String, Long> held : uncheckedLocks(connection, claim).entrySet()) {
+            if (filter.test(held.getValue())) {
+                kill(
+                        connection,
+                        "IF(IS_USED_LOCK(" + held.getKey() + ") = " + held.getValue() + ", " + held.getValue()
+                                + ", 0)");
+            }
+        }
+    }
+
+    /** On a cluster, a worker on another node would not see the mark. */
+    private Optional<Unchecked> takeUnchecked(Connection connection, ClaimMark claim) throws SQLException {
+        if (dialect.clusterStep().isPresent()) {
+            return Optional.empty();
+        }
+        String gate = lock(claim, claimName(claim));
+        List<Long> taken = Jdbc.numbers(
+                connection,
+                MARK_UNCHECKED
+                        .replace("{unchecked}", lock(claim, uncheckedName(claim)))
+                        .replace("{claim}", gate));
+        String release = "SET @fencing_epoch = NULL, @fencing_unchecked = CONCAT_WS('', RELEASE_LOCK("
+                + lock(claim, uncheckedName(claim) + taken.get(1)) + "), "
+                + PASS_GATE.replace("{gate}", gate).replace("{slot}", lock(claim, claimName(claim) + taken.get(2)))
+                + ")";
+        if (taken.get(1) < 0) {
+            Jdbc.execute(connection, release);
+            throw new SQLTransientException("The job " + claim.job().printable()
+                    + " already runs procedures, scripts or"
+                    + " auto-commit batches on " + UNCHECKED_SLOTS + " connections. Use fewer threads, or send the"
+                    + " statements in transactions.");
+        }
+        return Optional.of(new Unchecked(taken.get(0), () -> Jdbc.execute(connection, release)));
+    }
+
+    /** Returns the locks of the unchecked mark that other sessions hold, each as SQL for its name. */
+    private Map<String, Long> uncheckedLocks(Connection connection, ClaimMark claim) throws SQLException {
+        Map<String, Long> held = new LinkedHashMap<>();
+        if (dialect.clusterStep().isEmpty()) {
+            String owner = "IFNULL(NULLIF(IS_USED_LOCK(CONCAT(u, '#')), CONNECTION_ID()), 0)";
+            List<Long> owners = Jdbc.numbers(
+                    connection,
+                    "SELECT " + eachSlot(UNCHECKED_SLOTS, owner, ", ") + " FROM (SELECT "
+                            + lock(claim, uncheckedName(claim)) + " AS u LIMIT 1) AS job");
+            for (int slot = 0; slot < UNCHECKED_SLOTS; slot++) {
+                if (owners.get(slot) != 0) {
+                    held.put(lock(claim, uncheckedName(claim) + slot), owners.get(slot));
+                }
+            }
+        }
+        return held;
     }
 
     @Override
     public boolean mayFailOnChangedRows() {
         return hasSnapshotIsolation;
-    }
-
-    @Override
-    public boolean failsOnChangedRows(Connection connection, Marked transaction) throws SQLException {
-        return hasSnapshotIsolation && connection.getTransactionIsolation() > Connection.TRANSACTION_READ_COMMITTED;
     }
 
     /**
@@ -97,7 +201,7 @@ record MariaDbSessions(Dialect dialect, boolean hasSnapshotIsolation) implements
      */
     @Override
     public List<Long> markedSessions(Connection connection, ClaimMark claim) throws SQLException {
-        return owners(connection, eachSlot("IS_USED_LOCK(" + lock(claim, claimName(claim) + "#") + ")", ", "));
+        return owners(connection, eachSlot(SLOTS, "IS_USED_LOCK(" + lock(claim, claimName(claim) + "#") + ")", ", "));
     }
 
     @Override
@@ -124,14 +228,17 @@ record MariaDbSessions(Dialect dialect, boolean hasSnapshotIsolation) implements
 
     private static List<Long> endOwner(Connection connection, String lock) throws SQLException {
         List<Long> owner = owners(connection, "IS_USED_LOCK(" + lock + ")");
+        return !owner.isEmpty() && kill(connection, "IS_USED_LOCK(" + lock + ")") ? owner : List.of();
+    }
+
+    /** Kills the session whose id the expression gives. Returns false if there is none. */
+    private static boolean kill(Connection connection, String session) throws SQLException {
         try {
-            if (!owner.isEmpty()) {
-                Jdbc.execute(connection, "KILL CONNECTION IS_USED_LOCK(" + lock + ")");
-            }
-            return owner;
+            Jdbc.execute(connection, "KILL CONNECTION " + session);
+            return true;
         } catch (SQLException e) {
             if (e.getErrorCode() == NO_SUCH_SESSION) {
-                return List.of();
+                return false;
             }
             throw e;
         }
@@ -203,9 +310,56 @@ record MariaDbSessions(Dialect dialect, boolean hasSnapshotIsolation) implements
         return jobName(claim) + HexFormat.of().toHexDigits(claim.epoch());
     }
 
-    private static String eachSlot(String template, String separator) {
-        return IntStream.range(0, SLOTS)
+    private static String uncheckedName(ClaimMark claim) {
+        return jobName(claim) + "u";
+    }
+
+    private static String eachSlot(int slots, String template, String separator) {
+        return IntStream.range(0, slots)
                 .mapToObj(slot -> template.replace("#", Integer.toString(slot)))
                 .collect(Collectors.joining(separator));
+    }
+
+    /** The locks belong to the session, so they outlast whatever happens to the transaction. */
+    private final class Transaction implements Marked {
+        private final Connection connection;
+        private final ClaimMark claim;
+        private final PresentedOnly epoch;
+        private final String unmark;
+        private Optional<Unchecked> unchecked = Optional.empty();
+
+        Transaction(Connection connection, ClaimMark claim, PresentedOnly epoch, String unmark) {
+            this.connection = connection;
+            this.claim = claim;
+            this.epoch = epoch;
+            this.unmark = unmark;
+        }
+
+        @Override
+        public boolean failsOnChangedRows() throws SQLException {
+            return epoch.failsOnChangedRows();
+        }
+
+        @Override
+        public Marked again() throws SQLException {
+            epoch.again();
+            return this;
+        }
+
+        @Override
+        public boolean markUnchecked() throws SQLException {
+            if (unchecked.isEmpty()) {
+                unchecked = takeUnchecked(connection, claim);
+            }
+            return unchecked.isPresent();
+        }
+
+        @Override
+        public void remove(boolean mayBeStale) throws SQLException {
+            if (unchecked.isPresent()) {
+                unchecked.get().removal().close();
+            }
+            Jdbc.execute(connection, unmark);
+        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.fencing.runtime.internal.takeover;
 
 import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.MariaDb;
 import dev.fencing.runtime.internal.jdbc.PostgreSql;
 import dev.fencing.runtime.internal.store.ClaimMark;
@@ -8,11 +9,15 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 
 /**
  * Marks, finds and ends the database sessions of a claim. A fenced transaction <em>marks</em> its session by taking
  * advisory locks that name its claim. If its worker is paused, the worker that takes the job over finds the session by
  * those locks and ends it. The default methods suit a database without advisory locks.
+ *
+ * <p>A session that may commit without locking the job's row carries an <em>unchecked mark</em> as well. The worker
+ * that takes the job over does not begin until no session has that mark.
  */
 public interface Sessions {
 
@@ -28,16 +33,27 @@ public interface Sessions {
      *
      * @param lockWaitSeconds the lock timeout to set if another transaction of the job is still open, since its worker
      *     may be paused
+     * @param depth how many claims of enclosing jobs have marked this transaction
      */
-    Marked mark(Connection connection, ClaimMark claim, int lockWaitSeconds) throws SQLException;
+    Marked mark(Connection connection, ClaimMark claim, int lockWaitSeconds, int depth) throws SQLException;
 
     /**
-     * Whether the transaction fails if it locks a row that has changed since its snapshot, as the job's row does with
-     * each renewal.
+     * Gives the session the unchecked mark, and presents the epoch, until the mark is removed. Check the claim
+     * afterwards. Returns empty if a mark cannot outlast a transaction on this connection.
      */
-    boolean failsOnChangedRows(Connection connection, Marked transaction) throws SQLException;
+    default Optional<Unchecked> markSession(Connection connection, ClaimMark claim) throws SQLException {
+        return Optional.empty();
+    }
 
-    /** Whether {@link #failsOnChangedRows} is true above READ COMMITTED. */
+    /** Returns the sessions with the unchecked mark of this claim or an older one. */
+    default List<Long> uncheckedSessions(Connection connection, ClaimMark claim) throws SQLException {
+        return List.of();
+    }
+
+    /** Ends those of the {@link #uncheckedSessions} that the filter accepts, whatever the state of the lease. */
+    default void endUnchecked(Connection connection, ClaimMark claim, LongPredicate filter) throws SQLException {}
+
+    /** Whether {@link Marked#failsOnChangedRows} is true above READ COMMITTED. */
     default boolean mayFailOnChangedRows() {
         return true;
     }
@@ -88,23 +104,11 @@ public interface Sessions {
         return false;
     }
 
-    /** A fenced transaction whose session has been marked by {@link Sessions#mark}. */
-    interface Marked {
-
-        /**
-         * Withdraws the epoch and the mark after the commit or rollback.
-         *
-         * @param mayBeStale whether a worker that is taking the job over may be about to end this session. The call
-         *     then waits for that worker, so that the error occurs here and not at the pool's next borrower.
-         */
-        void remove(boolean mayBeStale) throws SQLException;
-
-        /**
-         * Asks the server, on another connection, whether this transaction has committed. Empty if the server does not
-         * know, or the transaction is still open.
-         */
-        default Optional<Boolean> hasCommitted(Connection other) throws SQLException {
-            return Optional.empty();
-        }
-    }
+    /**
+     * A mark from {@link Sessions#markSession}.
+     *
+     * @param session the server's id of the session
+     * @param removal removes the mark and withdraws the epoch
+     */
+    record Unchecked(long session, Jdbc.Cleanup removal) {}
 }

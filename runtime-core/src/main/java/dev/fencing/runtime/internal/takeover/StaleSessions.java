@@ -16,12 +16,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongPredicate;
 
 /** Ends the database sessions of an expired claim for a {@link Takeover}, and reports those that it cannot end. */
 public final class StaleSessions {
 
     private static final Logger LOGGER = System.getLogger("dev.fencing.runtime.Takeover");
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(30);
+    private static final Duration END_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration PROBE_INTERVAL = Duration.ofMillis(5);
 
     private final JobSchema jobs;
     private final Dialect dialect;
@@ -85,10 +89,52 @@ public final class StaleSessions {
     }
 
     /**
+     * Ends the sessions of a claim that a new claim or a rescue replaces. Returns false, after reporting them, if some
+     * remain that could commit without checking the claim.
+     */
+    public boolean endReplaced(Connection connection, ClaimMark claim) throws SQLException {
+        end(connection, claim);
+        return endUnchecked(connection, claim, session -> true, endsSessions);
+    }
+
+    /** Ends one session with the unchecked mark of this worker's own claim, and returns whether it is gone. */
+    public boolean endOwn(Connection connection, ClaimMark claim, long session) throws SQLException {
+        return endUnchecked(connection, claim, id -> id == session, true);
+    }
+
+    /** A session takes a moment to end, and a commit that it has begun may still succeed, so this waits for it. */
+    private boolean endUnchecked(Connection connection, ClaimMark claim, LongPredicate filter, boolean mayEnd)
+            throws SQLException {
+        Sessions sessions = Sessions.of(dialect);
+        Deadline deadline = Deadline.after(END_TIMEOUT);
+        String reason = mayEnd ? "it has not ended yet" : "session termination is switched off";
+        for (boolean isFirst = true; ; isFirst = false) {
+            List<Long> left = sessions.uncheckedSessions(connection, claim).stream()
+                    .filter(filter::test)
+                    .toList();
+            if (left.isEmpty()) {
+                return true;
+            }
+            if (!mayEnd || deadline.hasPassed()) {
+                report(claim, ids(left), "it can commit without a claim check, and " + reason);
+                return false;
+            }
+            if (isFirst) {
+                try {
+                    sessions.endUnchecked(connection, claim, filter);
+                } catch (SQLException e) {
+                    reason = "it could not be ended (" + e.getMessage() + ")";
+                }
+            }
+            LockSupport.parkNanos(PROBE_INTERVAL.toNanos());
+        }
+    }
+
+    /**
      * Ends the claim's marked sessions, and returns false if that failed or is switched off. A failure is reported
      * instead of thrown, because the caller would otherwise lose the job that it has just claimed.
      */
-    public boolean end(Connection connection, ClaimMark claim) {
+    private boolean end(Connection connection, ClaimMark claim) {
         List<Long> marked = List.of();
         try {
             marked = Sessions.of(dialect).markedSessions(connection, claim);

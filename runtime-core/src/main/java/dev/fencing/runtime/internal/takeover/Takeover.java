@@ -95,8 +95,7 @@ public final class Takeover {
                 && !Sessions.of(dialect).recordsOutcomes()) {
             expired.recordTakeover(connection, stale);
         }
-        sessions.end(connection, stale);
-        return true;
+        return sessions.endReplaced(connection, stale);
     }
 
     /**
@@ -177,11 +176,10 @@ public final class Takeover {
             count = OwnWork.inShortTransaction(dataSource, dialect, RESCUE_IDLE_LIMIT, connection -> {
                 List<ClaimMark> rescued = new ArrayList<>();
                 for (ClaimMark claim : expired.lockOldest(connection, BATCH)) {
-                    if (!expired.isRenewedAside(connection, claim)) {
-                        sessions.end(connection, claim);
-                        if (expired.rescue(connection, claim)) {
-                            rescued.add(claim);
-                        }
+                    if (!expired.isRenewedAside(connection, claim)
+                            && sessions.endReplaced(connection, claim)
+                            && expired.rescue(connection, claim)) {
+                        rescued.add(claim);
                     }
                 }
                 return rescued.size();

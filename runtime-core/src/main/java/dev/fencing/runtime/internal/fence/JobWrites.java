@@ -1,0 +1,352 @@
+package dev.fencing.runtime.internal.fence;
+
+import dev.fencing.runtime.internal.fence.SqlShape.Wrapping;
+import dev.fencing.runtime.internal.jdbc.Failures;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.jdbc.MariaDb;
+import dev.fencing.runtime.internal.jdbc.PostgreSqlDriver;
+import dev.fencing.runtime.internal.renewal.KeptClaim;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fences what jobs send on one connection. There are two cases. If the wrapper sees the commit, as that of a
+ * transaction or of one plain statement in auto-commit mode, the {@link ProtectedTransaction} checks the claim in that
+ * transaction. Otherwise the {@link ProtectedSession} marks the session, and the call is sent as it is. Not
+ * thread-safe.
+ */
+final class JobWrites {
+    private static final String HAS_NOT_WRITTEN = "SELECT 1 WHERE txid_current_if_assigned() IS NULL";
+
+    private final Session session;
+    private final Connection connection;
+    private final ProtectedSession marks;
+    private final ProtectedTransaction transaction;
+
+    /** The job that has read in the open transaction without fencing it. */
+    private @Nullable RunningJob reader;
+
+    /** The job that has got an object of the driver, through which it can write at any time. */
+    private @Nullable RunningJob unseenWriter;
+
+    /** Whether the wrapper's own statements have followed the application's last one. */
+    private boolean hasHiddenDiagnostics;
+
+    JobWrites(Session session) {
+        this.session = session;
+        this.connection = session.connection();
+        this.marks = new ProtectedSession(session);
+        this.transaction = new ProtectedTransaction(session, marks::presentAgain);
+    }
+
+    /** Whether calls must come here even from outside a job. */
+    boolean isActive() {
+        return transaction.isFenced() || marks.job().isPresent() || reader != null || unseenWriter != null;
+    }
+
+    ProtectedTransaction transaction() {
+        return transaction;
+    }
+
+    /** @param job the thread's innermost job whose claim this connection can check */
+    @Nullable
+    Object execute(Optional<RunningJob> job, StatementCall call) throws SQLException {
+        SqlShape sql = call.shape(session.isPostgreSql());
+        if (sql.readsDiagnostics() && hasHiddenDiagnostics) {
+            throw Refusals.diagnostics();
+        }
+        hasHiddenDiagnostics = false;
+        return switch (sql.kind()) {
+            case SETTING -> {
+                session.settings().changedBySql();
+                yield transaction.execute(call);
+            }
+            case BEGIN -> {
+                session.settings().changedBySql();
+                yield session.isPostgreSql() ? session.doubting(call).proceed() : mayCommit(session.doubting(call));
+            }
+            case COMMIT -> commit(call, false);
+            case ENDING -> mayCommit(session.doubting(call));
+            case ROLLBACK -> rollback(call);
+            case ROLLBACK_TO_SAVEPOINT -> transaction.rollbackToSavepoint(call);
+            case LOCK -> job.isPresent() ? lockTable(job.get(), call) : transaction.execute(call);
+            case READ, LOCKING_READ -> read(job, sql, call);
+            case QUERY, WRITE, OTHER, SCRIPT ->
+                job.isPresent() ? write(job.get(), sql, sql.kind(), call) : writeOutsideJob(sql.kind(), call);
+        };
+    }
+
+    /**
+     * Protects whatever the job may write through an object of the driver. Returns false if only the commits that it
+     * makes through the wrapper can be checked.
+     */
+    boolean expectUnseenWrites(RunningJob job, boolean checksAgain) throws SQLException {
+        if (job.equals(unseenWriter) && !checksAgain) {
+            return marks.job().isPresent();
+        }
+        unseenWriter = job;
+        try {
+            boolean isMarked = marks.protect(job);
+            if (!isMarked && session.isInTransaction()) {
+                transaction.fence(job);
+            } else if (!isMarked) {
+                job.claim().execution().orElseThrow().throwIfCancelled();
+            }
+            session.doubt();
+            return isMarked;
+        } catch (SQLException e) {
+            if (Failures.isAbortedTransaction(e)) {
+                return false; // the session is marked after the rollback
+            }
+            throw e;
+        }
+    }
+
+    /** @param isJdbcCommit whether the call is {@code commit()}, and not SQL */
+    @Nullable
+    Object commit(JdbcCall call, boolean isJdbcCommit) throws SQLException {
+        try {
+            fenceBeforeCommit(isJdbcCommit);
+        } catch (SQLException | RuntimeException failure) {
+            if (failure instanceof SQLException e && Failures.isAbortedTransaction(e)) {
+                return rollback(call); // PostgreSQL answers the commit of a failed transaction with a rollback
+            }
+            session.reset(() -> rollback(this::rollBackSession));
+            throw failure;
+        }
+        Object result = transaction.commit(call, isJdbcCommit);
+        marks.releaseEnded();
+        return result;
+    }
+
+    /** Makes a call that writes nothing itself, and that may or may not end the transaction. */
+    @Nullable
+    Object mayCommit(JdbcCall call) throws SQLException {
+        try {
+            fenceBeforeCommit(false);
+            transaction.lock();
+        } catch (SQLException e) {
+            if (!Failures.isAbortedTransaction(e)) {
+                throw e;
+            }
+        }
+        transaction.mayHaveEnded();
+        return transaction.execute(call);
+    }
+
+    @Nullable
+    Object rollback(JdbcCall call) throws SQLException {
+        reader = null;
+        Object result = transaction.rollback(call);
+        marks.releaseEnded();
+        RunningJob writer = unseenWriter;
+        if (marks.job().isPresent()) {
+            marks.presentAfterRollback();
+        } else if (writer != null && !writer.hasEnded()) {
+            session.reset(() -> marks.protect(writer));
+        }
+        return result;
+    }
+
+    /** Whether the open transaction may have a job's writes. */
+    boolean mayHaveUncommittedWrites() throws SQLException {
+        return (transaction.isFenced() || marks.job().isPresent()) && session.hasBegun();
+    }
+
+    /** Rolls back what the job has left uncommitted, and clears the session. */
+    void close() {
+        session.reset(() -> {
+            forgetEndedTransaction();
+            fenceUnseenWrites();
+        });
+        transaction.close();
+        marks.release();
+        reader = null;
+        unseenWriter = null;
+    }
+
+    private @Nullable Object read(Optional<RunningJob> job, SqlShape sql, StatementCall call) throws SQLException {
+        if (transaction.isFenced() && !session.isInDoubt() && !connection.getAutoCommit()) {
+            transaction.mark();
+            return transaction.execute(call);
+        }
+        if (job.isEmpty()) {
+            return transaction.execute(call);
+        }
+        RunningJob current = job.get();
+        boolean locks = sql.kind() == StatementKind.LOCKING_READ;
+        boolean isFirst = reader == null && current.claim().sessions().mayFailOnChangedRows();
+        if ((locks || isFirst) && !sql.readsDiagnostics() && session.isInTransaction()) {
+            if (locks || current.mustLockFirst(connection, session.settings())) {
+                transaction.fence(current);
+                return transaction.execute(call);
+            }
+            reader = current;
+        }
+        return callsWritingFunction(current, sql)
+                ? write(current, sql, StatementKind.QUERY, call)
+                : transaction.execute(call);
+    }
+
+    private boolean callsWritingFunction(RunningJob job, SqlShape sql) throws SQLException {
+        Jdbc.Work<Boolean> ask =
+                on -> UserFunctions.mayWrite(on, session.dialect(), sql.calls(), job.functionsChangedAt());
+        KeptClaim kept = job.claim().execution().orElseThrow();
+        // A query in the session would replace the diagnostics that this one asks for.
+        return sql.readsDiagnostics() ? kept.onOtherConnection(kept.renewal().lease(), ask) : ask.run(connection);
+    }
+
+    /** Above READ COMMITTED, marking the transaction would take its snapshot before the lock is granted. */
+    private @Nullable Object lockTable(RunningJob job, JdbcCall call) throws SQLException {
+        if (session.isInTransaction()) {
+            if (connection.getTransactionIsolation() <= Connection.TRANSACTION_READ_COMMITTED) {
+                transaction.fence(job);
+            } else if (!session.hasBegun()) {
+                marks.protect(job);
+            }
+        }
+        return transaction.execute(call);
+    }
+
+    private @Nullable Object write(RunningJob job, SqlShape sql, StatementKind kind, StatementCall call)
+            throws SQLException {
+        if (!kind.isPlain()) {
+            job.mayHaveChangedFunctions();
+        }
+        if (sql.readsDiagnostics() && marks.job().isPresent() && marks.protect(job)) {
+            return marks.execute(call);
+        }
+        boolean isInTransaction = session.isInTransaction();
+        if (!isInTransaction) {
+            forgetEndedTransaction();
+        }
+        boolean cannotCommit = kind.isPlain() || (kind == StatementKind.OTHER && session.isPostgreSql());
+        if (isInTransaction && cannotCommit) {
+            transaction.fence(job);
+            return transaction.execute(call);
+        }
+        boolean streams = kind == StatementKind.QUERY && session.dialect() instanceof MariaDb && call.mayStream();
+        if (!isInTransaction && kind.isPlain() && !call.isBatch() && !streams && connection.getAutoCommit()) {
+            return alone(job, () -> transaction.execute(call.whole()));
+        }
+        transaction.requireFencedBy(job);
+        if (marks.protect(job)) {
+            transaction.mayHaveEnded();
+            reader = null;
+            return marks.execute(kind.isPlain() ? call : session.doubting(call));
+        }
+        JdbcCall whole = isInTransaction ? call : call.whole();
+        return writeWithoutSessionMark(
+                job,
+                sql.wrapping(),
+                isInTransaction,
+                call,
+                () -> cannotCommit ? transaction.execute(whole) : checkBefore(whole));
+    }
+
+    /** Fences a call by a transaction alone, if that leaves the call as it is. */
+    private @Nullable Object writeWithoutSessionMark(
+            RunningJob job, Wrapping wrapping, boolean isInTransaction, JdbcCall call, JdbcCall checked)
+            throws SQLException {
+        if (wrapping == Wrapping.NEEDLESS && !isInTransaction) {
+            job.claim().execution().orElseThrow().throwIfCancelled();
+            return call.proceed();
+        }
+        // H2 and clusters cannot be kept from committing within a call. The manual lists that as a limit.
+        boolean isRefused = session.isPostgreSql()
+                ? wrapping == Wrapping.ENDS_EARLY || (wrapping == Wrapping.LEAVES_OPEN && !isInTransaction)
+                : wrapping == Wrapping.LEAVES_OPEN;
+        if (isRefused || (!isInTransaction && !connection.getAutoCommit())) {
+            throw Refusals.ownTransactions(null);
+        }
+        if (isInTransaction) {
+            transaction.fence(job);
+            return checked.proceed();
+        }
+        try {
+            return alone(job, checked);
+        } catch (SQLException e) {
+            throw Refusals.explain(e);
+        }
+    }
+
+    /** A transaction that has a job's writes stays fenced. Any other is left alone. */
+    private @Nullable Object writeOutsideJob(StatementKind kind, JdbcCall call) throws SQLException {
+        reader = null;
+        forgetEndedTransaction();
+        if (marks.job().isPresent() && (unseenWriter == null || unseenWriter.hasEnded()) && !session.hasBegun()) {
+            marks.release();
+        }
+        if (kind.isPlain() || (kind == StatementKind.OTHER && session.isPostgreSql())) {
+            transaction.mark();
+            return transaction.execute(call);
+        }
+        fenceUnseenWrites();
+        return checkBefore(call);
+    }
+
+    /** Locks the claims before a call that may commit. This protects the writes up to its first commit. */
+    private @Nullable Object checkBefore(JdbcCall call) throws SQLException {
+        transaction.lock();
+        transaction.mayHaveEnded();
+        return transaction.execute(session.doubting(call));
+    }
+
+    private @Nullable Object alone(RunningJob job, JdbcCall call) throws SQLException {
+        hasHiddenDiagnostics = true;
+        return session.inOwnTransaction(
+                () -> transaction.fence(job),
+                call,
+                () -> transaction.commit(session::commit, true),
+                () -> transaction.rollback(this::rollBackSession));
+    }
+
+    private void forgetEndedTransaction() throws SQLException {
+        if (transaction.isFenced() && !transaction.isAdopted() && !session.isInTransaction()) {
+            transaction.clear();
+        }
+    }
+
+    private void fenceBeforeCommit(boolean mayCommit) throws SQLException {
+        RunningJob hasRead = reader;
+        reader = null;
+        fenceUnseenWrites();
+        if (!transaction.isFenced() && hasRead != null && !hasRead.hasEnded() && hasWritten(mayCommit)) {
+            transaction.fence(hasRead);
+        }
+    }
+
+    /** Fences the open transaction if it may have writes that the wrapper has not seen. */
+    private void fenceUnseenWrites() throws SQLException {
+        if (unseenWriter != null && unseenWriter.hasEnded()) {
+            unseenWriter = null;
+        }
+        RunningJob writer = marks.job().orElse(unseenWriter);
+        if (writer != null
+                && !transaction.isFenced()
+                && ((session.isPostgreSql() || writer.hasEnded()) ? session.hasBegun() : session.isInTransaction())) {
+            transaction.fence(writer);
+        }
+    }
+
+    /**
+     * Asks PostgreSQL whether the transaction has written after all, as through a view or a large object. If it has
+     * not, this may commit it, which saves the round trip.
+     */
+    private boolean hasWritten(boolean mayCommit) throws SQLException {
+        if (!session.isPostgreSql() || !session.hasBegun()) {
+            return false;
+        }
+        return (mayCommit && PostgreSqlDriver.commitsAtOnce(connection))
+                ? GuardedSql.attempt(connection, session.dialect(), GuardedSql.requireRow(HAS_NOT_WRITTEN), true)
+                        .isPresent()
+                : !Jdbc.exists(connection, HAS_NOT_WRITTEN);
+    }
+
+    private @Nullable Object rollBackSession() throws SQLException {
+        session.rollBack();
+        return null;
+    }
+}

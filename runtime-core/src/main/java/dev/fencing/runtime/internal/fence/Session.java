@@ -1,0 +1,206 @@
+package dev.fencing.runtime.internal.fence;
+
+import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.Dialect.CommitMode;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.jdbc.PostgreSql;
+import dev.fencing.runtime.internal.jdbc.Resets;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.sql.Connection;
+import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The connection below a wrapper, and what is known about its session. After SQL that may have changed the transaction
+ * mode, the server is asked instead of the driver. Not thread-safe.
+ */
+final class Session {
+    private static final Logger LOGGER = System.getLogger("dev.fencing.runtime.FencingDataSource");
+
+    private final Connection connection;
+    private final ConnectionSettings settings = new ConnectionSettings();
+    private @Nullable Dialect dialect;
+    private boolean isInDoubt;
+
+    /** While in doubt, the mode that was chosen through JDBC, and in which the pool believes the connection to be. */
+    private boolean isAutoCommitByJdbc;
+
+    private boolean isAbandoned;
+
+    Session(Connection connection) {
+        this.connection = connection;
+    }
+
+    Connection connection() {
+        return connection;
+    }
+
+    ConnectionSettings settings() {
+        return settings;
+    }
+
+    boolean isSupported() throws SQLException {
+        return dialect != null || Dialect.isSupported(connection);
+    }
+
+    Dialect dialect() throws SQLException {
+        if (dialect == null) {
+            dialect = Dialect.of(connection);
+        }
+        return dialect;
+    }
+
+    boolean isPostgreSql() throws SQLException {
+        return dialect() instanceof PostgreSql;
+    }
+
+    /** Call before a call that may change the transaction mode behind the driver's back. */
+    void doubt() throws SQLException {
+        if (!isInDoubt) {
+            isAutoCommitByJdbc = connection.getAutoCommit();
+            isInDoubt = true;
+        }
+    }
+
+    /** Returns the call with {@link #doubt} before it. */
+    JdbcCall doubting(JdbcCall call) {
+        return () -> {
+            doubt();
+            return call.proceed();
+        };
+    }
+
+    boolean isInDoubt() {
+        return isInDoubt;
+    }
+
+    void setAutoCommit(boolean autoCommit) throws SQLException {
+        connection.setAutoCommit(autoCommit);
+        isAutoCommitByJdbc = autoCommit;
+    }
+
+    /** Whether the next statement would not commit by itself. PostgreSQL's answer takes no round trip. */
+    boolean isInTransaction() throws SQLException {
+        if (!isInDoubt && !isPostgreSql()) {
+            return !connection.getAutoCommit();
+        }
+        CommitMode mode = dialect().commitMode(connection);
+        isInDoubt &= mode != (isAutoCommitByJdbc ? CommitMode.AUTO_COMMIT : CommitMode.MANUAL);
+        return mode != CommitMode.AUTO_COMMIT;
+    }
+
+    /** Whether SQL has turned auto-commit off or begun a transaction, which the pool therefore would not end. */
+    boolean isInTransactionBySql() throws SQLException {
+        return isInDoubt && isAutoCommitByJdbc && isInTransaction();
+    }
+
+    boolean hasBegun() throws SQLException {
+        return isInTransaction() && dialect().hasBegun(connection);
+    }
+
+    @Nullable
+    Object commit() throws SQLException {
+        connection.commit();
+        return null;
+    }
+
+    void rollBack() throws SQLException {
+        if (connection.getAutoCommit()) {
+            Jdbc.execute(connection, "ROLLBACK");
+        } else {
+            connection.rollback();
+        }
+    }
+
+    /**
+     * Changes the session's settings without beginning a transaction for the application. On PostgreSQL, a rollback of
+     * that transaction would undo the change, and its snapshot would be taken too early.
+     */
+    <T> T change(Jdbc.Work<T> work) throws SQLException {
+        boolean commits = isPostgreSql() && !connection.getAutoCommit() && !hasBegun();
+        T result = work.run(connection);
+        if (commits) {
+            connection.commit();
+        }
+        return result;
+    }
+
+    /** Runs a statement of auto-commit mode in a transaction, which {@code commit} ends. */
+    @Nullable
+    Object inOwnTransaction(Jdbc.Cleanup prepare, JdbcCall call, Jdbc.Cleanup commit, Jdbc.Cleanup rollback)
+            throws SQLException {
+        connection.setAutoCommit(false);
+        Jdbc.Cleanup restore = () -> reset(() -> setAutoCommit(true));
+        try (restore) {
+            SQLException failure = null;
+            Object result = null;
+            try {
+                prepare.close();
+                try {
+                    result = call.proceed();
+                } catch (SQLException e) {
+                    failure = e;
+                }
+            } catch (SQLException | RuntimeException | Error e) {
+                reset(rollback);
+                throw e;
+            }
+            if (failure == null) {
+                commit.close();
+                return result;
+            }
+            // Auto-commit keeps what the server has not undone, such as the other rows of a batch, or an update that
+            // the driver then refuses as a query.
+            try {
+                if (!isAbandoned) {
+                    commit.close();
+                }
+            } catch (SQLException e) {
+                failure.addSuppressed(e);
+            }
+            throw failure;
+        }
+    }
+
+    /** Whether the connection was discarded and has already returned to its pool. */
+    boolean isAbandoned() {
+        return isAbandoned;
+    }
+
+    /**
+     * Runs a step that restores the session, and discards the connection if it fails. An exception would hide the
+     * outcome of the transaction, so none is thrown.
+     */
+    void reset(Jdbc.Cleanup step) {
+        if (isAbandoned) {
+            return;
+        }
+        // Clear the interrupt flag meanwhile: on an interrupted virtual thread, the statement would close the socket.
+        boolean wasInterrupted = Thread.interrupted();
+        try {
+            step.close();
+        } catch (SQLException | RuntimeException failure) {
+            abandon(failure);
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** Returns the connection at once, since finding out the outcome needs another one and the pool may be full. */
+    void abandon(Exception failure) {
+        if (isAbandoned) {
+            return;
+        }
+        isAbandoned = true;
+        Resets.discard(connection, failure);
+        try {
+            connection.close();
+        } catch (SQLException | RuntimeException e) {
+            failure.addSuppressed(e);
+        }
+        LOGGER.log(Level.DEBUG, "A connection could not be reset after its transaction, and was discarded.", failure);
+    }
+}
