@@ -12,6 +12,7 @@ import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.Route;
 import dev.fencing.code.paths.Step;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.scope.BodySyntax;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -160,7 +161,8 @@ final class PathFixes {
         return (messages.isAsynchronous(step.member())
                         ? "Give the asynchronous " + PathMessages.name(step.member()) + " a lease of its own with "
                                 + jobs.annotation(step.member()) + "."
-                        : "Give the task a lease of its own. " + jobs.moveOneUnit(step.member()))
+                        : "Give the task a lease of its own: move its work to a method of another bean with " + jobs.forListener(step.member())
+                                + ". To run tasks in parallel, end the name with the id of their item, such as -#{#item.id}.")
                 + harmless;
     }
 
@@ -205,14 +207,12 @@ final class PathFixes {
                 + (methods.canBeProxied(member) ? "" : " " + OrmMessages.allowProxy(member, graph));
     }
 
-    /** Whether the job is a loop or a callback within its method. */
+    /** Whether the job is a loop or a callback within its method, or begins in a constructor. */
     private boolean isPart(Route route) {
         Step first = route.first();
-        return !route.foreign()
-                && first.start().isPresent()
-                && JobCode.of(graph.module())
-                        .at(graph.body(first.member()), first.at())
-                        .isPresent();
+        boolean isCallback = first.start().isPresent()
+                && JobCode.of(graph.module()).at(graph.body(first.member()), first.at()).isPresent();
+        return !route.foreign() && (isCallback || first.member().method().name().equals(BodySyntax.CONSTRUCTOR));
     }
 
     private String optOut(Route route) {
