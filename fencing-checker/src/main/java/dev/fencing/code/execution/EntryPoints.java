@@ -146,10 +146,6 @@ public final class EntryPoints {
         } else if (annotations.stream().anyMatch(BackgroundWork::suggestsEntryPoint)) {
             return Optional.of(Start.UNKNOWN);
         }
-        if (JobCode.of(module).isTaskOfBean(member)) {
-            // The annotation of the class was not written for whatever runs the bean as a task.
-            return Optional.of(Start.UNKNOWN);
-        }
         // A framework can find a bean, but a plain task runs only where the sources hand it over.
         boolean handedOver =
                 links.isTask(member) && member.in().type().annotations().isEmpty();
@@ -184,7 +180,8 @@ public final class EntryPoints {
 
     /** Returns what the class of an entry point says about it, or else the fallback. */
     private Start unlessDeclared(Member member, Start fallback) {
-        if (!roles.nonJobTables(member).isEmpty()) {
+        // The annotation of a class was not written for whatever runs its bean as a task.
+        if (!roles.nonJobTables(member).isEmpty() && !JobCode.of(module).isTaskOfBean(member)) {
             return Start.NON_JOB;
         }
         boolean inRequest = isInHandlerClass(member)
