@@ -117,11 +117,6 @@ public record Coverage(
         return counts.values().stream().anyMatch(count -> count > 0);
     }
 
-    public Coverage withNotes(List<String> replaced) {
-        return new Coverage(
-                tables, withoutEpochColumn, counts, unreadable, opaque, replaced, inputs, overrides, guards);
-    }
-
     public Coverage withGuards(GuardStatus status) {
         return new Coverage(tables, withoutEpochColumn, counts, unreadable, opaque, notes, inputs, overrides, status);
     }

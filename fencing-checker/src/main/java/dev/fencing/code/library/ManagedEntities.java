@@ -41,13 +41,6 @@ public final class ManagedEntities {
         return SESSIONS.contains(type);
     }
 
-    /** Whether the method opens a session that is not part of the thread's transaction. */
-    public static boolean opensSession(String type, String method) {
-        return method.equals("createEntityManager")
-                || method.equals("openSession")
-                || (isSession(type) && method.equals("getTransaction"));
-    }
-
     /** Whether objects of the type, given by its simple name, return new objects rather than managed ones. */
     public static boolean isConverter(String type) {
         return CONVERTERS.contains(type);
@@ -70,11 +63,6 @@ public final class ManagedEntities {
 
     public static boolean deletes(String method) {
         return method.startsWith("delete") || method.startsWith("remove");
-    }
-
-    /** Whether source code may keep a session of its own in a field. */
-    public static boolean mayOpenSession(String source) {
-        return source.contains(".createEntityManager(") || source.contains(".openSession(");
     }
 
     /** Whether the content of a class file may be that of an entity or a Spring Data repository. */

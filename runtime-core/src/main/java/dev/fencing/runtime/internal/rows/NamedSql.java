@@ -2,7 +2,6 @@ package dev.fencing.runtime.internal.rows;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /**
  * SQL with named parameters, converted to JDBC's positional form.
@@ -29,10 +28,6 @@ public record NamedSql(String text, List<String> names) {
 
     public boolean uses(String name) {
         return names.contains(name);
-    }
-
-    public Set<String> nameSet() {
-        return Set.copyOf(names);
     }
 
     /** Parses the SQL in one pass. */
