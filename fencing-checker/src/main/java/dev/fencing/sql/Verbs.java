@@ -77,6 +77,22 @@ public final class Verbs {
         return words.toArray(String[]::new);
     }
 
+    /**
+     * Returns the alternatives of a regular expression for these writes up to their table, such as {@code DELETE FROM}.
+     * Each repetition in it is bounded, so a search takes linear time.
+     */
+    public String beforeTable() {
+        return words.stream()
+                .map(word -> word
+                        + switch (word) {
+                            case "UPDATE" -> "";
+                            case "DELETE" -> "\\s{1,80}+FROM";
+                            case "TRUNCATE" -> "(?:\\s{1,80}+TABLE)?";
+                            default -> "\\s{1,80}+(?:IGNORE\\s)?INTO";
+                        })
+                .collect(Collectors.joining("|"));
+    }
+
     /** Returns the words as the alternatives of a regular expression, in upper case and without parentheses. */
     public String alternatives() {
         return String.join("|", words);

@@ -7,6 +7,7 @@ import dev.fencing.input.format.TextFile;
 import dev.fencing.input.liquibase.FormattedSql;
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlFiles;
+import dev.fencing.sql.Verbs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -72,7 +73,7 @@ enum FileKind {
     private static final Pattern SHEBANG =
             Pattern.compile("#![^\\n]*?\\b(?:((?:ba|k|z|da|a)?sh)|python[\\d.]*|ruby|perl)\\b");
     private static final Pattern STARTS_WITH_SQL =
-            Pattern.compile("(?i)\\s*+(?:--|(?:update|delete|insert|merge|truncate|create|alter|begin)\\b)");
+            Pattern.compile("(?i)\\s*+(?:--|(?:" + Verbs.STANDARD_WRITES.and("CREATE", "ALTER", "BEGIN").alternatives() + ")\\b)");
     private static final int HEAD_BYTES = 4_096;
 
     private static final Set<String> DATA_EXTENSIONS = Set.of("xml", "yaml", "yml", "json", "properties", "stg");

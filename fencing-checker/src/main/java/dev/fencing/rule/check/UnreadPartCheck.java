@@ -14,6 +14,7 @@ import dev.fencing.rule.context.WriteMentions;
 import dev.fencing.rule.message.AllowanceSyntax;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.StatementDigest;
+import dev.fencing.sql.Verbs;
 import dev.fencing.sql.dialect.Dialects;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
@@ -47,7 +48,7 @@ public final class UnreadPartCheck {
      * format. Every repetition in the pattern is bounded, so the search takes linear time.
      */
     private static final Pattern WRITE = Pattern.compile(
-            "(?i)\\b(?:update(?=\\s(?<joined>[^;]{1,200}?)\\sset\\s)|delete\\s{1,80}+from|(?:insert|merge|replace)\\s{1,80}+(?:ignore\\s)?into|truncate(?:\\s{1,80}+table)?)"
+            "(?i)\\b(?:update(?=\\s(?<joined>[^;]{1,200}?)\\sset\\s)|(?!update)(?:" + Verbs.COMMON_WRITES.beforeTable() + "))"
                     + "\\s{1,80}+(?:only\\s{1,80}+)?[\\p{L}\\w$%{}.\"`\\[\\]\\\\]{1,200}+");
 
     /** How many characters of a possible statement are examined to tell SQL from English, such as a button label. */

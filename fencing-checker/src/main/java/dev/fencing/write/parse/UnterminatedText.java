@@ -3,6 +3,7 @@ package dev.fencing.write.parse;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.Verbs;
 import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.TableName;
 import dev.fencing.write.Target;
@@ -20,7 +21,7 @@ import java.util.regex.Pattern;
 final class UnterminatedText {
 
     private static final Pattern VERB = Pattern.compile(
-            "\\b(?:UPDATE(?:\\s{1,40}ONLY)?|DELETE\\s{1,40}FROM(?:\\s{1,40}ONLY)?|(?:INSERT|MERGE|REPLACE)\\s{1,40}INTO|TRUNCATE(?:\\s{1,40}TABLE)?)"
+            "\\b(?:" + Verbs.COMMON_WRITES.beforeTable() + ")(?:\\s{1,40}ONLY)?"
                     + "\\s{1,40}(?:[\"`\\[]?(\\w{1,128})[\"`\\]]?\\.)?[\"`\\[]?(\\w{1,128})",
             Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CHARACTER_CLASS);
 

@@ -2,6 +2,7 @@ package dev.fencing.input.format;
 
 import dev.fencing.rule.classify.Sentences;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sql.Verbs;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -15,7 +16,7 @@ public final class StatementText {
             "[udimrtcl](?:pdate|elete|nsert|erge|eplace|runcate|opy|oad|psert)\\b", Pattern.CASE_INSENSITIVE);
 
     private static final Pattern LINE = Pattern.compile(
-            "^[ \\t]*+(?:update|delete|insert|merge|replace|truncate|with)\\b",
+            "^[ \\t]*+(?:" + Verbs.COMMON_WRITES.and("WITH").alternatives() + ")\\b",
             Pattern.CASE_INSENSITIVE | Pattern.MULTILINE);
 
     /** Matches a variable such as {@code ${UPDATE}}, whose name must not be mistaken for an SQL keyword. */

@@ -1,6 +1,7 @@
 package dev.fencing.input.format;
 
 import dev.fencing.sql.SqlText;
+import dev.fencing.sql.Verbs;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +30,7 @@ public final class TemplateGroup {
     private static final Pattern ESCAPE = Pattern.compile("\\\\(?=[<>\\\\\"])");
     private static final Pattern WORD = Pattern.compile("[\\w.]++");
 
-    private static final Pattern WRITE = Pattern.compile("(?i)\\s*+(?:update|delete\\s++from|insert\\s++into)\\s");
+    private static final Pattern WRITE = Pattern.compile("(?i)\\s*+(?:" + Verbs.ROW_EVENTS.beforeTable() + ")\\s");
 
     private TemplateGroup() {}
 

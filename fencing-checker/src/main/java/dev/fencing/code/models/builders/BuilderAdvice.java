@@ -9,6 +9,7 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.Finding;
+import dev.fencing.sql.Verbs;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.FencedTable.Comparison;
 import java.util.ArrayList;
@@ -170,7 +171,7 @@ public final class BuilderAdvice {
     /** The entity that a statement writes: {@code UPDATE Stock SET …}, {@code DELETE FROM Stock}. */
     public static String entity(String statement) {
         return statement
-                .replaceFirst("^(?:UPDATE|DELETE FROM|INSERT INTO) ", "")
+                .replaceFirst("^(?:" + Verbs.ROW_EVENTS.beforeTable() + ") ", "")
                 .replaceFirst("\\W.*", "");
     }
 
