@@ -72,8 +72,8 @@ enum FileKind {
 
     private static final Pattern SHEBANG =
             Pattern.compile("#![^\\n]*?\\b(?:((?:ba|k|z|da|a)?sh)|python[\\d.]*|ruby|perl)\\b");
-    private static final Pattern STARTS_WITH_SQL =
-            Pattern.compile("(?i)\\s*+(?:--|(?:" + Verbs.STANDARD_WRITES.and("CREATE", "ALTER", "BEGIN").alternatives() + ")\\b)");
+    private static final Pattern STARTS_WITH_SQL = Pattern.compile("(?i)\\s*+(?:--|(?:"
+            + Verbs.STANDARD_WRITES.and("CREATE", "ALTER", "BEGIN").alternatives() + ")\\b)");
     private static final int HEAD_BYTES = 4_096;
 
     private static final Set<String> DATA_EXTENSIONS = Set.of("xml", "yaml", "yml", "json", "properties", "stg");

@@ -161,7 +161,8 @@ final class PathFixes {
         return (messages.isAsynchronous(step.member())
                         ? "Give the asynchronous " + PathMessages.name(step.member()) + " a lease of its own with "
                                 + jobs.annotation(step.member()) + "."
-                        : "Give the task a lease of its own: move its work to a method of another bean with " + jobs.forListener(step.member())
+                        : "Give the task a lease of its own: move its work to a method of another bean with "
+                                + jobs.forListener(step.member())
                                 + ". To run tasks in parallel, end the name with the id of their item, such as -#{#item.id}.")
                 + harmless;
     }
@@ -211,7 +212,9 @@ final class PathFixes {
     private boolean isPart(Route route) {
         Step first = route.first();
         boolean isCallback = first.start().isPresent()
-                && JobCode.of(graph.module()).at(graph.body(first.member()), first.at()).isPresent();
+                && JobCode.of(graph.module())
+                        .at(graph.body(first.member()), first.at())
+                        .isPresent();
         return !route.foreign() && (isCallback || first.member().method().name().equals(BodySyntax.CONSTRUCTOR));
     }
 

@@ -57,6 +57,9 @@ public final class Placements {
 
     private static final Set<Placement> ELSEWHERE = Set.of(Placement.ELSEWHERE);
 
+    private static final Set<Placement> ON_CALLERS_PATH =
+            Set.of(Placement.INLINE, Placement.SUSPENDED, Placement.CARRIED);
+
     private final CallGraph graph;
     private final Fixpoint<Holder, Placement> holders = new Fixpoint<>(this::ofUses);
     private final Map<Member, Boolean> leaving = new HashMap<>();
@@ -174,7 +177,20 @@ public final class Placements {
                         .isPresent();
     }
 
+    /**
+     * A callback that may leave the thread is judged there. Its callers do not answer for it as well, although a helper
+     * such as an executor may have an implementation that runs it in place.
+     */
     Set<Placement> ofCallback(Member member, Expression callback) {
+        Set<Placement> places = possible(member, callback);
+        return places.contains(Placement.ELSEWHERE)
+                ? places.stream()
+                        .filter(place -> !ON_CALLERS_PATH.contains(place))
+                        .collect(Collectors.toSet())
+                : places;
+    }
+
+    private Set<Placement> possible(Member member, Expression callback) {
         TypedBody body = graph.body(member);
         Optional<Statement.Local> variable = body.syntax().initialized(callback);
         Expression parent = body.syntax().parent(callback).orElse(null);

@@ -179,7 +179,10 @@ public final class BackgroundWork {
         return isAsynchronous(annotation) || (annotation.equals("Bulkhead") && values.contains("THREADPOOL"));
     }
 
-    /** Whether a library is known to run the callback of this method on another thread. Any unknown one may. JobRunr does not run the callback itself, but makes its call on the bean. */
+    /**
+     * Whether a library is known to run the callback of this method on another thread. Any unknown one may. JobRunr
+     * does not run the callback itself, but makes its call on the bean.
+     */
     public static boolean changesThread(String type, String method) {
         return (schedules(type, method) && !type.endsWith("LockingTaskExecutor") && !type.startsWith("org.jobrunr."))
                 || (THREADS.matcher(type).matches()

@@ -53,9 +53,6 @@ public final class Paths {
             .thenComparing(Reach::receiver)
             .thenComparing(each -> each.open().map(OpenType::toString).orElse(""));
 
-    private static final Set<Placement> ON_CALLERS_PATH =
-            Set.of(Placement.INLINE, Placement.SUSPENDED, Placement.CARRIED);
-
     private final CallGraph graph;
     private final Contexts contexts;
     private final CallRules rules;
@@ -331,11 +328,7 @@ public final class Paths {
         return !all.isEmpty() && all.stream().allMatch(each -> each.start().hasClaim());
     }
 
-    /** A callback that may leave the thread is reported there, so its callers need not answer for it as well. */
     private static List<Placement> sorted(Set<Placement> places) {
-        return places.stream()
-                .filter(place -> !places.contains(Placement.ELSEWHERE) || !ON_CALLERS_PATH.contains(place))
-                .sorted()
-                .toList();
+        return places.stream().sorted().toList();
     }
 }

@@ -48,8 +48,8 @@ public final class UnreadPartCheck {
      * format. Every repetition in the pattern is bounded, so the search takes linear time.
      */
     private static final Pattern WRITE = Pattern.compile(
-            "(?i)\\b(?:update(?=\\s(?<joined>[^;]{1,200}?)\\sset\\s)|(?!update)(?:" + Verbs.COMMON_WRITES.beforeTable() + "))"
-                    + "\\s{1,80}+(?:only\\s{1,80}+)?[\\p{L}\\w$%{}.\"`\\[\\]\\\\]{1,200}+");
+            "(?i)\\b(?:update(?=\\s(?<joined>[^;]{1,200}?)\\sset\\s)|(?!update)(?:" + Verbs.COMMON_WRITES.beforeTable()
+                    + "))" + "\\s{1,80}+(?:only\\s{1,80}+)?[\\p{L}\\w$%{}.\"`\\[\\]\\\\]{1,200}+");
 
     /** How many characters of a possible statement are examined to tell SQL from English, such as a button label. */
     private static final int SAMPLE = 400;
