@@ -4,7 +4,7 @@
     <parent>
         <groupId>dev.fencing.it</groupId>
         <artifactId>paths</artifactId>
-        <version>1</version>
+        <version>1-SNAPSHOT</version>
     </parent>
     <artifactId>core</artifactId>
 </project>

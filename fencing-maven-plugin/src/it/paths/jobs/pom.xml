@@ -4,14 +4,14 @@
     <parent>
         <groupId>dev.fencing.it</groupId>
         <artifactId>paths</artifactId>
-        <version>1</version>
+        <version>1-SNAPSHOT</version>
     </parent>
     <artifactId>jobs</artifactId>
     <dependencies>
         <dependency>
             <groupId>dev.fencing.it</groupId>
             <artifactId>core</artifactId>
-            <version>1</version>
+            <version>1-SNAPSHOT</version>
         </dependency>
     </dependencies>
 </project>

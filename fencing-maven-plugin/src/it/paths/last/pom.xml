@@ -4,7 +4,7 @@
     <parent>
         <groupId>dev.fencing.it</groupId>
         <artifactId>paths</artifactId>
-        <version>1</version>
+        <version>1-SNAPSHOT</version>
     </parent>
     <artifactId>last</artifactId>
     <properties>
@@ -14,7 +14,7 @@
         <dependency>
             <groupId>dev.fencing.it</groupId>
             <artifactId>jobs</artifactId>
-            <version>1</version>
+            <version>1-SNAPSHOT</version>
         </dependency>
     </dependencies>
 </project>

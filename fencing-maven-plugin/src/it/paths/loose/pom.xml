@@ -3,13 +3,13 @@
     <modelVersion>4.0.0</modelVersion>
     <!-- It has no parent, and so does not run the plugin. -->
     <groupId>dev.fencing.it</groupId>
-    <version>1</version>
+    <version>1-SNAPSHOT</version>
     <artifactId>loose</artifactId>
     <dependencies>
         <dependency>
             <groupId>dev.fencing.it</groupId>
             <artifactId>core</artifactId>
-            <version>1</version>
+            <version>1-SNAPSHOT</version>
         </dependency>
     </dependencies>
 </project>

@@ -105,7 +105,7 @@ final class DeclaringPlaces {
                 || !modules.contains(node.getArtifact().getGroupId() + ":"
                         + node.getArtifact().getArtifactId());
         try {
-            return resolver.resolve(new DefaultDependencyResolutionRequest(module, session.getRepositorySession())
+            return resolver.resolve(new DefaultDependencyResolutionRequest(module, UnbuiltModules.knownTo(session))
                     .setResolutionFilter(libraries));
         } catch (DependencyResolutionException e) {
             return e.getResult();
