@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -56,26 +57,43 @@ public final class BaselineMatcher {
         }
     }
 
-    /** Returns whether the baseline suppresses one more such finding. */
-    public boolean suppress(Fingerprint fingerprint) {
-        Finding finding = fingerprint.finding();
+    /**
+     * Returns the findings that the baseline does not suppress. Equal statements compete for one entry, so the places
+     * at which a finding was most likely recorded are served first: its own, then the ends of its paths, then the
+     * others.
+     */
+    public <T> List<T> remaining(List<T> findings, Function<T, Fingerprint> fingerprints) {
         if (byKey.isEmpty()) {
+            return findings;
+        }
+        List<T> open = findings.stream()
+                .filter(each -> !takeOwn(fingerprints.apply(each)))
+                .toList();
+        Function<T, Stream<PathIdentity>> identities = each -> {
+            Finding finding = fingerprints.apply(each).finding();
+            return finding.paths().stream().flatMap(paths -> PathIdentity.of(finding, paths).stream());
+        };
+        open.stream().flatMap(identities).forEach(each -> {
+            List<CallPaths.Place> toWrite = each.write().calls();
+            at(Stream.of(each.entry().first(), toWrite.get(toWrite.size() - 1)), rules(each.finding()));
+        });
+        // Every identity is asked about, so that pruning keeps those that are suppressed.
+        return open.stream()
+                .filter(each -> fingerprints.apply(each).finding().paths().isEmpty()
+                        || identities.apply(each).map(this::suppress).toList().contains(false))
+                .toList();
+    }
+
+    /** Takes the entry for the place at which a finding is shown, and returns whether that settles the finding. */
+    private boolean takeOwn(Fingerprint fingerprint) {
+        Finding finding = fingerprint.finding();
+        Optional<BaselineEntry> entry = take(fingerprint);
+        if (finding.paths().isPresent()) {
+            entry.ifPresent(each -> taken.put(List.of(place(finding), rules(finding)), entry));
             return false;
-        } else if (finding.paths().isEmpty()) {
-            Optional<BaselineEntry> entry = take(fingerprint);
-            entry.ifPresent(each -> needed.add(each.withCount(1)));
-            return entry.isPresent();
         }
-        // The finding's own fingerprint may cover several statements at one position, which that of a place does not.
-        List<Object> shown = List.of(place(finding), rules(finding));
-        if (taken.getOrDefault(shown, Optional.empty()).isEmpty()) {
-            take(fingerprint).ifPresent(entry -> taken.put(shown, Optional.of(entry)));
-        }
-        boolean all = true;
-        for (PathIdentity identity : PathIdentity.of(finding, finding.paths().get())) {
-            all &= suppress(identity);
-        }
-        return all;
+        entry.ifPresent(each -> needed.add(each.withCount(1)));
+        return entry.isPresent();
     }
 
     /** Returns how many of an entry's findings have not been matched. */
@@ -128,9 +146,14 @@ public final class BaselineMatcher {
     private List<BaselineEntry> onPath(PathIdentity identity, List<Rule> rules) {
         CallPaths.Entry entry = identity.entry();
         CallPaths.Write write = identity.write();
-        return Stream.of(entry.calls(), write.calls(), entry.others(), write.others())
-                .flatMap(List::stream)
-                .filter(place -> !place.isCompiled()
+        return at(
+                Stream.of(entry.calls(), write.calls(), entry.others(), write.others())
+                        .flatMap(List::stream),
+                rules);
+    }
+
+    private List<BaselineEntry> at(Stream<CallPaths.Place> places, List<Rule> rules) {
+        return places.filter(place -> !place.isCompiled()
                         && byPath.containsKey(names.apply(place.at().path())))
                 .flatMap(place -> once(place(place.at()), rules, () -> take(place, rules)).stream())
                 .toList();

@@ -28,7 +28,7 @@ public final class Fingerprint {
         return LegacyFingerprints.of(finding, text);
     }
 
-    Finding finding() {
+    public Finding finding() {
         return finding;
     }
 

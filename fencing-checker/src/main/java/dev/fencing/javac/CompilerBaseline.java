@@ -5,6 +5,7 @@ import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.baseline.BaselineException;
 import dev.fencing.baseline.BaselineFile;
 import dev.fencing.baseline.BaselineMatcher;
+import dev.fencing.baseline.Fingerprint;
 import dev.fencing.baseline.Fingerprints;
 import dev.fencing.rule.Finding;
 import dev.fencing.sql.Chars;
@@ -79,8 +80,8 @@ final class CompilerBaseline {
             return findings;
         }
         Fingerprints fingerprints = new Fingerprints(source.toString(), Chars.of(text.toString()));
-        return findings.stream()
-                .filter(finding -> !matcher.suppress(fingerprints.of(finding)))
+        return matcher.remaining(findings.stream().map(fingerprints::of).toList(), each -> each).stream()
+                .map(Fingerprint::finding)
                 .toList();
     }
 

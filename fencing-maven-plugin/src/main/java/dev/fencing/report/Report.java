@@ -10,8 +10,6 @@ import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.Severity;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.sql.Chars;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,6 +20,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The result of one check, sorted by path and position.
@@ -111,19 +110,18 @@ public record Report(
     /** Returns the part of a baseline that these findings need, with the entries of earlier releases rewritten. */
     public Baseline needed(Baseline baseline) {
         BaselineMatcher matcher = baseline.matcher();
-        suppressed(matcher);
+        matcher.remaining(findings, ReportedFinding::fingerprint);
         return matcher.needed();
     }
 
     /** Suppresses the findings of a baseline. All its unmatched entries are stale, whichever files were checked. */
     public Report suppressing(Baseline baseline) {
         BaselineMatcher matcher = baseline.matcher();
-        List<ReportedFinding> remaining = new ArrayList<>();
-        List<ReportedFinding> suppressed = new ArrayList<>(baselined);
-        Set<ReportedFinding> matched = suppressed(matcher);
-        for (ReportedFinding each : findings) {
-            (matched.contains(each) ? suppressed : remaining).add(each);
-        }
+        List<ReportedFinding> remaining = matcher.remaining(findings, ReportedFinding::fingerprint);
+        Set<ReportedFinding> open = new HashSet<>(remaining);
+        List<ReportedFinding> suppressed = Stream.concat(
+                        baselined.stream(), findings.stream().filter(each -> !open.contains(each)))
+                .toList();
         List<BaselineEntry> unmatched = baseline.entries().stream()
                 .map(entry -> entry.withCount(matcher.unused(entry)))
                 .filter(entry -> entry.count() > 0)
@@ -169,19 +167,6 @@ public record Report(
             }
         }
         return counts;
-    }
-
-    /** A finding about paths may match an entry at many places, so the others take their entries first. */
-    private Set<ReportedFinding> suppressed(BaselineMatcher matcher) {
-        Set<ReportedFinding> matched = new HashSet<>();
-        findings.stream()
-                .sorted(Comparator.comparing(each -> each.finding().paths().isPresent()))
-                .forEachOrdered(each -> {
-                    if (matcher.suppress(each.fingerprint())) {
-                        matched.add(each);
-                    }
-                });
-        return matched;
     }
 
     private long count(Severity severity) {
