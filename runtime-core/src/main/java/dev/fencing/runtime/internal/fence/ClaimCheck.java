@@ -159,10 +159,12 @@ final class ClaimCheck {
     /** Removes the epoch and the mark after the transaction. If it throws, the connection must be discarded. */
     void release(boolean isCommitSent) throws SQLException {
         stopRenewing();
-        if (marked == null) {
+        if (marked != null) {
+            marked.remove(!isCommitSent || claim.state().mayHaveExpired());
+        } else if (!(claim.dialect() instanceof PostgreSql)) {
+            // PostgreSQL's mark has ended with the transaction.
             throw new SQLException("The session may have been marked in part.");
         }
-        marked.remove(!isCommitSent || claim.state().mayHaveExpired());
     }
 
     void stopRenewing() {

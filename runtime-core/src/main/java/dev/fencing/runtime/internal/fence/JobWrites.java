@@ -6,6 +6,7 @@ import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.MariaDb;
 import dev.fencing.runtime.internal.jdbc.PostgreSqlDriver;
 import dev.fencing.runtime.internal.renewal.KeptClaim;
+import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -143,7 +144,7 @@ final class JobWrites {
         marks.releaseEnded();
         RunningJob writer = unseenWriter;
         if (marks.job().isPresent()) {
-            marks.presentAfterRollback();
+            marks.afterTransaction();
         } else if (writer != null && !writer.hasEnded()) {
             session.reset(() -> marks.protect(writer));
         }
@@ -227,12 +228,15 @@ final class JobWrites {
             transaction.fence(job);
             return transaction.execute(call);
         }
+        if (isInTransaction && sql.wrapping() == Wrapping.MUST_COME_FIRST && session.isPostgreSql()) {
+            return transaction.fenceAfter(job, call);
+        }
         boolean streams = kind == StatementKind.QUERY && session.dialect() instanceof MariaDb && call.mayStream();
         if (!isInTransaction && kind.isPlain() && !call.isBatch() && !streams && connection.getAutoCommit()) {
             return alone(job, () -> transaction.execute(call.whole()));
         }
         transaction.requireFencedBy(job);
-        if (marks.protect(job)) {
+        if (protect(job, call)) {
             transaction.mayHaveEnded();
             reader = null;
             return marks.execute(kind.isPlain() ? call : session.doubting(call));
@@ -244,6 +248,17 @@ final class JobWrites {
                 isInTransaction,
                 call,
                 () -> cannotCommit ? transaction.execute(whole) : checkBefore(whole));
+    }
+
+    /** In a failed transaction, marking fails as the call would. A batch must report that in its own way. */
+    private boolean protect(RunningJob job, StatementCall call) throws SQLException {
+        try {
+            return marks.protect(job);
+        } catch (SQLException e) {
+            throw call.isBatch() && Failures.isAbortedTransaction(e)
+                    ? new BatchUpdateException(e.getMessage(), e.getSQLState(), new int[0], e)
+                    : e;
+        }
     }
 
     /** Fences a call by a transaction alone, if that leaves the call as it is. */

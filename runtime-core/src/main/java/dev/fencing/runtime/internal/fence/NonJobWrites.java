@@ -89,8 +89,8 @@ final class NonJobWrites {
             return call.proceed();
         }
         boolean isInTransaction = session.isInTransaction();
-        boolean isSeen = sql.kind() != StatementKind.SCRIPT
-                && (isInTransaction || (sql.kind() != StatementKind.OTHER && !call.isBatch()));
+        boolean mayEnd = sql.kind() == StatementKind.SCRIPT && sql.wrapping() != Wrapping.MUST_COME_FIRST;
+        boolean isSeen = isInTransaction ? !mayEnd : !call.isBatch() && sql.kind() != StatementKind.OTHER && sql.kind() != StatementKind.SCRIPT;
         if (isSetInSession || (!isSeen && setInSession())) {
             return call.proceed();
         }
@@ -98,7 +98,7 @@ final class NonJobWrites {
             setInTransaction();
             return follow(sql.kind(), call);
         }
-        if (sql.wrapping() != Wrapping.POSSIBLE) {
+        if (sql.wrapping() != Wrapping.POSSIBLE && sql.wrapping() != Wrapping.MUST_COME_FIRST) {
             return call.proceed(); // a guard refuses it if it writes a protected table
         }
         try {
@@ -123,12 +123,14 @@ final class NonJobWrites {
         }
     }
 
-    /** Declares whatever the writer may send through an object of the driver. */
-    void expectUnseenWrites() throws SQLException {
+    /** Declares whatever the writer may send through an object of the driver. Returns false if that is not possible. */
+    boolean expectUnseenWrites() throws SQLException {
         isUnwrapped = true;
-        if (!setInSession() && session.isInTransaction()) {
+        boolean isDeclared = setInSession();
+        if (!isDeclared && session.isInTransaction()) {
             setInTransaction();
         }
+        return isDeclared;
     }
 
     void afterTransaction() {
@@ -187,8 +189,14 @@ final class NonJobWrites {
 
     private void setInTransaction() throws SQLException {
         if (!isSetInTransaction || !session.hasBegun()) {
-            Jdbc.execute(connection, SET_LOCAL);
-            isSetInTransaction = true;
+            try {
+                Jdbc.execute(connection, SET_LOCAL);
+                isSetInTransaction = true;
+            } catch (SQLException e) {
+                if (!Failures.isAbortedTransaction(e)) {
+                    throw e;
+                }
+            }
         }
     }
 
@@ -230,7 +238,9 @@ final class NonJobWrites {
             return;
         }
         session.reset(() -> {
-            if (!session.isPostgreSql() || !session.hasBegun()) {
+            if (connection.isClosed()) {
+                mustClear = false; // the pool has discarded the session
+            } else if (!session.isPostgreSql() || !session.hasBegun()) {
                 mustClear = false;
                 isSetInSession = false;
                 session.change(own -> {

@@ -19,6 +19,9 @@ final class ProtectedSession {
     private final Session session;
     private final List<SessionMark> marks = new ArrayList<>();
 
+    /** On PostgreSQL, a rollback undoes a setting that was made in its transaction. */
+    private boolean mayLoseEpoch;
+
     ProtectedSession(Session session) {
         this.session = session;
     }
@@ -36,6 +39,7 @@ final class ProtectedSession {
      */
     boolean protect(RunningJob innermost) throws SQLException {
         innermost.requireRunning();
+        afterTransaction();
         if (!innermost.claim().isRunning()) {
             return false;
         }
@@ -73,6 +77,8 @@ final class ProtectedSession {
                 throwIfLost(failure);
             }
             throw failure;
+        } finally {
+            afterTransaction();
         }
     }
 
@@ -85,13 +91,15 @@ final class ProtectedSession {
         }));
     }
 
-    /** On PostgreSQL, a rollback undoes a setting that was made in the transaction. */
-    void presentAfterRollback() {
-        job().ifPresent(job -> session.reset(() -> {
-            if (session.isPostgreSql()) {
-                present(job);
-            }
-        }));
+    /** Presents the epoch for good once the transaction in which it was presented has ended. */
+    void afterTransaction() {
+        if (mayLoseEpoch) {
+            job().ifPresent(job -> session.reset(() -> {
+                if (!session.hasBegun()) {
+                    present(job);
+                }
+            }));
+        }
     }
 
     /** Removes all marks. No transaction may be open. */
@@ -112,6 +120,7 @@ final class ProtectedSession {
         if (marks.stream().anyMatch(mark -> mark.job().token().equals(job.token()))) {
             return true;
         }
+        mayLoseEpoch = session.isPostgreSql() && session.hasBegun();
         Optional<Sessions.Unchecked> taken;
         try {
             taken = session.change(connection ->
@@ -177,6 +186,7 @@ final class ProtectedSession {
     }
 
     private void present(RunningJob job) throws SQLException {
+        mayLoseEpoch = session.isPostgreSql() && session.hasBegun();
         String present = session.dialect().presentEpoch();
         session.change(connection -> {
             Jdbc.execute(connection, present, job.token().epoch());

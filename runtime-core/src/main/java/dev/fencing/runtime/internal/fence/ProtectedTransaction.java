@@ -1,6 +1,7 @@
 package dev.fencing.runtime.internal.fence;
 
 import dev.fencing.runtime.internal.jdbc.Failures;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +37,24 @@ final class ProtectedTransaction {
 
     /** Fences the transaction for this job. If that fails, it keeps its fence, and cannot commit without a check. */
     void fence(RunningJob owner) throws SQLException {
+        own(owner);
+        mark();
+    }
+
+    /** As {@link #fence}, but marks only after a call that must precede PostgreSQL's snapshot, and cannot commit. */
+    @Nullable
+    Object fenceAfter(RunningJob owner, JdbcCall call) throws SQLException {
+        own(owner);
+        Object result = execute(() -> {
+            // Unlike a query, this takes no snapshot.
+            Jdbc.execute(session.connection(), "SET LOCAL fencing.epoch = " + owner.token().epoch());
+            return call.proceed();
+        });
+        mark();
+        return result;
+    }
+
+    private void own(RunningJob owner) {
         if (fence == null) {
             owner.requireRunning();
             fence = owner.newFence();
@@ -43,7 +62,6 @@ final class ProtectedTransaction {
         } else {
             requireFencedBy(owner);
         }
-        mark();
     }
 
     void requireFencedBy(RunningJob current) {
@@ -63,11 +81,19 @@ final class ProtectedTransaction {
     /** Marks the transaction if it has a fence and has not been marked since it began. */
     void mark() throws SQLException {
         CommitFence open = fence;
-        if (open != null) {
+        if (open == null) {
+            return;
+        }
+        try {
             execute(() -> {
                 open.mark(session.connection());
                 return null;
             });
+        } catch (SQLException e) {
+            // The application's statement fails in the same way, with the exception that its caller expects.
+            if (!Failures.isAbortedTransaction(e)) {
+                throw e;
+            }
         }
     }
 

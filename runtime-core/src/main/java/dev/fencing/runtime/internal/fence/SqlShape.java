@@ -22,7 +22,7 @@ public record SqlShape(StatementKind kind, Set<String> calls, boolean readsDiagn
         POSSIBLE,
         /** PostgreSQL refuses it in a transaction, and it changes no rows. VACUUM is an example. */
         NEEDLESS,
-        /** It sets the transaction's characteristics, which is too late after a query. */
+        /** It sets the transaction's characteristics or locks a table, which is too late after a query. It ends none. */
         MUST_COME_FIRST,
         /** It goes on after a commit or rollback of its own. */
         ENDS_EARLY,
@@ -106,6 +106,14 @@ public record SqlShape(StatementKind kind, Set<String> calls, boolean readsDiagn
             } else if (wrapping != Wrapping.ENDS_EARLY && mayEnd) {
                 wrapping = Wrapping.POSSIBLE;
             }
+        }
+        boolean mustComeFirst = kinds.contains(StatementKind.LOCK)
+                || statements.stream().anyMatch(each -> each.wrapping() == Wrapping.MUST_COME_FIRST);
+        if (mustComeFirst
+                && wrapping == Wrapping.POSSIBLE
+                && Collections.disjoint(kinds, MAY_END)
+                && !kinds.contains(StatementKind.ROLLBACK_TO_SAVEPOINT)) {
+            wrapping = Wrapping.MUST_COME_FIRST;
         }
         StatementKind kind = controlsTransaction ? StatementKind.SCRIPT : StatementKind.OTHER;
         if (EnumSet.of(StatementKind.SETTING, StatementKind.BEGIN).containsAll(kinds)) {
