@@ -113,8 +113,8 @@ public final class ConnectionFence implements OwnConnection.Bypassable, JobSessi
     }
 
     /**
-     * Called before the application gets an object of the driver. Returns false if what is sent through that
-     * object cannot be fenced or declared.
+     * Called before the application gets an object of the driver. Returns false if what is sent through that object
+     * cannot be fenced or declared.
      *
      * @param checksAgain whether to check the claim even if the job has such an object already
      */

@@ -90,7 +90,9 @@ final class NonJobWrites {
         }
         boolean isInTransaction = session.isInTransaction();
         boolean mayEnd = sql.kind() == StatementKind.SCRIPT && sql.wrapping() != Wrapping.MUST_COME_FIRST;
-        boolean isSeen = isInTransaction ? !mayEnd : !call.isBatch() && sql.kind() != StatementKind.OTHER && sql.kind() != StatementKind.SCRIPT;
+        boolean isSeen = isInTransaction
+                ? !mayEnd
+                : !call.isBatch() && sql.kind() != StatementKind.OTHER && sql.kind() != StatementKind.SCRIPT;
         if (isSetInSession || (!isSeen && setInSession())) {
             return call.proceed();
         }

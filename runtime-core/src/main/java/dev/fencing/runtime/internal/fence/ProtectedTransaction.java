@@ -47,7 +47,9 @@ final class ProtectedTransaction {
         own(owner);
         Object result = execute(() -> {
             // Unlike a query, this takes no snapshot.
-            Jdbc.execute(session.connection(), "SET LOCAL fencing.epoch = " + owner.token().epoch());
+            Jdbc.execute(
+                    session.connection(),
+                    "SET LOCAL fencing.epoch = " + owner.token().epoch());
             return call.proceed();
         });
         mark();

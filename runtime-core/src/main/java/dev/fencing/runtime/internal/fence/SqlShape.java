@@ -22,7 +22,9 @@ public record SqlShape(StatementKind kind, Set<String> calls, boolean readsDiagn
         POSSIBLE,
         /** PostgreSQL refuses it in a transaction, and it changes no rows. VACUUM is an example. */
         NEEDLESS,
-        /** It sets the transaction's characteristics or locks a table, which is too late after a query. It ends none. */
+        /**
+         * It sets the transaction's characteristics or locks a table, which is too late after a query. It ends none.
+         */
         MUST_COME_FIRST,
         /** It goes on after a commit or rollback of its own. */
         ENDS_EARLY,
