@@ -186,6 +186,13 @@ public final class MigrationRun {
                             .choose(
                                     "run the goal at the root of the build, or name their folder with -Dfencing.migrations.",
                                     "name their folder."));
+            // Such a script can be run repeatedly, and MySQL cannot add a column only if it is missing.
+            for (String dialect : dialects) {
+                tables.stream()
+                        .flatMap(table -> Changes.addEpochColumns(dialect, real.place(table, dialect, true)).stream())
+                        .forEach(statement -> steps.add("The script adds no column. Unless the table has this one, add"
+                                + " it to your schema, and run first: " + statement));
+            }
         }
         String leaseTable = leaseTable(target, all);
         List<Changes> changes = dialects.stream()

@@ -53,8 +53,7 @@ public record Changes(
         for (GuardedTable table : declared) {
             epochColumns(table).forEach((column, exact) -> {
                 if (created.lacks(table.name(), column)) {
-                    tables.append("\nALTER TABLE " + generator.tableName(table) + " ADD COLUMN "
-                            + generator.columnName(column, exact) + " BIGINT DEFAULT 0 NOT NULL;\n");
+                    tables.append("\n" + addColumn(generator, table, column, exact) + "\n");
                     altered.add(table);
                     summary.add("adds " + table.name() + "." + column);
                 }
@@ -63,6 +62,13 @@ public record Changes(
         GuardChanges guards = GuardChanges.of(dialect, declared, modes, own);
         summary.addAll(guards.summary());
         return new Changes(dialect, lease, tables.toString(), List.copyOf(altered), guards, List.copyOf(summary));
+    }
+
+    /** Returns the statements that add a table's epoch columns, for a user who has to run them. */
+    public static List<String> addEpochColumns(String dialect, GuardedTable table) {
+        return epochColumns(table).entrySet().stream()
+                .map(column -> addColumn(GuardDialect.named(dialect), table, column.getKey(), column.getValue()))
+                .toList();
     }
 
     /** Returns the changes as a script for Flyway or the database's client. */
@@ -104,6 +110,11 @@ public record Changes(
 
     public boolean isEmpty() {
         return summary.isEmpty();
+    }
+
+    private static String addColumn(GuardDialect generator, GuardedTable table, String column, Optional<String> exact) {
+        return "ALTER TABLE " + generator.tableName(table) + " ADD COLUMN " + generator.columnName(column, exact)
+                + " BIGINT DEFAULT 0 NOT NULL;";
     }
 
     /** Returns the columns that a table's guards read, each with its spelling if it was declared in quotes. */

@@ -176,6 +176,14 @@ class FlywayMigrationTest extends MigratedProject {
     }
 
     @Test
+    void aPlainScriptLeavesTheEpochColumnToTheUserAndSaysSo() {
+        tables = "stock:writer_epoch:STRICT";
+
+        assertThat(migrate("postgresql").steps())
+                .anyMatch(step -> step.endsWith("ALTER TABLE stock ADD COLUMN writer_epoch BIGINT DEFAULT 0 NOT NULL;"));
+    }
+
+    @Test
     void errorsNameTheRemedy() throws IOException {
         resource("db/migration/V1__init.sql", CREATE);
         Dependencies onlyInTests = new Dependencies(
