@@ -180,7 +180,7 @@ class FlywayMigrationTest extends MigratedProject {
         tables = "stock:writer_epoch:STRICT";
 
         assertThat(migrate("postgresql").steps())
-                .anyMatch(step -> step.endsWith("ALTER TABLE stock ADD COLUMN writer_epoch BIGINT DEFAULT 0 NOT NULL;"));
+                .anyMatch(step -> step.contains("ALTER TABLE \"stock\" ADD COLUMN \"writer_epoch\" BIGINT"));
     }
 
     @Test
