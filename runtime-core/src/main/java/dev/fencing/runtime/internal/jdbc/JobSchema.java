@@ -2,6 +2,7 @@ package dev.fencing.runtime.internal.jdbc;
 
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The names in a job table. They have been validated, and can be put into SQL as they are.
@@ -48,19 +49,17 @@ public record JobSchema(
      * let each statement be written as readable SQL in one piece.
      */
     public String sql(String statement) {
-        return statement
-                .replace("{jobs}", name)
-                .replace("{id}", idColumn)
-                .replace("{status}", statusColumn)
-                .replace("{epoch}", epochColumn)
-                .replace("{lease}", leaseColumn)
-                .replace("{run_at}", runAtColumn)
-                .replace("{worker}", workerColumn)
-                .replace("{pending}", "'" + statuses.pending() + "'")
-                .replace("{claimed}", "'" + statuses.claimed() + "'")
-                .replace("{done}", "'" + statuses.done() + "'")
-                .replace("{failed}", "'" + statuses.failed() + "'")
-                .replace("{counter}", sharedCounter.orElse(""));
+        StringBuilder sql = new StringBuilder(2 * statement.length());
+        int done = 0;
+        for (int open = statement.indexOf('{'); open >= 0; open = statement.indexOf('{', open + 1)) {
+            int end = statement.indexOf('}', open) + 1;
+            String value = end == 0 ? null : valueOf(statement.substring(open, end));
+            if (value != null) {
+                sql.append(statement, done, open).append(value);
+                done = end;
+            }
+        }
+        return sql.append(statement, done, statement.length()).toString();
     }
 
     /**
@@ -73,5 +72,23 @@ public record JobSchema(
     @Override
     public String toString() {
         return name;
+    }
+
+    private @Nullable String valueOf(String placeholder) {
+        return switch (placeholder) {
+            case "{jobs}" -> name;
+            case "{id}" -> idColumn;
+            case "{status}" -> statusColumn;
+            case "{epoch}" -> epochColumn;
+            case "{lease}" -> leaseColumn;
+            case "{run_at}" -> runAtColumn;
+            case "{worker}" -> workerColumn;
+            case "{pending}" -> "'" + statuses.pending() + "'";
+            case "{claimed}" -> "'" + statuses.claimed() + "'";
+            case "{done}" -> "'" + statuses.done() + "'";
+            case "{failed}" -> "'" + statuses.failed() + "'";
+            case "{counter}" -> sharedCounter.orElse("");
+            default -> null;
+        };
     }
 }

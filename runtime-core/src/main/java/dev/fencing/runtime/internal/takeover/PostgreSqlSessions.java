@@ -31,14 +31,18 @@ final class PostgreSqlSessions implements Sessions {
      */
     private static final String KEY = "(CAST(? AS bigint) # (CAST({oid} AS bigint) << 32))";
 
-    /** Unlike {@code to_regclass}, this finds a table in a schema that the session's role may not use. */
-    private static final String QUALIFIED_OID =
-            "(SELECT oid FROM pg_class WHERE relnamespace = to_regnamespace('{schema}') AND relname = '{table}')";
+    private static final String OID = "CAST(to_regclass('{jobs}') AS oid)";
 
-    /** Whether the session's role may lock a row of the table {@code t}. */
+    /** {@code to_regclass} fails in a schema that the session's role may not use. Reading the catalogue is slower. */
+    private static final String QUALIFIED_OID = """
+            CASE WHEN {usage} THEN %s
+                 ELSE (SELECT oid FROM pg_class WHERE relnamespace = to_regnamespace('{schema}') AND relname = '{table}')
+            END""".formatted(OID);
+
+    /** Whether the session's role may lock a row of the table whose oid is {@code jobs}, or there is no such table. */
     private static final String MAY_LOCK = """
-            (has_schema_privilege(t.relnamespace, 'USAGE') AND has_any_column_privilege(t.oid, 'SELECT')
-             AND has_any_column_privilege(t.oid, 'UPDATE'))""";
+            (jobs IS NULL
+             OR {usage} AND has_any_column_privilege(jobs, 'SELECT') AND has_any_column_privilege(jobs, 'UPDATE'))""";
 
     /**
      * Presents the epoch, and takes the job lock and the epoch lock. Both end with the transaction, so they are safe
@@ -51,7 +55,7 @@ final class PostgreSqlSessions implements Sessions {
                    CAST(date_part('epoch', pg_postmaster_start_time()) * 1000 AS bigint),
                    CAST(date_part('epoch', now()) * 1000 AS bigint),
                    current_setting('transaction_isolation'),
-                   COALESCE((SELECT %s FROM pg_class t WHERE t.oid = jobs), true),
+                   %s,
                    set_config('fencing.epoch', CAST(? AS text), true),
                    CASE WHEN pg_try_advisory_lock(job) THEN CAST(pg_advisory_unlock(job) AS text)
                         WHEN current_setting('lock_timeout') = '0' THEN set_config('lock_timeout', ?, true) END,
@@ -82,11 +86,11 @@ final class PostgreSqlSessions implements Sessions {
      */
     private static final String REACH_ROW = """
             SELECT current_setting('role'),
-                   CASE WHEN t.oid IS NULL OR %s THEN true
+                   CASE WHEN %s THEN true
                         WHEN NOT EXISTS (SELECT FROM pg_roles WHERE rolname = ? AND pg_has_role(session_user, oid, 'MEMBER'))
                         THEN false
                         ELSE set_config('role', ?, true) IS NOT NULL END
-              FROM (SELECT {oid} AS jobs) AS found LEFT JOIN pg_class t ON t.oid = jobs
+              FROM (SELECT {oid} AS jobs) AS found
              WHERE current_setting('transaction_read_only') = 'off'
             """.formatted(MAY_LOCK);
 
@@ -289,12 +293,16 @@ final class PostgreSqlSessions implements Sessions {
     private static String sql(String statement, ClaimMark claim) {
         String name = claim.jobs().name();
         int dot = name.indexOf('.');
-        String oid = dot < 0
-                ? "CAST(to_regclass('{jobs}') AS oid)"
-                : QUALIFIED_OID
+        String sql = statement.replace("{key}", KEY);
+        if (dot < 0) {
+            // The search path holds only schemas that the role may use.
+            return claim.jobs().sql(sql.replace("{oid}", OID).replace("{usage}", "true"));
+        }
+        return claim.jobs()
+                .sql(sql.replace("{oid}", QUALIFIED_OID)
+                        .replace("{usage}", "has_schema_privilege(to_regnamespace('{schema}'), 'USAGE')")
                         .replace("{schema}", name.substring(0, dot))
-                        .replace("{table}", name.substring(dot + 1).toLowerCase(Locale.ROOT));
-        return claim.jobs().sql(statement.replace("{key}", KEY).replace("{oid}", oid));
+                        .replace("{table}", name.substring(dot + 1).toLowerCase(Locale.ROOT)));
     }
 
     /** @param id 0 if the transaction is read-only and has written nothing */
