@@ -154,8 +154,11 @@ public final class ConnectionFence implements OwnConnection.Bypassable, JobSessi
 
     @Nullable
     Object rollbackToSavepoint(JdbcCall call) throws SQLException {
-        nonJobWrites.afterRollbackToSavepoint();
-        return jobWrites.transaction().rollbackToSavepoint(call);
+        try {
+            return jobWrites.rollbackToSavepoint(call);
+        } finally {
+            nonJobWrites.afterRollbackToSavepoint();
+        }
     }
 
     /** Turning auto-commit on commits the open transaction, so that commit is made here, with its check. */

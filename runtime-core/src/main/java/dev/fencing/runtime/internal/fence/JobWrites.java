@@ -71,7 +71,7 @@ final class JobWrites {
             case COMMIT -> commit(call, false);
             case ENDING -> mayCommit(session.doubting(call));
             case ROLLBACK -> rollback(call);
-            case ROLLBACK_TO_SAVEPOINT -> transaction.rollbackToSavepoint(call);
+            case ROLLBACK_TO_SAVEPOINT -> rollbackToSavepoint(call);
             case LOCK -> job.isPresent() ? lockTable(job.get(), call) : transaction.execute(call);
             case READ, LOCKING_READ -> read(job, sql, call);
             case QUERY, WRITE, OTHER, SCRIPT ->
@@ -142,12 +142,16 @@ final class JobWrites {
         reader = null;
         Object result = transaction.rollback(call);
         marks.releaseEnded();
-        RunningJob writer = unseenWriter;
-        if (marks.job().isPresent()) {
-            marks.afterTransaction();
-        } else if (writer != null && !writer.hasEnded()) {
-            session.reset(() -> marks.protect(writer));
-        }
+        marks.afterTransaction();
+        protectUnseenWriter();
+        return result;
+    }
+
+    @Nullable
+    Object rollbackToSavepoint(JdbcCall call) throws SQLException {
+        Object result = transaction.rollbackToSavepoint(call);
+        marks.afterRollbackToSavepoint();
+        protectUnseenWriter();
         return result;
     }
 
@@ -166,6 +170,14 @@ final class JobWrites {
         marks.release();
         reader = null;
         unseenWriter = null;
+    }
+
+    /** The session could not be marked while its transaction was aborted. */
+    private void protectUnseenWriter() {
+        RunningJob writer = unseenWriter;
+        if (marks.job().isEmpty() && writer != null && !writer.hasEnded()) {
+            session.reset(() -> marks.protect(writer));
+        }
     }
 
     private @Nullable Object read(Optional<RunningJob> job, SqlShape sql, StatementCall call) throws SQLException {
@@ -327,6 +339,7 @@ final class JobWrites {
     private void fenceBeforeCommit(boolean mayCommit) throws SQLException {
         RunningJob hasRead = reader;
         reader = null;
+        forgetEndedTransaction();
         fenceUnseenWrites();
         if (!transaction.isFenced() && hasRead != null && !hasRead.hasEnded() && hasWritten(mayCommit)) {
             transaction.fence(hasRead);

@@ -73,7 +73,7 @@ final class NonJobWrites {
     }
 
     boolean isActive() {
-        return isSetInTransaction || mustClear;
+        return isSetInTransaction || mustClear || isUnwrapped;
     }
 
     /** Sends a statement of a non-job writer. */
@@ -137,13 +137,14 @@ final class NonJobWrites {
 
     void afterTransaction() {
         isSetInTransaction = false;
-        if (!isUnwrapped || !ThreadScope.isNonJobWriter()) {
+        if (!keepDeclared()) {
             clearSession();
         }
     }
 
     void afterRollbackToSavepoint() {
         isSetInTransaction = false;
+        keepDeclared();
     }
 
     void close() {
@@ -168,8 +169,26 @@ final class NonJobWrites {
             isSetInTransaction &= !endsSetting(kind);
             if (kind == StatementKind.COMMIT || kind == StatementKind.ROLLBACK) {
                 afterTransaction();
+            } else if (endsSetting(kind)) {
+                keepDeclared();
             }
         }
+    }
+
+    /**
+     * Returns whether the writer has an object of the driver, and if so sets the flag again. A rollback may have undone
+     * it, or an aborted transaction may have kept it from being set.
+     */
+    private boolean keepDeclared() {
+        boolean mayWriteUnseen = isUnwrapped && ThreadScope.isNonJobWriter();
+        if (mayWriteUnseen) {
+            session.reset(() -> {
+                if (!connection.isClosed()) {
+                    setInSession();
+                }
+            });
+        }
+        return mayWriteUnseen;
     }
 
     private static boolean endsSetting(StatementKind kind) {

@@ -102,6 +102,13 @@ final class ProtectedSession {
         }
     }
 
+    /** Presents the epoch again if the rollback may have withdrawn it. */
+    void afterRollbackToSavepoint() {
+        if (mayLoseEpoch) {
+            job().ifPresent(job -> session.reset(() -> present(job)));
+        }
+    }
+
     /** Removes all marks. No transaction may be open. */
     void release() {
         removeFrom(0);
