@@ -107,6 +107,7 @@
         <jakarta-data.version>1.0.1</jakarta-data.version>
         <mybatis-dynamic-sql.version>1.5.2</mybatis-dynamic-sql.version>
         <spring-retry.version>2.0.13</spring-retry.version>
+        <aspectj.version>1.9.25.1</aspectj.version>
         <hikaricp.version>7.1.0</hikaricp.version>
         <activemq.version>6.1.8</activemq.version>
         <spring-kafka.version>3.3.16</spring-kafka.version>
@@ -408,6 +409,11 @@
                 <groupId>org.springframework.retry</groupId>
                 <artifactId>spring-retry</artifactId>
                 <version>${spring-retry.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.aspectj</groupId>
+                <artifactId>aspectjweaver</artifactId>
+                <version>${aspectj.version}</version>
             </dependency>
             <dependency>
                 <!-- Spring Batch would bring an older version than Spring Data JPA needs. -->

@@ -57,7 +57,7 @@ record InvalidJobCheck(CallGraph graph, JobSettings job) {
             return refuse(
                     "Spring calls it without the proxy when it creates or destroys the bean",
                     "To run a job at startup, use a @FencedJob method with @EventListener(ApplicationReadyEvent.class).");
-        } else if (isDeferred(graph.module().qualified(method.result(), member.in()))) {
+        } else if (new JobAdvice(graph).hasDeferredResult(member)) {
             return refuse(
                     "its result could do work after the job has ended",
                     "Finish the work in the method, and return void or a plain value. @Async works on a void method.");
@@ -76,12 +76,6 @@ record InvalidJobCheck(CallGraph graph, JobSettings job) {
                                 .filter(type -> !graph.isApplication(type))
                                 .anyMatch(type -> Frameworks.isLifecycleMethod(
                                         Names.simple(type), member.method().name())));
-    }
-
-    private boolean isDeferred(String result) {
-        return Stream.concat(Stream.of(result), graph.module().withSupertypes(result).stream())
-                .filter(type -> graph.module().type(type).isEmpty())
-                .anyMatch(Frameworks::isDeferredResult);
     }
 
     private Optional<Refusal> name() {

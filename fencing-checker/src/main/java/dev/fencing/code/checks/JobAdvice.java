@@ -3,12 +3,14 @@ package dev.fencing.code.checks;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.Frameworks;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.rule.Rule;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Writes the {@code @FencedJob} that a fix suggests, so that following the fix skips no call with work of its own. */
 record JobAdvice(CallGraph graph) {
@@ -44,6 +46,19 @@ record JobAdvice(CallGraph graph) {
                         + ". If each call has an item of its own, end the name with its id, such as -#{#item.id}.";
     }
 
+    /** Whether the method returns a future, a stream or the like, which a job may not. */
+    boolean hasDeferredResult(Member member) {
+        String result = graph.module().qualified(member.method().result(), member.in());
+        return Stream.concat(Stream.of(result), graph.module().withSupertypes(result).stream())
+                .filter(type -> graph.module().type(type).isEmpty())
+                .anyMatch(Frameworks::isDeferredResult);
+    }
+
+    /** Returns what else must change before the method can have the annotation, as a sentence after a space. */
+    String changeResult(Member member) {
+        return hasDeferredResult(member) ? " Finish the work in that method, and let it return void." : "";
+    }
+
     /** Whether the method's calls can differ in their work. */
     boolean takesData(Member member) {
         return member.method().parameters().stream().anyMatch(parameter -> isData(parameter, member));
@@ -65,10 +80,13 @@ record JobAdvice(CallGraph graph) {
         return !isCommandLine && !BackgroundWork.describesRun(type);
     }
 
-    /** A collection makes too long a name, and a callback has no value. */
+    /** A collection or an exception makes too long a name, and a callback has no value. */
     private boolean canName(Parameter parameter, Member member) {
         String type = graph.module().qualified(parameter.type(), member.in());
-        return !parameter.many() && !Containers.isContainer(type) && !BackgroundWork.isCallback(type);
+        return !parameter.many()
+                && !Containers.isContainer(type)
+                && !BackgroundWork.isCallback(type)
+                && !graph.module().isThrown(type);
     }
 
     private boolean hasId(Parameter parameter, Member member) {

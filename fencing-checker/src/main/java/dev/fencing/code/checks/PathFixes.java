@@ -160,7 +160,7 @@ final class PathFixes {
                 HARMLESS + "annotate that method with " + WriterAdvice.annotation(step.reach(), true) + " instead.";
         return (messages.isAsynchronous(step.member())
                         ? "Give the asynchronous " + PathMessages.name(step.member()) + " a lease of its own with "
-                                + jobs.annotation(step.member()) + "."
+                                + jobs.annotation(step.member()) + "." + jobs.changeResult(step.member())
                         : "Give the task a lease of its own: move its work to a method of another bean with "
                                 + jobs.forListener(step.member())
                                 + ". To run tasks in parallel, end the name with the id of their item, such as -#{#item.id}.")
@@ -176,8 +176,12 @@ final class PathFixes {
                 .map(Step::member)
                 .filter(messages::isAsynchronous)
                 .findFirst()
-                .map(async -> "In a job, write on the job's thread, or give the asynchronous "
-                        + PathMessages.name(async) + " a lease of its own with " + jobs.annotation(async) + ".")
+                .map(async -> jobs.hasDeferredResult(async)
+                        ? "In a job, write on the job's thread: remove the annotation that makes "
+                                + PathMessages.name(async)
+                                + " asynchronous. To use another thread, pass the task through CurrentJob.carry(task), and wait for it."
+                        : "In a job, write on the job's thread, or give the asynchronous " + PathMessages.name(async)
+                                + " a lease of its own with " + jobs.annotation(async) + ".")
                 .orElse(
                         "In a job, make the call directly. Or create the task there, pass it through CurrentJob.carry(task), and wait for it.");
     }
@@ -204,6 +208,7 @@ final class PathFixes {
         boolean listens = route.start() == Start.LISTENER;
         return "Annotate " + PathMessages.name(member) + " with "
                 + (listens ? jobs.forListener(member) : jobs.annotation(member)) + "."
+                + jobs.changeResult(member)
                 + (listens ? NAME_PER_MESSAGE : "")
                 + (methods.canBeProxied(member) ? "" : " " + OrmMessages.allowProxy(member, graph));
     }
