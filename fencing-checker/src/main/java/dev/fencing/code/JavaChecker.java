@@ -250,8 +250,7 @@ public final class JavaChecker {
         FileEvaluator evaluator = new FileEvaluator(module, file, declarations, today, answering, members);
         List<EvaluatedMember> evaluated = evaluator.read();
         MemberChecker rules = new MemberChecker(module, file, declarations, sql, queries, summaries, orm, today);
-        evaluated.forEach(
-                member -> member.budget().attempt(() -> member.bodies().forEach(rules::check)));
+        evaluated.forEach(member -> member.budget().attempt(() -> rules.check(member)));
         List<MethodState> bodies = evaluated.stream()
                 .filter(member -> !member.budget().isExhausted())
                 .flatMap(member -> member.bodies().stream())

@@ -6,13 +6,20 @@ import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.EnclosingMember;
 import dev.fencing.code.state.MethodState;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * A member with the budget that its evaluation and its check share.
  *
  * @param bodies one for each receiver type that matters; none if the evaluation exhausted the budget
+ * @param seekingNames evaluates them again for {@link ComputedNames}
  */
-public record EvaluatedMember(Member member, EnclosingMember place, Budget budget, List<MethodState> bodies) {
+public record EvaluatedMember(
+        Member member,
+        EnclosingMember place,
+        Budget budget,
+        List<MethodState> bodies,
+        Supplier<List<MethodState>> seekingNames) {
     /** Returns the qualified name, such as {@code shop.Stock.reserve}. */
     public String name() {
         String method = member.method().name();

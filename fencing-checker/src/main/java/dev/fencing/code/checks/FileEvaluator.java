@@ -167,11 +167,15 @@ public final class FileEvaluator {
     private void body(Member member, EnclosingMember place, Consumer<ExpressionEvaluator> code) {
         Budget budget = new Budget();
         members.add(new EvaluatedMember(
-                member, place, budget, budget.run(() -> bodies(place, code)).orElse(List.of())));
+                member,
+                place,
+                budget,
+                budget.run(() -> bodies(place, code, false)).orElse(List.of()),
+                () -> bodies(place, code, true)));
     }
 
-    private List<MethodState> bodies(EnclosingMember place, Consumer<ExpressionEvaluator> code) {
-        MethodState general = evaluate(place, Optional.empty(), code);
+    private List<MethodState> bodies(EnclosingMember place, Consumer<ExpressionEvaluator> code, boolean seeksNames) {
+        MethodState general = evaluate(place, Optional.empty(), code, seeksNames);
         boolean perSubclass = general.receiver().isNeeded()
                 && general.uses().stream()
                         .anyMatch(use -> use.isRun() || SqlValues.isWrite(new Value.Text(use.text())));
@@ -184,7 +188,7 @@ public final class FileEvaluator {
                 ? List.of(general)
                 : receivers.stream()
                         .filter(type -> inherits(type, place))
-                        .map(type -> evaluate(place, Optional.of(type), code))
+                        .map(type -> evaluate(place, Optional.of(type), code, seeksNames))
                         .toList();
     }
 
@@ -208,8 +212,9 @@ public final class FileEvaluator {
                         .isEmpty();
     }
 
-    private MethodState evaluate(EnclosingMember place, Optional<Known> receiver, Consumer<ExpressionEvaluator> code) {
-        MethodState body = new MethodState(module, place, new Receiver(receiver));
+    private MethodState evaluate(
+            EnclosingMember place, Optional<Known> receiver, Consumer<ExpressionEvaluator> code, boolean seeksNames) {
+        MethodState body = new MethodState(module, place, new Receiver(receiver), seeksNames);
         ExpressionEvaluator evaluator = new ExpressionEvaluator(body, new FieldValues(module));
         code.accept(evaluator);
         evaluator.assignedFields().end();

@@ -140,7 +140,12 @@ public final class MemberChecker {
                 .isPresent();
     }
 
-    public void check(MethodState body) {
+    public void check(EvaluatedMember member) {
+        ComputedNames names = new ComputedNames(member.seekingNames(), findings, templates);
+        member.bodies().forEach(body -> check(body, names));
+    }
+
+    private void check(MethodState body, ComputedNames names) {
         new EntityCheck(module, declarations).updates(body);
         Set<SqlUse> counted = new HashSet<>();
         for (SqlUse use : body.uses()) {
@@ -151,11 +156,11 @@ public final class MemberChecker {
                     && !isLeftToCallers(body, use)
                     && !isGeneratedText(use)
                     && !orm.accepts(use)
-                    && use(body, use)) {
+                    && use(body, use, names)) {
                 counted.add(use);
             }
         }
-        body.evaluatedCalls().forEach(call -> checkTemplates(body, call));
+        body.evaluatedCalls().forEach(call -> checkTemplates(body, call, names));
         claimMethods.check(body, inFile);
         body.problems().addAll(unlockedReads.check(body));
         EpochCheck.check(body, summaries);
@@ -207,7 +212,7 @@ public final class MemberChecker {
     }
 
     /** Checks one use of SQL, and returns whether its update count must be tested. */
-    private boolean use(MethodState body, SqlUse use) {
+    private boolean use(MethodState body, SqlUse use, ComputedNames names) {
         boolean accepted = true;
         boolean counts = false;
         boolean leftToCallers = body.place()
@@ -258,7 +263,7 @@ public final class MemberChecker {
             if (use.is(SqlUse.Trait.FROM_SUBCLASSES) && !acceptedElsewhere) {
                 unknown(body, use, each);
             }
-            accepted &= text(body, use, each, false) && acceptedElsewhere;
+            accepted &= text(body, use, each, false, names) && acceptedElsewhere;
             if (accepted
                     && !counts
                     && (use.is(SqlUse.Trait.COUNTED) || !use.discardedCounts().isEmpty())) {
@@ -309,7 +314,7 @@ public final class MemberChecker {
     }
 
     /** Checks the SQL that a callee builds from the arguments of a call. */
-    private void checkTemplates(MethodState body, MethodState.EvaluatedCall call) {
+    private void checkTemplates(MethodState body, MethodState.EvaluatedCall call, ComputedNames names) {
         Optional<Method> callee = module.methods().declaration(call.callee());
         if (callee.isEmpty() || call.arguments().isEmpty()) {
             return;
@@ -319,7 +324,7 @@ public final class MemberChecker {
             use.mark(SqlUse.Trait.BOUND_ELSEWHERE);
             Expansion.of(use.text()).stream()
                     .filter(each -> isPrivate || !each.isUnknown())
-                    .forEach(each -> text(body, use, each, !isPrivate));
+                    .forEach(each -> text(body, use, each, !isPrivate, names));
         }
     }
 
@@ -328,7 +333,7 @@ public final class MemberChecker {
      *
      * @param knownTableOnly whether an unknown table has already been reported in the callee
      */
-    private boolean text(MethodState body, SqlUse use, Alternative text, boolean knownTableOnly) {
+    private boolean text(MethodState body, SqlUse use, Alternative text, boolean knownTableOnly, ComputedNames names) {
         Optional<List<Alternative>> variants = MapperScripts.of(text, use.language());
         if (variants.isEmpty()) {
             return malformed(use, text);
@@ -338,6 +343,12 @@ public final class MemberChecker {
                 .map(variant -> threadSql.check(body, use, variant, notation, knownTableOnly))
                 .toList();
         CheckResult found = MapperScripts.merged(text, results);
+        if (use.generated().isEmpty()
+                && !found.findings().isEmpty()
+                && found.findings().stream().allMatch(each -> each.rule() == Rule.UnverifiableWrite)
+                && names.areOtherTables(use)) {
+            return false;
+        }
         Map<String, Allowance> allowed = new HashMap<>();
         for (Finding finding : found.findings()) {
             missingConstants

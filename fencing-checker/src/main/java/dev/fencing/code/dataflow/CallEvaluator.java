@@ -67,7 +67,8 @@ final class CallEvaluator {
                         .firstModel(model -> model.onValue(call, value, owner))
                         .or(() -> claims.on(value, call)))
                 .or(() -> new ConstantObjects(body, evaluator).getter(call))
-                .or(() -> new StatementHolders(body, evaluator).getter(call));
+                .or(() -> new StatementHolders(body, evaluator).getter(call))
+                .or(() -> new NameSources(body, evaluator).getter(call));
         if (known.isPresent()) {
             return known.get();
         }

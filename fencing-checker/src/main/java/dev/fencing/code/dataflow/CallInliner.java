@@ -57,6 +57,7 @@ final class CallInliner {
         }
         // Most methods that return a string are getters of run-time data. One evaluation shows that for all callers.
         boolean summarized = TEXTS.contains(callee.result())
+                && !body.evaluation().seeksNames()
                 && !(body.place().permission() instanceof Permission.FencedWrite)
                 && values.stream()
                         .allMatch(value -> value instanceof Value.Plain plain
@@ -124,6 +125,9 @@ final class CallInliner {
         if (ofReceiver.isPresent()) {
             return ofReceiver;
         }
+        if (method.isEmpty() && text && body.evaluation().seeksNames()) {
+            return ofImplementations(call, callee, values);
+        }
         if (method.isEmpty()) {
             return text
                     ? new Overrides(body, evaluator).read(callee, call.span())
@@ -170,7 +174,9 @@ final class CallInliner {
         if (result instanceof Value.Text) {
             // SQL that depends on the arguments cannot have been checked in the callee's file.
             boolean passedThrough = !result.cells().isEmpty() || values.stream().anyMatch(SqlValues::isWrite);
-            return here || passedThrough ? Optional.of(result) : kept(callee, result, call.span());
+            return here || passedThrough || body.evaluation().seeksNames()
+                    ? Optional.of(result)
+                    : kept(callee, result, call.span());
         }
         if (!(result instanceof Value.Row) && values.stream().anyMatch(each -> Mutable.overlap(each, result))) {
             return Optional.of(result);
@@ -193,11 +199,7 @@ final class CallInliner {
     private Optional<Value> implemented(Expression.Call call, Callee callee, List<Value> values, boolean mutates) {
         boolean maps = !callee.isFencedWrite() && !callee.claims() && copiesClaim(call, callee, values);
         Methods methods = body.module().methods();
-        List<Callee> targets = mutates || maps
-                ? body.module().implementations().of(callee).stream()
-                        .map(each -> methods.callee(each.in(), each.method()))
-                        .toList()
-                : List.of();
+        List<Callee> targets = mutates || maps ? implementations(callee) : List.of();
         if (targets.isEmpty()
                 || (targets.size() > 1 && !maps)
                 || targets.stream()
@@ -215,6 +217,21 @@ final class CallInliner {
         // A limit may have stopped one of them.
         evaluated = false;
         return Optional.of(result);
+    }
+
+    /** Returns the strings that the implementations of an abstract method make of these arguments. */
+    private Optional<Value> ofImplementations(Expression.Call call, Callee callee, List<Value> values) {
+        List<Callee> targets = implementations(callee);
+        return targets.isEmpty()
+                ? Optional.empty()
+                : Optional.of(body.memory()
+                        .anyOf(targets, each -> evaluate(call, each, values).orElseGet(Value::unknown), call.span()));
+    }
+
+    private List<Callee> implementations(Callee callee) {
+        return body.module().implementations().of(callee).stream()
+                .map(each -> body.module().methods().callee(each.in(), each.method()))
+                .toList();
     }
 
     /** A string that is returned from another file is checked in that file. */

@@ -10,6 +10,7 @@ import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.state.EnclosingMember;
 import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Receiver;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
@@ -138,13 +139,13 @@ public final class FieldValues {
     }
 
     /** Returns a final string field as the constructors of a subclass initialise it. */
-    Optional<Value> inherited(Known subclass, String field, Span use) {
+    Optional<Value> inherited(Known subclass, String field, Span use, boolean seeksNames) {
         List<Method> constructors = constructors(subclass).toList();
         Stream<Integer> arities = constructors.isEmpty()
                 ? Stream.of(0)
                 : constructors.stream().map(each -> each.parameters().size());
         List<Value> values = arities.map(
-                        count -> constructed(subclass, Collections.nCopies(count, Value.unknown()), field))
+                        count -> constructed(subclass, Collections.nCopies(count, Value.unknown()), field, seeksNames))
                 .toList();
         return atUse(Lattice.joinAll(values, use), subclass.type().qualifiedName() + "." + field, use.start());
     }
@@ -161,6 +162,10 @@ public final class FieldValues {
 
     /** Evaluates the constructors that take these arguments, and returns what they store in a field. */
     Value constructed(Known type, List<Value> arguments, String field) {
+        return constructed(type, arguments, field, false);
+    }
+
+    private Value constructed(Known type, List<Value> arguments, String field, boolean seeksNames) {
         List<Value> stored = new ArrayList<>();
         if (constructors(type).findAny().isEmpty() && !type.type().name().isEmpty()) {
             int index = Methods.components(type.type(), arguments.size()).indexOf(field);
@@ -173,13 +178,16 @@ public final class FieldValues {
             module.hierarchy(type).stream()
                     .skip(1)
                     .limit(1)
-                    .forEach(parent -> stored.add(delegated(parent, List.of(), field)));
+                    .forEach(parent -> stored.add(delegated(parent, List.of(), field, seeksNames)));
         }
         for (Method constructor : constructors(type)
                 .filter(each -> each.parameters().size() == arguments.size())
                 .toList()) {
-            MethodState body =
-                    new MethodState(module, EnclosingMember.unchecked(type, Optional.of(constructor), Set.of()));
+            MethodState body = new MethodState(
+                    module,
+                    EnclosingMember.unchecked(type, Optional.of(constructor), Set.of()),
+                    new Receiver(Optional.empty()),
+                    seeksNames);
             Invocation.of(body, this, arguments);
             List<Value> values = body.assigned().stream()
                     .filter(each -> each.field().isPresent()
@@ -189,17 +197,17 @@ public final class FieldValues {
             if (values.isEmpty()) {
                 body.delegations()
                         .forEach((next, passed) -> module.type(next.owner())
-                                .ifPresent(owner -> values.add(delegated(owner, passed, field))));
+                                .ifPresent(owner -> values.add(delegated(owner, passed, field, seeksNames))));
             }
             stored.add(Lattice.joinAll(values, constructor.span()));
         }
         return Lattice.joinAll(stored, type.type().span());
     }
 
-    private Value delegated(Known type, List<Value> arguments, String field) {
+    private Value delegated(Known type, List<Value> arguments, String field, boolean seeksNames) {
         return guarded(
                         type.type().qualifiedName() + "/" + arguments.size(),
-                        () -> Optional.of(constructed(type, arguments, field)))
+                        () -> Optional.of(constructed(type, arguments, field, seeksNames)))
                 .orElseGet(Value::unknown);
     }
 

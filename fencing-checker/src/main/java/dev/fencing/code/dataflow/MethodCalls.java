@@ -40,6 +40,10 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
                                 operations,
                                 site != null && site.logs(),
                                 values.stream().anyMatch(Value::isClaim)));
+        Optional<Value> filled = new NameSources(body, evaluator).filledTemplate(call, values);
+        if (filled.isPresent()) {
+            return filled.get();
+        }
         passEpochs(call, callee, values);
 
         Beans beans = new Beans(body, evaluator);

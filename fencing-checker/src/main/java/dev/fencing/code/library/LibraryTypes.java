@@ -131,6 +131,11 @@ public final class LibraryTypes {
         return annotations.anyMatch(Set.of("Value", "lombok.Value")::contains);
     }
 
+    /** Whether an annotation generates a constructor, as Lombok's do. */
+    public static boolean addsConstructor(String annotation) {
+        return annotation.endsWith("Constructor") || annotation.endsWith("Builder");
+    }
+
     /** Whether a method executes the statement of a mapper file whose id is its first argument. */
     public static boolean runsMappedStatement(String type, String method) {
         return (type.endsWith("SqlSession") || type.endsWith("SqlSessionTemplate"))

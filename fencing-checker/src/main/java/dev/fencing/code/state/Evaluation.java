@@ -26,20 +26,27 @@ public final class Evaluation {
     private final Memory memory = new Memory();
     private final Map<List<?>, Optional<Value>> activeCalls = new HashMap<>();
     private final boolean proves;
+    private final boolean seeksNames;
     private long remaining;
     private long outermostCallStart;
     private int depth;
 
-    Evaluation(EnclosingMember place) {
+    Evaluation(EnclosingMember place, boolean seeksNames) {
+        this.seeksNames = seeksNames;
         proves = place.claims()
                 || place.permission() instanceof Permission.FencedWrite
                 || !place.epochs().isEmpty();
-        remaining = proves ? CALLEE_STEPS_FOR_PROOFS : CALLEE_STEPS;
+        remaining = proves || seeksNames ? CALLEE_STEPS_FOR_PROOFS : CALLEE_STEPS;
     }
 
     /** Whether the member has a claim or may write, so that every detail of its SQL can matter. */
     public boolean proves() {
         return proves;
+    }
+
+    /** Whether the member is evaluated a second time, because the first gave a table name that is not known. */
+    public boolean seeksNames() {
+        return seeksNames;
     }
 
     Memory memory() {

@@ -86,11 +86,11 @@ public final class MethodState {
     private @Nullable BodyTypes types;
 
     public MethodState(ProgramIndex module, EnclosingMember place) {
-        this(module, place, new Receiver(Optional.empty()));
+        this(module, place, new Receiver(Optional.empty()), false);
     }
 
-    public MethodState(ProgramIndex module, EnclosingMember place, Receiver receiver) {
-        this(module, place, receiver, 0, new Evaluation(place), Optional.empty());
+    public MethodState(ProgramIndex module, EnclosingMember place, Receiver receiver, boolean seeksNames) {
+        this(module, place, receiver, 0, new Evaluation(place, seeksNames), Optional.empty());
     }
 
     private MethodState(
@@ -306,7 +306,9 @@ public final class MethodState {
 
     /** Most string helpers outside a fenced write build no SQL, so fewer levels of them are evaluated. */
     public boolean mayInlineString() {
-        return depth < MAX_STRING_DEPTH || place.permission() instanceof Permission.FencedWrite;
+        return depth < MAX_STRING_DEPTH
+                || evaluation.seeksNames()
+                || place.permission() instanceof Permission.FencedWrite;
     }
 
     public boolean isInlined() {

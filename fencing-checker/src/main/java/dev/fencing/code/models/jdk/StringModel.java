@@ -156,7 +156,7 @@ public record StringModel(MethodState body, Evaluator evaluator, StringListModel
                                 text,
                                 evaluator
                                         .text(text.current(), call.span())
-                                        .then(arguments.size() > 1 ? approximate(added) : added));
+                                        .then(arguments.size() > 1 ? edited(added, call) : added));
                     }
                     case "insert" -> {
                         TextExpression added =
@@ -178,7 +178,7 @@ public record StringModel(MethodState body, Evaluator evaluator, StringListModel
                     default -> {
                         arguments.forEach(evaluator::read);
                         evaluator.consume(text, call.span(), false);
-                        changed(text, approximate(text.text()));
+                        changed(text, edited(text.text(), call));
                         yield evaluator.opaque(call);
                     }
                 });
@@ -200,12 +200,12 @@ public record StringModel(MethodState body, Evaluator evaluator, StringListModel
                         && minus.operands().get(1) instanceof Expression.Value number
                         && number.asWritten().matches(count)
                 ? new TextExpression.Shortened(text, Integer.parseInt(number.asWritten()))
-                : approximate(text);
+                : edited(text, call);
     }
 
     private Value replaced(Expression.Call call, Value.Text text) {
         if (call.arguments().size() != 2) {
-            return changed(text, approximate(text.text()));
+            return changed(text, edited(text.text(), call));
         }
         TextExpression replacement = evaluator.text(call.arguments().get(1));
         List<Alternative> target = Expansion.of(evaluator.text(call.arguments().get(0)));
@@ -222,7 +222,7 @@ public record StringModel(MethodState body, Evaluator evaluator, StringListModel
                     Formats.replace(text.text(), what, replacement, call.span().start()));
         }
         boolean whitespace = what.equals("\\s+") && Expansion.only(replacement).equals(Optional.of(" "));
-        return new Value.Text(whitespace ? text.text() : approximate(text.text()));
+        return new Value.Text(whitespace ? text.text() : edited(text.text(), call));
     }
 
     /** Evaluates {@code String.format} and similar methods. */
@@ -344,6 +344,11 @@ public record StringModel(MethodState body, Evaluator evaluator, StringListModel
             }
         }
         return parts;
+    }
+
+    /** An edit that is not modelled may remove the very part of a name that rules a table out. */
+    private TextExpression edited(TextExpression text, Expression.Call call) {
+        return body.evaluation().seeksNames() ? TextExpression.hole(call.span().start()) : approximate(text);
     }
 
     /** Keeps a string for finding violations after an edit that is not modelled. It no longer proves anything. */

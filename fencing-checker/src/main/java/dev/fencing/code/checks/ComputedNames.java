@@ -1,0 +1,84 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.Bindings;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.Notation;
+import dev.fencing.rule.classify.SqlShapes;
+import dev.fencing.text.Alternative;
+import dev.fencing.text.Expansion;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rules out the declared tables for the computed table names of one member, by evaluating it again at a greater cost.
+ * That evaluation can only remove a finding. Baselines identify a statement by its text, so the text of a finding that
+ * remains must not depend on how much is known about its holes.
+ */
+final class ComputedNames {
+
+    private record Use(MethodState body, SqlUse sql) {}
+
+    private final Supplier<List<MethodState>> evaluation;
+    private final SqlCheck check;
+    private final TemplateSites templates;
+    private final Map<Span, Boolean> answers = new HashMap<>();
+
+    /** At the member's own expense, this work could make it too complex to analyse, which is a finding. */
+    private final Budget budget = new Budget();
+
+    private @Nullable List<Use> uses;
+
+    ComputedNames(Supplier<List<MethodState>> evaluation, SqlCheck check, TemplateSites templates) {
+        this.evaluation = evaluation;
+        this.check = check;
+        this.templates = templates;
+    }
+
+    /** Whether no value of the SQL at the position of a use can write a declared table. */
+    boolean areOtherTables(SqlUse reported) {
+        return answers.computeIfAbsent(
+                reported.at(), at -> budget.run(() -> isHarmless(at)).orElse(false));
+    }
+
+    private boolean isHarmless(Span at) {
+        if (uses == null) {
+            uses = evaluation.get().stream().flatMap(this::usesIn).toList();
+        }
+        List<Use> here = uses.stream().filter(use -> use.sql().at().equals(at)).toList();
+        return !here.isEmpty()
+                && here.stream()
+                        .allMatch(use -> Expansion.all(use.sql().text()).alternatives().stream()
+                                .allMatch(text -> isHarmless(use, text)));
+    }
+
+    private Stream<Use> usesIn(MethodState body) {
+        return Stream.concat(
+                        body.uses().stream(),
+                        body.evaluatedCalls().stream()
+                                .flatMap(call -> body
+                                        .module()
+                                        .methods()
+                                        .declaration(call.callee())
+                                        .filter(any -> !call.arguments().isEmpty())
+                                        .stream()
+                                        .flatMap(callee -> templates.at(call, callee).stream())))
+                .map(sql -> new Use(body, sql));
+    }
+
+    private boolean isHarmless(Use use, Alternative text) {
+        CheckResult found = check.check(use.body(), use.sql(), text.atUse(), Notation.SQL, Bindings.unknown());
+        // After an edit that is not modelled, the verb may be in a hole, where no rule sees it.
+        String sql = text.atUse().text();
+        return (SqlShapes.isWrite(sql) || SqlShapes.isWholeStatement(sql))
+                && found.findings().isEmpty()
+                && found.sites().isEmpty();
+    }
+}
