@@ -114,7 +114,10 @@ public final class BaselineRun {
                 .mapToLong(BaselineEntry::count)
                 .sum();
         return "Removed " + Counted.of(removed, "fixed finding") + " from " + file + " and kept " + after.size()
-                + (unchecked == 0 ? "." : " (" + unchecked + " not rechecked).");
+                + (unchecked == 0 ? "." : " (" + unchecked + " not rechecked).")
+                + (after.size() == before.size() - removed
+                        ? ""
+                        : " The number has changed because the entries now list writes, and not their callers.");
     }
 
     private static Map<Path, List<CheckedModule>> byFile(List<CheckedModule> all, Function<CheckConfig, Path> file) {
