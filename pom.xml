@@ -146,6 +146,8 @@
 
         <!-- Test runs end before the optimising compiler pays off; without it they need less than half the CPU time. -->
         <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms512m</test.jvm>
+        <!-- javac's default class path in tests. Otherwise it opens every test jar for each trigger that H2 compiles. -->
+        <test.h2.jar>${settings.localRepository}/com/h2database/h2/${h2.version}/h2-${h2.version}.jar</test.h2.jar>
         <!-- The arguments that the profile "quick" replaces. -->
         <javac.error-prone>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.fencing ${javac.fencing}</javac.error-prone>
         <!-- The tables to declare when Fencing checks a module of its own. -->

@@ -367,6 +367,7 @@
                     <forkCount>2</forkCount>
                     <systemPropertyVariables>
                         <maven.home>${maven.home}</maven.home>
+                        <env.class.path>${test.h2.jar}</env.class.path>
                     </systemPropertyVariables>
                 </configuration>
             </plugin>

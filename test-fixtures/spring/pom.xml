@@ -227,4 +227,19 @@
             <scope>test</scope>
         </dependency>
     </dependencies>
+
+    <build>
+        <plugins>
+            <plugin>
+                <artifactId>maven-surefire-plugin</artifactId>
+                <configuration>
+                    <!-- These tests mostly wait for leases and servers. -->
+                    <forkCount>2</forkCount>
+                    <systemPropertyVariables>
+                        <env.class.path>${test.h2.jar}</env.class.path>
+                    </systemPropertyVariables>
+                </configuration>
+            </plugin>
+        </plugins>
+    </build>
 </project>

@@ -65,8 +65,12 @@ final class HibernateNamesTest {
                         @jakarta.persistence.Entity @FencedTable(fence = Fence.TRANSACTION)
                         public class Receipt extends BaseDocument {}
                         """);
-        List<String> arguments = new ArrayList<>(
-                List.of("-proc:none", "-d", folder.resolve("classes").toString()));
+        List<String> arguments = new ArrayList<>(List.of(
+                "-proc:none",
+                "-cp",
+                System.getProperty("java.class.path"),
+                "-d",
+                folder.resolve("classes").toString()));
         try (Stream<Path> files = Files.list(folder.resolve("src/main/java/shop"))) {
             files.forEach(file -> arguments.add(file.toString()));
         }
