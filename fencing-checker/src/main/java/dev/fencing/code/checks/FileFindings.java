@@ -43,6 +43,9 @@ public final class FileFindings {
     private final Set<String> statements = new HashSet<>();
     private final Set<Allowance> used = new HashSet<>();
 
+    /** The findings for which every statement so far is known to write other tables. */
+    private final Set<String> ruledOut = new HashSet<>();
+
     FileFindings(ProgramIndex module, SourceFile file, Declarations declarations, LocalDate today) {
         this.module = module;
         this.file = file;
@@ -89,7 +92,20 @@ public final class FileFindings {
         return add(here, finding);
     }
 
-    /** The same for a member that need not have been evaluated. */
+    /**
+     * Adds a finding that is reported only if another statement has one at the same position. That one then keeps its
+     * fingerprint, which covers all of its statements. An allowance for it still counts as used.
+     */
+    void addRuledOut(EnclosingMember place, Set<String> constants, Finding finding) {
+        String key = finding.rule() + "@" + finding.start();
+        boolean isStanding = findings.containsKey(key) && !ruledOut.contains(key);
+        add(place, constants, finding);
+        if (!isStanding && findings.containsKey(key)) {
+            ruledOut.add(key);
+        }
+    }
+
+    /** Adds a finding, unless it has an allowance, for a member that need not have been evaluated. */
     Optional<Allowance> add(Member member, Rule rule, Span at, TableName table, String message, String fix) {
         return add(
                 allowances(member),
@@ -156,6 +172,7 @@ public final class FileFindings {
                         .in(file));
             }
         }
+        findings.keySet().removeAll(ruledOut);
         List<Finding> all = new ArrayList<>(findings.values());
         all.removeIf(this::isRedundant);
         all.sort(Comparator.comparingInt(Finding::start));
@@ -171,6 +188,7 @@ public final class FileFindings {
     /** Adds a finding that no allowance covers. */
     void put(Finding finding) {
         String key = finding.rule() + "@" + finding.start();
+        ruledOut.remove(key);
         // One finding represents every SQL string that is possible here, each counted once.
         if (statements.add(key + finding.statement())) {
             findings.merge(key, finding, Finding::alsoCovering);

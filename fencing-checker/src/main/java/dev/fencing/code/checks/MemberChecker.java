@@ -347,6 +347,7 @@ public final class MemberChecker {
                 && !found.findings().isEmpty()
                 && found.findings().stream().allMatch(each -> each.rule() == Rule.UnverifiableWrite)
                 && names.areOtherTables(use)) {
+            found.findings().forEach(finding -> inFile.addRuledOut(body.place(), text.constants(), finding));
             return false;
         }
         Map<String, Allowance> allowed = new HashMap<>();
