@@ -65,6 +65,13 @@ public class Reports {
         return ("DELETE FROM " + target.getName()).replaceAll("#.*", "") + " WHERE total = 0";
     }
 
+    // expect: UnverifiableWrite
+    public String withEditedAssignments(Target target, String column) {
+        StringBuilder assignments = new StringBuilder(" SET " + column + " = ?,");
+        assignments.deleteCharAt(assignments.lastIndexOf(","));
+        return new StringBuilder("UPDATE ").append(target.getName()).append(assignments).toString();
+    }
+
     // expect: none
     public String ofConstant() {
         return Templates.fill("DELETE FROM ${table} WHERE total = 0", "table", SUMMARY);

@@ -73,11 +73,15 @@ final class ComputedNames {
                 .map(sql -> new Use(body, sql));
     }
 
+    /**
+     * Checks a string as if it were executed. Otherwise the rules would pass over one whose holes have swallowed too
+     * much to look like SQL, such as an UPDATE without its SET.
+     */
     private boolean isHarmless(Use use, Alternative text) {
-        CheckResult found = check.check(use.body(), use.sql(), text.atUse(), Notation.SQL, Bindings.unknown());
-        // After an edit that is not modelled, the verb may be in a hole, where no rule sees it.
-        String sql = text.atUse().text();
-        return (SqlShapes.isWrite(sql) || SqlShapes.isWholeStatement(sql))
+        SqlUse sql = use.sql();
+        SqlUse executed = new SqlUse(sql.text(), sql.at(), true, sql.library(), sql.language());
+        CheckResult found = check.check(use.body(), executed, text.atUse(), Notation.SQL, Bindings.unknown());
+        return SqlShapes.hasTarget(text.atUse().text())
                 && found.findings().isEmpty()
                 && found.sites().isEmpty();
     }
