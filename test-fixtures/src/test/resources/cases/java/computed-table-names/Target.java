@@ -22,6 +22,10 @@ public class Target {
             super(drafted(name + "_" + year));
         }
 
+        public Draft(Draft earlier, int year, int month) {
+            super(drafted(earlier.getName()));
+        }
+
         private static String drafted(String name) {
             return name + "_draft";
         }

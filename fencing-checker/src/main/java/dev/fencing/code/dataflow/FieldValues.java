@@ -139,7 +139,16 @@ public final class FieldValues {
     }
 
     /** Returns a final string field as the constructors of a subclass initialise it. */
-    Optional<Value> inherited(Known subclass, String field, Span use, boolean seeksNames) {
+    Optional<Value> inherited(Known subclass, String field, Span use) {
+        return inherited(subclass, field, use, false);
+    }
+
+    /** The same for {@link NameSources}. A constructor may read the field of another object of its class. */
+    Optional<Value> ofAnyObject(Known type, String field, Span use) {
+        return guarded(type.type().qualifiedName() + "?" + field, () -> inherited(type, field, use, true));
+    }
+
+    private Optional<Value> inherited(Known subclass, String field, Span use, boolean seeksNames) {
         List<Method> constructors = constructors(subclass).toList();
         Stream<Integer> arities = constructors.isEmpty()
                 ? Stream.of(0)

@@ -50,7 +50,7 @@ record NameSources(MethodState body, ExpressionEvaluator evaluator) {
                                     && module.hierarchy(type).stream().allMatch(this::showsConstructors))
                             .flatMap(field -> evaluator
                                     .fields()
-                                    .inherited(type, field.field().name(), body.seen(call.span()), true));
+                                    .ofAnyObject(type, field.field().name(), body.seen(call.span())));
                 });
     }
 

@@ -143,7 +143,7 @@ record Overrides(MethodState body, ExpressionEvaluator evaluator) {
                 .require()
                 .filter(type -> evaluator.fields().assignedStrings(field).isEmpty())
                 .flatMap(
-                        type -> evaluator.fields().inherited(type, field.field().name(), use, false))
+                        type -> evaluator.fields().inherited(type, field.field().name(), use))
                 .filter(Value.Text.class::isInstance);
     }
 }
