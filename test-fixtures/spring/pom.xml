@@ -233,8 +233,6 @@
             <plugin>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <!-- These tests mostly wait for leases and servers. -->
-                    <forkCount>2</forkCount>
                     <systemPropertyVariables>
                         <env.class.path>${test.h2.jar}</env.class.path>
                     </systemPropertyVariables>
