@@ -73,6 +73,35 @@ public class Reports {
     }
 
     // expect: none
+    public void archiveDrafts(Target.Draft draft) {
+        archive(draft, "total = 0");
+        archive(draft, "total < 0");
+    }
+
+    private void archive(Target.Draft draft, String condition) {
+        jdbc.update("DELETE FROM " + draft.getName() + " WHERE " + condition);
+    }
+
+    public void archiveCopies(Target.Copy copy) {
+        // expect: UnverifiableWrite
+        archiveCopy(copy, "total = 0");
+    }
+
+    private void archiveCopy(Target.Copy copy, String condition) {
+        jdbc.update("DELETE FROM " + copy.getName() + " WHERE " + condition);
+    }
+
+    public void archiveBoth(Target.Draft draft, Target other) {
+        // expect: UnverifiableWrite
+        archivePair(draft, other, "total = 0");
+    }
+
+    private void archivePair(Target.Draft draft, Target other, String condition) {
+        jdbc.update("DELETE FROM " + draft.getName() + " WHERE " + condition);
+        jdbc.update("DELETE FROM " + other.getName() + " WHERE " + condition);
+    }
+
+    // expect: none
     public String ofConstant() {
         return Templates.fill("DELETE FROM ${table} WHERE total = 0", "table", SUMMARY);
     }

@@ -34,7 +34,7 @@ final class ComputedNames {
     /** At the member's own expense, this work could make it too complex to analyse, which is a finding. */
     private final Budget budget = new Budget();
 
-    private @Nullable List<Use> uses;
+    private @Nullable List<MethodState> bodies;
 
     ComputedNames(Supplier<List<MethodState>> evaluation, SqlCheck check, TemplateSites templates) {
         this.evaluation = evaluation;
@@ -49,27 +49,22 @@ final class ComputedNames {
     }
 
     private boolean isHarmless(Span at) {
-        if (uses == null) {
-            uses = evaluation.get().stream().flatMap(this::usesIn).toList();
+        if (bodies == null) {
+            bodies = evaluation.get();
         }
-        List<Use> here = uses.stream().filter(use -> use.sql().at().equals(at)).toList();
+        List<Use> here = bodies.stream().flatMap(body -> usesAt(body, at)).toList();
         return !here.isEmpty()
                 && here.stream()
                         .allMatch(use -> Expansion.all(use.sql().text()).alternatives().stream()
                                 .allMatch(text -> isHarmless(use, text)));
     }
 
-    private Stream<Use> usesIn(MethodState body) {
-        return Stream.concat(
-                        body.uses().stream(),
-                        body.evaluatedCalls().stream()
-                                .flatMap(call -> body
-                                        .module()
-                                        .methods()
-                                        .declaration(call.callee())
-                                        .filter(any -> !call.arguments().isEmpty())
-                                        .stream()
-                                        .flatMap(callee -> templates.at(call, callee).stream())))
+    private Stream<Use> usesAt(MethodState body, Span at) {
+        Stream<SqlUse> ofCallees = body.evaluatedCalls().stream()
+                .filter(call -> call.call().equals(at) && !call.arguments().isEmpty())
+                .flatMap(call -> body.module().methods().declaration(call.callee()).stream()
+                        .flatMap(callee -> templates.seekingNames(call, callee).stream()));
+        return Stream.concat(body.uses().stream().filter(use -> use.at().equals(at)), ofCallees)
                 .map(sql -> new Use(body, sql));
     }
 

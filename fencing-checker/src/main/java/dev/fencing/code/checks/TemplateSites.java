@@ -7,6 +7,7 @@ import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Permissions;
 import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.Bindings;
@@ -21,7 +22,9 @@ import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Decides whether SQL that is built from parameters is checked in its method or at the call sites. */
 record TemplateSites(ProgramIndex module, SqlChecker checker) {
@@ -40,6 +43,38 @@ record TemplateSites(ProgramIndex module, SqlChecker checker) {
 
     /** Returns the templates of a callee that are checked at a call site, filled with its arguments. */
     List<SqlUse> at(MethodState.EvaluatedCall call, Method callee) {
+        return filled(call, checked(call, callee));
+    }
+
+    /** Returns the same templates with more known about their table names. */
+    List<SqlUse> seekingNames(MethodState.EvaluatedCall call, Method callee) {
+        List<SqlUse> checked = checked(call, callee);
+        Map<Span, List<SqlUse>> again = checked.isEmpty()
+                ? Map.of()
+                : StringTemplates.seekingNames(module, owner(call), callee).stream()
+                        .collect(Collectors.groupingBy(SqlUse::at));
+        return filled(
+                call,
+                checked.stream()
+                        .flatMap(each -> again.getOrDefault(each.at(), List.of(each)).stream())
+                        .toList());
+    }
+
+    private List<SqlUse> checked(MethodState.EvaluatedCall call, Method callee) {
+        return StringTemplates.of(module, call.callee()).templates().stream()
+                .filter(each -> !(each.returned() && call.inPlace()))
+                .filter(each -> callee.isPrivate()
+                        ? isLeftToCallers(owner(call), callee, each.text(), each.run())
+                        : !isEach(each.text(), new Permission.None(), each.run(), TemplateSites::namesItsTables))
+                .map(StringTemplates.Template::use)
+                .toList();
+    }
+
+    private Known owner(MethodState.EvaluatedCall call) {
+        return module.type(call.callee().owner()).orElseThrow();
+    }
+
+    private static List<SqlUse> filled(MethodState.EvaluatedCall call, List<SqlUse> templates) {
         List<TextExpression> arguments = new ArrayList<>();
         for (Value argument : call.arguments()) {
             TextExpression unknown =
@@ -48,19 +83,9 @@ record TemplateSites(ProgramIndex module, SqlChecker checker) {
                     .map(text -> Expansion.all(text).complete() ? text : TextExpression.either(text, unknown))
                     .orElse(unknown));
         }
-        Known owner = module.type(call.callee().owner()).orElseThrow();
-        return StringTemplates.of(module, call.callee()).templates().stream()
-                .filter(each -> !(each.returned() && call.inPlace()))
-                .filter(each -> callee.isPrivate()
-                        ? isLeftToCallers(owner, callee, each.text(), each.run())
-                        : !isEach(each.text(), new Permission.None(), each.run(), TemplateSites::namesItsTables))
-                .map(each -> each.use()
-                        .atCallSite(
-                                new TextExpression.Applied(
-                                        each.text(),
-                                        arguments,
-                                        call.spans().get(0).start()),
-                                call.call()))
+        int use = call.spans().get(0).start();
+        return templates.stream()
+                .map(each -> each.atCallSite(new TextExpression.Applied(each.text(), arguments, use), call.call()))
                 .toList();
     }
 

@@ -4,6 +4,8 @@ import dev.fencing.budget.Budget;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.EnclosingMember;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Receiver;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.value.Callee;
@@ -81,10 +83,20 @@ public record StringTemplates(Set<Integer> executed, Set<Integer> joined, List<T
                         type -> type.endsWith("String") || type.endsWith("CharSequence") || type.endsWith("Resource"));
     }
 
-    private static StringTemplates summarize(ProgramIndex module, Known in, Method method) {
+    /** Returns every use of SQL in a method, from an evaluation that seeks table names. Its holes are parameters too. */
+    public static List<SqlUse> seekingNames(ProgramIndex module, Known in, Method method) {
+        return evaluate(module, in, method, true).body().uses();
+    }
+
+    private static Invocation evaluate(ProgramIndex module, Known in, Method method, boolean seeksNames) {
         EnclosingMember place = new EnclosingMember(
                 in, Optional.of(method), new Permission.None(), false, Set.of(), Set.of(), true, List.of());
-        Invocation invocation = Invocation.of(module, place, Invocation.parameters(module, place));
+        MethodState body = new MethodState(module, place, new Receiver(Optional.empty()), seeksNames);
+        return Invocation.of(body, new FieldValues(module), Invocation.parameters(module, place));
+    }
+
+    private static StringTemplates summarize(ProgramIndex module, Known in, Method method) {
+        Invocation invocation = evaluate(module, in, method, false);
         // The offset of its first character identifies a string after more has been appended.
         Set<Integer> returned = new HashSet<>();
         for (Value result : invocation.results()) {

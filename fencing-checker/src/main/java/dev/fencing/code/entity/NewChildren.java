@@ -17,6 +17,8 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Repositories;
+import dev.fencing.code.resolve.StaticType;
 import dev.fencing.table.FencedTable;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -162,10 +164,7 @@ public final class NewChildren {
             return union(callees.stream()
                     .flatMap(callee -> graph.body(callee).syntax().results(callee.method()).stream()
                             .map(each -> question.about(callee, each))));
-        } else if (ManagedEntities.isSession(owner)
-                || ManagedEntities.isLockedLoad(owner)
-                || body.stored(body.type(body.receiver(call))).isPresent()) {
-            // What save() returns is managed too.
+        } else if (loads(body, call)) {
             return Set.of(State.LOADED);
         } else if (!Containers.isContainer(owner)
                 || body.types().isStatic(call)
@@ -177,6 +176,15 @@ public final class NewChildren {
             found.addAll(union(call.arguments().stream().map(question::about)));
         }
         return found;
+    }
+
+    /** Whether a library's method returns managed entities. What {@code save()} returns is managed too. */
+    private boolean loads(TypedBody body, Expression.Call call) {
+        StaticType receiver = body.type(body.receiver(call));
+        return ManagedEntities.isSession(body.owner(call))
+                || ManagedEntities.isLockedLoad(body.owner(call))
+                || body.stored(receiver).isPresent()
+                || new Repositories(graph.module()).found(receiver, call.name()).isPresent();
     }
 
     /** New objects in a container can be changed through other references. */

@@ -11,6 +11,7 @@ public final class Containers {
 
     private static final Pattern SYNCHRONOUS = Pattern.compile(
             "(?:(?:java|javax|jakarta|org\\.springframework\\.data|org\\.hibernate|com\\.google\\.common|com\\.querydsl)\\.[\\w.]*"
+                    + "|io\\.quarkus\\.hibernate\\.orm\\.panache\\.Panache"
                     + "|Array|Linked|Hash|LinkedHash|Tree|Sorted|Int|Long|Map\\.|Typed)?"
                     + "(?:Lists?|Set|Map|Entry|Queue|Deque|Collections?|Collectors|Comparator|Arrays|Iterable|Iterator|Optional"
                     + "|Stream|StreamSupport|Streamable|Page|Slice|Window|Query)|org\\.springframework\\.batch\\..*\\.Chunk");
@@ -18,7 +19,7 @@ public final class Containers {
             "java\\..*(?:Future|Stage|Supplier|Function|Reference|ThreadLocal)|(?:javax|jakarta|org\\.springframework)\\..*\\.(?:Object)?Provider");
     private static final Pattern ELEMENT = Pattern.compile(
             "(?:get|remove|poll|peek)(?:First|Last)?|getOrDefault|getValue|getObject|getIfAvailable|compute\\w*|next|previous|pop|take|element|first|last"
-                    + "|orElse\\w*|join|apply|getSingleResult\\w*|uniqueResult|fetchOne|fetchSingle|fetchAny|getAcquire|getPlain|getNow|getIfUnique|call|block|fetchFirst");
+                    + "|orElse\\w*|join|apply|getSingleResult\\w*|uniqueResult|firstResult|singleResult|fetchOne|fetchSingle|fetchAny|getAcquire|getPlain|getNow|getIfUnique|call|block|fetchFirst");
     private static final Pattern MUTATOR = Pattern.compile(
             "(?:add|remove|put|poll|offer|compute|replace|retain|set)(?:[A-Z]\\w*)?|clear|merge|push|pop|fill");
     private static final Set<String> REORDERING = Set.of("sort", "reverse", "shuffle", "swap", "rotate");

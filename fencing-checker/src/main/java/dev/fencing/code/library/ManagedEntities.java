@@ -61,6 +61,11 @@ public final class ManagedEntities {
         return method.startsWith("get") || (method.startsWith("save") && !method.startsWith("saveAll"));
     }
 
+    /** Whether a static method that an entity class inherits from this type loads entities of that class. */
+    public static boolean isFinder(String type, String method) {
+        return Panache.isFinder(type, method);
+    }
+
     public static boolean deletes(String method) {
         return method.startsWith("delete") || method.startsWith("remove");
     }

@@ -41,4 +41,9 @@ final class Panache {
             .build();
 
     private Panache() {}
+
+    /** Whether a method that an active record inherits from this type loads entities, or prepares a query for them. */
+    static boolean isFinder(String type, String method) {
+        return type.startsWith(ORM + "PanacheEntity") && method.matches("(find|list|stream)(All|ById|ByIdOptional)?");
+    }
 }

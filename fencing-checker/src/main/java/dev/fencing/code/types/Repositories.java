@@ -2,6 +2,7 @@ package dev.fencing.code.types;
 
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.LibraryTypes;
+import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.Generics;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -26,6 +27,13 @@ public record Repositories(ProgramIndex module) {
                         .findFirst()
                         .orElse(StaticType.ANY))
                 .or(() -> assumedEntity(repository));
+    }
+
+    /** Returns the result of a finder that an active record inherits, such as {@code Stock.findById(id)}. */
+    public Optional<StaticType> found(StaticType entity, String method) {
+        return module.withSupertypes(entity.name()).stream().anyMatch(each -> ManagedEntities.isFinder(each, method))
+                ? Optional.of(method.equals("findById") ? entity.guess() : StaticType.listOf(entity))
+                : Optional.empty();
     }
 
     /**
