@@ -19,6 +19,8 @@ public final class Formats {
 
     private static final Pattern PLACEHOLDERS = Pattern.compile("'[^']*'|\\?|\\{(\\d{1,4})\\}");
 
+    private static final Pattern LAST_WORD = Pattern.compile("(?<!\\S)\\S++\\s*+$");
+
     private Formats() {}
 
     /** Evaluates {@code String.format(format, arguments)}. A missing argument becomes a hole. */
@@ -69,6 +71,11 @@ public final class Formats {
         return target.isEmpty()
                 ? TextExpression.hole(source)
                 : replaceAll(text, Pattern.compile(Pattern.quote(target)), source, (match, next) -> replacement);
+    }
+
+    /** Returns the text with a hole in place of its last word. */
+    public static TextExpression withUnknownEnd(TextExpression text, int source) {
+        return replaceAll(text, LAST_WORD, source, (match, next) -> TextExpression.hole(source));
     }
 
     private static TextExpression argument(List<TextExpression> arguments, int index, int source) {

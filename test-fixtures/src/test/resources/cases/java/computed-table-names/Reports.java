@@ -113,6 +113,24 @@ public class Reports {
                 Map.of("table", Templates.quote(draft.getName()), "day", day));
     }
 
+    // expect: none
+    public String withoutLastComma(Target.Draft draft, String[] columns) {
+        String sql = "UPDATE " + draft.getName() + " SET total = 0, ";
+        if (columns.length > 0) {
+            for (String column : columns) {
+                sql += column + " = 0, ";
+            }
+            sql = Templates.withoutEnd(sql, ",") + ", ";
+        }
+        sql += "closed = 1 WHERE total < 0";
+        return sql;
+    }
+
+    // expect: UnverifiableWrite
+    public String withoutEndOfName(Target.Draft draft) {
+        return Templates.withoutEnd("DELETE FROM " + draft.getName(), "_draft") + " WHERE total = 0";
+    }
+
     // expect: UnverifiableWrite
     public String ofTheFencedTable() {
         return Templates.fill("DELETE FROM ${table} WHERE total = 0", "table", "inventory");

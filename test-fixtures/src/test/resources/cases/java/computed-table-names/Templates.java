@@ -1,6 +1,7 @@
 package cases.computednames;
 
 import java.util.Map;
+import org.apache.commons.lang3.StringUtils;
 
 public final class Templates {
     private Templates() {}
@@ -18,6 +19,10 @@ public final class Templates {
             done = close + 1;
         }
         return text.append(template, done, template.length()).toString();
+    }
+
+    public static String withoutEnd(String text, String end) {
+        return StringUtils.removeEnd(StringUtils.stripEnd(text, " "), end);
     }
 
     public static String quote(String name) {

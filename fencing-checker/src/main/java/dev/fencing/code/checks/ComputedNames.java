@@ -59,12 +59,13 @@ final class ComputedNames {
                                 .allMatch(text -> isHarmless(use, text)));
     }
 
+    /** Includes the uses around the position, because a call may change the name in a string that it is given. */
     private Stream<Use> usesAt(MethodState body, Span at) {
         Stream<SqlUse> ofCallees = body.evaluatedCalls().stream()
                 .filter(call -> call.call().equals(at) && !call.arguments().isEmpty())
                 .flatMap(call -> body.module().methods().declaration(call.callee()).stream()
                         .flatMap(callee -> templates.seekingNames(call, callee).stream()));
-        return Stream.concat(body.uses().stream().filter(use -> use.at().equals(at)), ofCallees)
+        return Stream.concat(body.uses().stream().filter(use -> use.at().contains(at)), ofCallees)
                 .map(sql -> new Use(body, sql));
     }
 

@@ -40,9 +40,9 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
                                 operations,
                                 site != null && site.logs(),
                                 values.stream().anyMatch(Value::isClaim)));
-        Optional<Value> filled = new NameSources(body, evaluator).filledTemplate(call, values);
-        if (filled.isPresent()) {
-            return filled.get();
+        Optional<Value> edited = new NameSources(body, evaluator).edit(call, values);
+        if (edited.isPresent()) {
+            return edited.get();
         }
         passEpochs(call, callee, values);
 

@@ -54,14 +54,33 @@ record NameSources(MethodState body, ExpressionEvaluator evaluator) {
                 });
     }
 
+    /** Evaluates a call that fills a template or removes a trailing separator. */
+    Optional<Value> edit(Expression.Call call, List<Value> arguments) {
+        return body.evaluation().seeksNames()
+                ? trimmed(call, arguments).or(() -> filledTemplate(call, arguments))
+                : Optional.empty();
+    }
+
+    /** Evaluates Commons Lang's {@code removeEnd(sql, ",")}. Removing one word leaves those before it as they are. */
+    private Optional<Value> trimmed(Expression.Call call, List<Value> arguments) {
+        return LibraryTypes.trimsEnd(call.name())
+                        && !body.callees().hasSource(call)
+                        && arguments.size() == 2
+                        && arguments.get(0) instanceof Value.Text text
+                        && Value.DeclaredText.textOf(arguments.get(1))
+                                .flatMap(Expansion::only)
+                                .filter(end -> end.matches("\\s*|\\s?\\S+\\s*"))
+                                .isPresent()
+                ? Optional.of(new Value.Text(
+                        Formats.withUnknownEnd(text.text(), call.span().start())))
+                : Optional.empty();
+    }
+
     /**
      * Evaluates a call such as {@code fill("DELETE FROM ${table}", "table", name)}, on the assumption that it puts each
      * value in place of the placeholder of that name. The template is then checked in that form too.
      */
-    Optional<Value> filledTemplate(Expression.Call call, List<Value> arguments) {
-        if (!body.evaluation().seeksNames()) {
-            return Optional.empty();
-        }
+    private Optional<Value> filledTemplate(Expression.Call call, List<Value> arguments) {
         int[] templates = IntStream.range(0, arguments.size())
                 .filter(i -> SqlValues.isWrite(arguments.get(i)))
                 .toArray();

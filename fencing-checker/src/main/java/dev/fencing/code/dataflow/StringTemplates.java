@@ -83,7 +83,9 @@ public record StringTemplates(Set<Integer> executed, Set<Integer> joined, List<T
                         type -> type.endsWith("String") || type.endsWith("CharSequence") || type.endsWith("Resource"));
     }
 
-    /** Returns every use of SQL in a method, from an evaluation that seeks table names. Its holes are parameters too. */
+    /**
+     * Returns every use of SQL in a method, from an evaluation that seeks table names. Its holes are parameters too.
+     */
     public static List<SqlUse> seekingNames(ProgramIndex module, Known in, Method method) {
         return evaluate(module, in, method, true).body().uses();
     }

@@ -141,4 +141,9 @@ public final class LibraryTypes {
         return (type.endsWith("SqlSession") || type.endsWith("SqlSessionTemplate"))
                 && (method.equals("insert") || method.equals("update") || method.equals("delete"));
     }
+
+    /** Whether a method of Commons Lang removes its second argument from the end of its first. */
+    public static boolean trimsEnd(String method) {
+        return method.equals("removeEnd") || method.equals("removeEndIgnoreCase") || method.equals("stripEnd");
+    }
 }
