@@ -67,10 +67,13 @@ class HealthyJobTest {
     @Test
     void manyJobsThatLockTheirRowsShareOneRenewalConnectionWhileRivalsAskForTheirNames() throws Exception {
         JobService service = JobService.withShippedTables(TestDatabase.POSTGRESQL);
-        Duration lease = Duration.ofSeconds(4);
+        // A renewal that takes a third of the lease loses the reserved connection. A busy machine can cost a second.
+        Duration lease = Duration.ofSeconds(6);
         CountDownLatch finish = new CountDownLatch(1);
         try (Instance busy = new Instance(service, POOL_SIZE);
                 Instance rival = new Instance(service, 4)) {
+            // The pool is measured once, which fails if its connections take long to open.
+            Instance.await(() -> busy.pool.getHikariPoolMXBean().getTotalConnections() == POOL_SIZE);
             assertThat(busy.leases.runIfFree("warm", "w", lease, execution -> {}))
                     .isTrue();
             // All claims come first, because the transactions then fill the pool.

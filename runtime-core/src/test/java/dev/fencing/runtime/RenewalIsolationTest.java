@@ -7,11 +7,16 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.fencing.runtime.internal.jdbc.Deadline;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.OwnWork;
+import dev.fencing.runtime.internal.renewal.ReservedConnection;
 import java.net.URI;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -96,6 +101,34 @@ class RenewalIsolationTest {
                     work();
                 }
             });
+        }
+    }
+
+    @Test
+    void aHandlerThatStartsWhileTheLastConnectionReturnsToThePoolGetsANewReserve() throws Exception {
+        ExecutorService workers = Executors.newCachedThreadPool();
+        try (HikariDataSource pool = JobService.on(TestDatabase.H2).pool(4)) {
+            pool.setAutoCommit(false); // so that returning a connection restores this setting, which can be intercepted
+            Queue<Runnable> onReturn = new ConcurrentLinkedQueue<>();
+            ReservedConnection reserved = new ReservedConnection(
+                    Intercepted.of(pool, (connection, sql, call) -> {
+                        if (sql.equals("setAutoCommit") && connection.getAutoCommit()) {
+                            Optional.ofNullable(onReturn.poll()).ifPresent(Runnable::run);
+                        }
+                        return call.proceed();
+                    }),
+                    workers);
+            reserved.prepare();
+            reserved.finished();
+            reserved.releaseIfIdle();
+
+            assertThat(reserved.<Boolean>use(LEASE, 1, connection -> onReturn.add(reserved::prepare)))
+                    .isTrue();
+
+            assertThat(onReturn).isEmpty();
+            assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isEqualTo(1);
+        } finally {
+            workers.shutdownNow();
         }
     }
 

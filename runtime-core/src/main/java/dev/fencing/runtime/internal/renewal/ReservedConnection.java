@@ -103,13 +103,18 @@ public final class ReservedConnection implements RenewalConnections {
             isHealthy = true;
             return result;
         } finally {
-            if (isHealthy) {
-                offer(own);
-            } else {
-                own.closeQuietly();
-            }
+            // One step, so that a handler that starts now does not take a connection that is closing for its reserve.
             synchronized (this) {
                 inUse--;
+                if (isHealthy) {
+                    idle.add(own);
+                    notifyAll();
+                }
+            }
+            if (isHealthy) {
+                closeSurplus();
+            } else {
+                own.closeQuietly();
             }
         }
     }
