@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -115,9 +116,13 @@ public final class BaselineRun {
                 .sum();
         return "Removed " + Counted.of(removed, "fixed finding") + " from " + file + " and kept " + after.size()
                 + (unchecked == 0 ? "." : " (" + unchecked + " not rechecked).")
-                + (after.size() == before.size() - removed
+                + (fingerprints(before).containsAll(fingerprints(after))
                         ? ""
-                        : " The number has changed because the entries now list writes, and not their callers.");
+                        : " Entries of an older release were rewritten, which can change their number.");
+    }
+
+    private static Set<String> fingerprints(Baseline baseline) {
+        return baseline.entries().stream().map(BaselineEntry::fingerprint).collect(Collectors.toSet());
     }
 
     private static Map<Path, List<CheckedModule>> byFile(List<CheckedModule> all, Function<CheckConfig, Path> file) {

@@ -8,7 +8,6 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.Parameter;
-import dev.fencing.rule.Rule;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -16,8 +15,8 @@ import java.util.stream.Stream;
 record JobAdvice(CallGraph graph) {
 
     static final String WITHOUT_SPRING = "Take a lease with NamedLeases.runIfFree, and do the work inside"
-            + " FencingDataSource.runFenced, because @FencedJob does nothing without Spring; "
-            + Rule.EXPLAIN + "runtime has an example.";
+            + " FencingDataSource.runFenced, because @FencedJob does nothing without Spring. The work must get its"
+            + " connections from that FencingDataSource. The explain page 'runtime' has an example.";
 
     /** Returns the annotation for the method itself. */
     String annotation(Member member) {
