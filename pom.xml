@@ -145,7 +145,9 @@
         </javac.exports>
 
         <!-- Test runs end before the optimising compiler pays off; without it they need less than half the CPU time. -->
-        <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms512m</test.jvm>
+        <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms512m ${test.huge-pages}</test.jvm>
+        <!-- Fewer page faults and address translations, as in .mvn/jvm.config. Only Linux knows the option. -->
+        <test.huge-pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.huge-pages>
         <!-- javac's default class path in tests. Otherwise it opens every test jar for each trigger that H2 compiles. -->
         <test.h2.jar>${settings.localRepository}/com/h2database/h2/${h2.version}/h2-${h2.version}.jar</test.h2.jar>
         <!-- The arguments that the profile "quick" replaces. -->

@@ -2,17 +2,16 @@ package dev.fencing.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.fixtures.cases.Javac;
 import dev.fencing.input.names.Resolution;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import javax.tools.ToolProvider;
 import org.hibernate.Version;
 import org.hibernate.boot.MetadataSources;
 import org.hibernate.boot.registry.BootstrapServiceRegistryBuilder;
@@ -65,17 +64,9 @@ final class HibernateNamesTest {
                         @jakarta.persistence.Entity @FencedTable(fence = Fence.TRANSACTION)
                         public class Receipt extends BaseDocument {}
                         """);
-        List<String> arguments = new ArrayList<>(List.of(
-                "-proc:none",
-                "-cp",
-                System.getProperty("java.class.path"),
-                "-d",
-                folder.resolve("classes").toString()));
         try (Stream<Path> files = Files.list(folder.resolve("src/main/java/shop"))) {
-            files.forEach(file -> arguments.add(file.toString()));
+            Javac.withoutChecks(folder.resolve("classes"), files.toList());
         }
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)))
-                .isZero();
     }
 
     @ParameterizedTest
