@@ -63,14 +63,13 @@ record NameSources(MethodState body, ExpressionEvaluator evaluator) {
 
     /** Evaluates Commons Lang's {@code removeEnd(sql, ",")}. Removing one word leaves those before it as they are. */
     private Optional<Value> trimmed(Expression.Call call, List<Value> arguments) {
-        return LibraryTypes.trimsEnd(call.name())
-                        && !body.callees().hasSource(call)
-                        && arguments.size() == 2
+        return arguments.size() == 2
                         && arguments.get(0) instanceof Value.Text text
                         && Value.DeclaredText.textOf(arguments.get(1))
                                 .flatMap(Expansion::only)
-                                .filter(end -> end.matches("\\s*|\\s?\\S+\\s*"))
+                                .filter(end -> LibraryTypes.trimsLastWord(call.name(), end))
                                 .isPresent()
+                        && !body.callees().hasSource(call)
                 ? Optional.of(new Value.Text(
                         Formats.withUnknownEnd(text.text(), call.span().start())))
                 : Optional.empty();

@@ -142,8 +142,13 @@ public final class LibraryTypes {
                 && (method.equals("insert") || method.equals("update") || method.equals("delete"));
     }
 
-    /** Whether a method of Commons Lang removes its second argument from the end of its first. */
-    public static boolean trimsEnd(String method) {
-        return method.equals("removeEnd") || method.equals("removeEndIgnoreCase") || method.equals("stripEnd");
+    /** Whether a method of Commons Lang, given this second argument, changes only the last word of its first. */
+    public static boolean trimsLastWord(String method, String end) {
+        return switch (method) {
+            case "removeEnd", "removeEndIgnoreCase" -> end.matches("\\s*|\\s?\\S+\\s*");
+            // Here the argument is a set of characters, so letters could be removed from several words.
+            case "stripEnd" -> end.matches("[\\s,;]*");
+            default -> false;
+        };
     }
 }

@@ -103,7 +103,7 @@ public final class ReservedConnection implements RenewalConnections {
             isHealthy = true;
             return result;
         } finally {
-            // One step, so that a handler that starts now does not take a connection that is closing for its reserve.
+            // Stop counting the connection before it may be closed, or prepare() would mistake it for a reserved one.
             synchronized (this) {
                 inUse--;
                 if (isHealthy) {
