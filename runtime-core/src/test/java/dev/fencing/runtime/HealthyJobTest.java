@@ -67,12 +67,12 @@ class HealthyJobTest {
     @Test
     void manyJobsThatLockTheirRowsShareOneRenewalConnectionWhileRivalsAskForTheirNames() throws Exception {
         JobService service = JobService.withShippedTables(TestDatabase.POSTGRESQL);
-        // A renewal that takes a third of the lease loses the reserved connection. A busy machine can cost a second.
+        // Renewals time out after a third of the lease, which must outlast the stalls of a busy machine.
         Duration lease = Duration.ofSeconds(6);
         CountDownLatch finish = new CountDownLatch(1);
         try (Instance busy = new Instance(service, POOL_SIZE);
                 Instance rival = new Instance(service, 4)) {
-            // The pool is measured once, which fails if its connections take long to open.
+            // The keeper reserves no connection if the pool is slow to open three of them.
             Instance.await(() -> busy.pool.getHikariPoolMXBean().getTotalConnections() == POOL_SIZE);
             assertThat(busy.leases.runIfFree("warm", "w", lease, execution -> {}))
                     .isTrue();

@@ -53,7 +53,7 @@ final class ComputedNames {
             bodies = evaluation.get();
         }
         List<Use> here = bodies.stream().flatMap(body -> usesAt(body, at)).toList();
-        return !here.isEmpty()
+        return here.stream().anyMatch(use -> use.sql().at().equals(at))
                 && here.stream()
                         .allMatch(use -> Expansion.all(use.sql().text()).alternatives().stream()
                                 .allMatch(text -> isHarmless(use, text)));
