@@ -23,12 +23,15 @@
         <module>fencing-annotations</module>
         <module>fencing-checker</module>
         <module>runtime-core</module>
+        <module>test-fixtures/support</module>
+        <module>test-fixtures/runtime</module>
         <module>test-fixtures/spring</module>
         <module>fencing-maven-plugin</module>
         <module>fencing-gradle-plugin</module>
         <module>fencing-gradle-plugin/marker</module>
         <module>test-fixtures/compilers</module>
         <module>test-fixtures</module>
+        <module>test-fixtures/goals</module>
         <module>test-fixtures/builds</module>
     </modules>
 

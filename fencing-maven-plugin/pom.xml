@@ -155,42 +155,6 @@
                 </executions>
             </plugin>
             <plugin>
-                <!-- Each folder of src/it is a project that is built with this plugin, using a separate local repository. -->
-                <artifactId>maven-invoker-plugin</artifactId>
-                <configuration>
-                    <pomIncludes>
-                        <pomInclude>*/pom.xml</pomInclude>
-                        <pomInclude>no-project</pomInclude>
-                    </pomIncludes>
-                    <cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
-                    <localRepositoryPath>${project.build.directory}/local-repo</localRepositoryPath>
-                    <settingsFile>src/it/settings.xml</settingsFile>
-                    <mergeUserSettings>true</mergeUserSettings>
-                    <!-- These runs end before the optimising compiler or a concurrent collector pays off. -->
-                    <mavenOpts>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</mavenOpts>
-                    <extraArtifacts>
-                        <!-- The driver in the sample project that has a database. -->
-                        <extraArtifact>com.h2database:h2:${h2.version}</extraArtifact>
-                    </extraArtifacts>
-                    <parallelThreads>2</parallelThreads>
-                    <preBuildHookScript>prebuild</preBuildHookScript>
-                    <postBuildHookScript>verify</postBuildHookScript>
-                    <streamLogsOnFailures>true</streamLogsOnFailures>
-                    <skipInvocation>${invoker.skip}</skipInvocation>
-                    <skipInstallation>${invoker.skip}</skipInstallation>
-                </configuration>
-                <executions>
-                    <execution>
-                        <id>projects</id>
-                        <goals>
-                            <goal>install</goal>
-                            <goal>integration-test</goal>
-                            <goal>verify</goal>
-                        </goals>
-                    </execution>
-                </executions>
-            </plugin>
-            <plugin>
                 <artifactId>maven-source-plugin</artifactId>
             </plugin>
             <plugin>

@@ -97,7 +97,7 @@
         <!-- The database servers, and the shop that runs on them. -->
         <dependency>
             <groupId>dev.fencing</groupId>
-            <artifactId>fencing-test-spring</artifactId>
+            <artifactId>fencing-test-support</artifactId>
             <version>${project.version}</version>
             <scope>test</scope>
         </dependency>

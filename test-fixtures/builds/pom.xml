@@ -47,7 +47,7 @@
                 <configuration>
                     <cloneProjectsTo>${java.io.tmpdir}/fencing-consumer-${session.request.startTime.time}</cloneProjectsTo>
                     <localRepositoryPath>${project.build.directory}/local-repo</localRepositoryPath>
-                    <settingsFile>../../fencing-maven-plugin/src/it/settings.xml</settingsFile>
+                    <settingsFile>../goals/src/it/settings.xml</settingsFile>
                     <mergeUserSettings>true</mergeUserSettings>
                     <mavenOpts>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${test.huge-pages}</mavenOpts>
                     <extraArtifacts>
