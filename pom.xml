@@ -153,14 +153,17 @@
         <test.huge-pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.huge-pages>
         <!-- javac's default class path in tests. Otherwise it opens every test jar for each trigger that H2 compiles. -->
         <test.h2.jar>${settings.localRepository}/com/h2database/h2/${h2.version}/h2-${h2.version}.jar</test.h2.jar>
-        <!-- The arguments that the profile "quick" replaces. -->
-        <javac.error-prone>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.fencing ${javac.fencing}</javac.error-prone>
+        <!-- Arguments without effect, which the profile "lint" replaces. -->
+        <javac.error-prone>-XDnoLint</javac.error-prone>
+        <javac.warnings>-XDnoLint</javac.warnings>
         <!-- The tables to declare when Fencing checks a module of its own. -->
         <javac.fencing/>
-        <javac.warnings>-Werror</javac.warnings>
+        <!-- The profiles "lint" and "release" build the Javadoc. -->
+        <maven.javadoc.skip>true</maven.javadoc.skip>
 
         <!-- Tests with these tags run in the profile of the same name; see CONTRIBUTING.md. -->
-        <test.optional>long,browser,servers,clusters,brokers,audits,corpus,chaos,bench,gradle,pg-parser,jazzer</test.optional>
+        <test.optional>servers,gradle,${test.outside-ci}</test.optional>
+        <test.outside-ci>long,browser,clusters,brokers,audits,corpus,chaos,bench,pg-parser,jazzer</test.outside-ci>
         <test.groups/>
         <test.excludedGroups>slow,${test.optional}</test.excludedGroups>
 
@@ -627,19 +630,6 @@
                     </execution>
                 </executions>
             </plugin>
-            <plugin>
-                <groupId>com.diffplug.spotless</groupId>
-                <artifactId>spotless-maven-plugin</artifactId>
-                <executions>
-                    <execution>
-                        <id>format</id>
-                        <phase>verify</phase>
-                        <goals>
-                            <goal>check</goal>
-                        </goals>
-                    </execution>
-                </executions>
-            </plugin>
         </plugins>
 
         <pluginManagement>
@@ -827,17 +817,40 @@
 
     <profiles>
         <profile>
-            <!-- For the inner loop: no Error Prone, no NullAway, no format check, and warnings are not errors. -->
+            <!-- CI's checks of the code: Error Prone, NullAway, warnings as errors, the format and the Javadoc. -->
+            <id>lint</id>
+            <properties>
+                <javac.error-prone>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.fencing ${javac.fencing}</javac.error-prone>
+                <javac.warnings>-Werror</javac.warnings>
+                <maven.javadoc.skip>false</maven.javadoc.skip>
+            </properties>
+            <build>
+                <!-- A separate directory, so that this build never reuses unchecked classes. -->
+                <directory>${project.basedir}/target/lint</directory>
+                <plugins>
+                    <plugin>
+                        <groupId>com.diffplug.spotless</groupId>
+                        <artifactId>spotless-maven-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>format</id>
+                                <phase>verify</phase>
+                                <goals>
+                                    <goal>check</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
+            <!-- For the inner loop: skips the consumer, and leaves the output of a full build alone. -->
             <id>quick</id>
             <properties>
-                <javac.error-prone>-XDquick</javac.error-prone>
-                <javac.warnings>-XDquick</javac.warnings>
-                <spotless.check.skip>true</spotless.check.skip>
-                <maven.javadoc.skip>true</maven.javadoc.skip>
                 <consumer.skip>true</consumer.skip>
             </properties>
             <build>
-                <!-- A separate directory, so that a full build never reuses unchecked classes. -->
                 <directory>${project.basedir}/target/quick</directory>
             </build>
         </profile>
@@ -845,10 +858,6 @@
             <!-- README's first command: like "quick", and without tests. test-fixtures adds the demo itself. -->
             <id>demo</id>
             <properties>
-                <javac.error-prone>-XDquick</javac.error-prone>
-                <javac.warnings>-XDquick</javac.warnings>
-                <spotless.check.skip>true</spotless.check.skip>
-                <maven.javadoc.skip>true</maven.javadoc.skip>
                 <maven.test.skip>true</maven.test.skip>
                 <skipTests>true</skipTests>
                 <mdep.skip>true</mdep.skip>
@@ -890,7 +899,7 @@
             <id>servers</id>
             <properties>
                 <test.groups>servers</test.groups>
-                <test.excludedGroups>long,chaos,clusters</test.excludedGroups>
+                <test.excludedGroups>${test.outside-ci}</test.excludedGroups>
             </properties>
         </profile>
         <profile>
@@ -924,6 +933,7 @@
                 <release.folder>${maven.multiModuleProjectDirectory}/target/release</release.folder>
                 <altDeploymentRepository>staged::file:${release.folder}</altDeploymentRepository>
                 <maven.install.skip>true</maven.install.skip>
+                <maven.javadoc.skip>false</maven.javadoc.skip>
             </properties>
         </profile>
         <profile>

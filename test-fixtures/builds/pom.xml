@@ -52,18 +52,15 @@
                     <mavenOpts>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${test.huge-pages}</mavenOpts>
                     <extraArtifacts>
                         <extraArtifact>dev.fencing:fencing-annotations:${project.version}:jar:sources</extraArtifact>
-                        <extraArtifact>dev.fencing:fencing-annotations:${project.version}:jar:javadoc</extraArtifact>
                         <extraArtifact>dev.fencing:fencing-runtime-core:${project.version}:jar:sources</extraArtifact>
-                        <extraArtifact>dev.fencing:fencing-runtime-core:${project.version}:jar:javadoc</extraArtifact>
                         <extraArtifact>dev.fencing:fencing-checker:${project.version}:jar:sources</extraArtifact>
-                        <extraArtifact>dev.fencing:fencing-checker:${project.version}:jar:javadoc</extraArtifact>
                         <extraArtifact>dev.fencing:fencing-maven-plugin:${project.version}:jar:sources</extraArtifact>
-                        <extraArtifact>dev.fencing:fencing-maven-plugin:${project.version}:jar:javadoc</extraArtifact>
                         <extraArtifact>dev.fencing:fencing-maven-plugin:${project.version}:jar:cli</extraArtifact>
                     </extraArtifacts>
                     <scriptVariables>
                         <version>${project.version}</version>
                         <repository>${project.build.directory}/local-repo</repository>
+                        <javadoc>false</javadoc>
                     </scriptVariables>
                     <goals>
                         <goal>compiler:compile</goal>
@@ -110,6 +107,28 @@
     </build>
 
     <profiles>
+        <profile>
+            <!-- The consumer also checks the Javadoc jars, which this profile builds. -->
+            <id>lint</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-invoker-plugin</artifactId>
+                        <configuration>
+                            <extraArtifacts combine.children="append">
+                                <extraArtifact>dev.fencing:fencing-annotations:${project.version}:jar:javadoc</extraArtifact>
+                                <extraArtifact>dev.fencing:fencing-runtime-core:${project.version}:jar:javadoc</extraArtifact>
+                                <extraArtifact>dev.fencing:fencing-checker:${project.version}:jar:javadoc</extraArtifact>
+                                <extraArtifact>dev.fencing:fencing-maven-plugin:${project.version}:jar:javadoc</extraArtifact>
+                            </extraArtifacts>
+                            <scriptVariables>
+                                <javadoc>true</javadoc>
+                            </scriptVariables>
+                        </configuration>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
         <profile>
             <!-- Builds the Spring sample on Boot 3 instead of Boot 4; see CONTRIBUTING.md. -->
             <id>boot3</id>
@@ -161,6 +180,7 @@
                                     <settingsFile>src/it/staged-settings.xml</settingsFile>
                                     <scriptVariables>
                                         <repository>${release.folder}</repository>
+                                        <javadoc>true</javadoc>
                                     </scriptVariables>
                                     <preBuildHookScript>staged</preBuildHookScript>
                                     <skipInvocation>false</skipInvocation>

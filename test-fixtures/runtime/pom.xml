@@ -83,15 +83,14 @@
         <profile>
             <!-- Runs the tests of MySQL's driver on MySQL from the PATH, and skips the other databases; see CONTRIBUTING.md. -->
             <id>servers</id>
-            <properties>
-                <test.groups/>
-            </properties>
             <build>
                 <plugins>
                     <plugin>
                         <artifactId>maven-surefire-plugin</artifactId>
                         <configuration>
+                            <groups combine.self="override"/>
                             <systemPropertyVariables>
+                                <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
                                 <fencing.test.mysql>true</fencing.test.mysql>
                             </systemPropertyVariables>
                         </configuration>

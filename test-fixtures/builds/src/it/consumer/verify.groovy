@@ -60,7 +60,9 @@ def documented = [
 ]
 documented.each { name, type ->
     assert entries(artifact(name, '-sources.jar')).contains('dev/fencing/' + type + '.java')
-    assert entries(artifact(name, '-javadoc.jar')).contains('dev/fencing/' + type + '.html')
+    if (javadoc.toBoolean()) {
+        assert entries(artifact(name, '-javadoc.jar')).contains('dev/fencing/' + type + '.html')
+    }
 }
 
 // The copy stays for inspection only if the test fails.
