@@ -38,9 +38,9 @@ public final class FencingDataSource implements DataSource {
         return pool instanceof FencingDataSource wrapper ? wrapper : new FencingDataSource(pool);
     }
 
-    /** For framework integrations: wraps a connection that was borrowed from a pool by other means. */
+    /** For framework integrations: wraps a connection that was borrowed from a pool, or opened, by other means. */
     public static Connection wrap(Connection connection) {
-        return JdbcProxy.of(connection);
+        return JdbcProxy.of(connection, Optional.empty());
     }
 
     /** For framework integrations: returns whether the connection comes from a wrapper, directly or through others. */
@@ -84,12 +84,12 @@ public final class FencingDataSource implements DataSource {
 
     @Override
     public Connection getConnection() throws SQLException {
-        return wrap(pool.getConnection());
+        return JdbcProxy.of(pool.getConnection(), Optional.of(pool));
     }
 
     @Override
     public Connection getConnection(String user, String password) throws SQLException {
-        return wrap(pool.getConnection(user, password));
+        return JdbcProxy.of(pool.getConnection(user, password), Optional.of(pool));
     }
 
     @Override

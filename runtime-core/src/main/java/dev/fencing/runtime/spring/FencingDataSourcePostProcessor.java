@@ -7,6 +7,7 @@ import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -90,7 +91,9 @@ public final class FencingDataSourcePostProcessor
     }
 
     private static @Nullable Object wrap(MethodInvocation call) throws Throwable {
-        return call.proceed() instanceof Connection connection ? FencingDataSource.wrap(connection) : null;
+        return call.proceed() instanceof Connection connection
+                ? JdbcProxy.of(connection, Optional.ofNullable((DataSource) call.getThis()))
+                : null;
     }
 
     /** A pool knows only its own connections, as in HikariCP's {@code evictConnection}. */

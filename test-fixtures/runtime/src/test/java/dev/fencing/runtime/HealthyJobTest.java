@@ -72,8 +72,6 @@ class HealthyJobTest {
         CountDownLatch finish = new CountDownLatch(1);
         try (Instance busy = new Instance(service, POOL_SIZE);
                 Instance rival = new Instance(service, 4)) {
-            // The keeper reserves no connection if the pool is slow to open three of them.
-            Instance.await(() -> busy.pool.getHikariPoolMXBean().getTotalConnections() == POOL_SIZE);
             assertThat(busy.leases.runIfFree("warm", "w", lease, execution -> {}))
                     .isTrue();
             // All claims come first, because the transactions then fill the pool.

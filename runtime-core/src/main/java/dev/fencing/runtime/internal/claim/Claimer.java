@@ -141,7 +141,7 @@ public record Claimer(
         Jdbc.Work<List<ClaimedJob>> claiming = connection -> {
             List<ClaimedJob> rows = statement.run(connection);
             if (!rows.isEmpty()) {
-                route.add(Route.of(connection, rows.get(0).schema()));
+                route.add(Route.of(dataSource, connection, rows.get(0).schema()));
                 home.add(acknowledger.statements().home(connection, route.get(0)));
             }
             List<ClaimedJob> usable = new ArrayList<>();

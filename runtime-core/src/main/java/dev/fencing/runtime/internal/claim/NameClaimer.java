@@ -91,7 +91,7 @@ public final class NameClaimer {
 
     /** Returns the database that this thread reaches. */
     public Route route() throws SQLException {
-        return OwnWork.inOwnStatement(claimer.dataSource(), Route::of);
+        return Route.of(claimer.dataSource());
     }
 
     private Attempt readThenClaim(ClaimRequest request, Duration lease) throws SQLException {

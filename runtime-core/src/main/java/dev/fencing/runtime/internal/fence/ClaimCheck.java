@@ -133,7 +133,9 @@ final class ClaimCheck {
         if (mark.isReadOnly()) {
             return;
         }
-        boolean mayGoAside = claim.execution().isPresent() && claim.isRunning() && claim.isReachedBy(connection);
+        boolean mayGoAside = claim.execution().isPresent()
+                && claim.isRunning()
+                && claim.isReachedBy(new Session(connection, Optional.empty()));
         if (!(mayBeOutdated && mayGoAside) && tryInTransaction(mark, goal, mayGoAside)) {
             return;
         }

@@ -197,7 +197,7 @@ public final class CommitFence {
         if (checks.isEmpty()) {
             connection = transaction;
             for (HeldClaim outer : enclosing) {
-                if (outer.encloses(transaction)) {
+                if (outer.encloses(claim.sessionOf(transaction))) {
                     checks.add(new ClaimCheck(outer, transaction, checks.size()));
                 }
             }

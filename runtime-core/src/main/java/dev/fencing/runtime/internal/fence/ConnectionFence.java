@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,15 +28,15 @@ public final class ConnectionFence implements OwnConnection.Bypassable, JobSessi
 
     private Optional<RunningJob> job = Optional.empty();
 
-    private ConnectionFence(Connection connection) {
+    private ConnectionFence(Connection connection, Optional<DataSource> source) {
         this.connection = connection;
-        this.session = new Session(connection);
+        this.session = new Session(connection, source);
         this.jobWrites = new JobWrites(session);
         this.nonJobWrites = new NonJobWrites(session);
     }
 
     /** Returns the fence for a connection that was just borrowed, or that of a connection which the job has kept. */
-    static ConnectionFence borrow(Connection connection) {
+    static ConnectionFence borrow(Connection connection, Optional<DataSource> source) {
         Optional<RunningJob> job = ThreadScope.currentJob();
         try {
             Optional<ConnectionFence> kept = job.isEmpty()
@@ -44,7 +45,7 @@ public final class ConnectionFence implements OwnConnection.Bypassable, JobSessi
             if (kept.isPresent()) {
                 connection.close();
             }
-            return kept.orElseGet(() -> new ConnectionFence(connection));
+            return kept.orElseGet(() -> new ConnectionFence(connection, source));
         } catch (SQLException e) {
             throw new IllegalStateException("The job's open transaction cannot be continued.", e);
         }
@@ -75,6 +76,11 @@ public final class ConnectionFence implements OwnConnection.Bypassable, JobSessi
         }
         isBypassed = true;
         return () -> isBypassed = false;
+    }
+
+    @Override
+    public Optional<DataSource> source() {
+        return session.source();
     }
 
     /** Lets the open transaction mark and check with a fence that a framework has begun. */
@@ -239,11 +245,12 @@ public final class ConnectionFence implements OwnConnection.Bypassable, JobSessi
     @SuppressWarnings("ReferenceEquality") // A scope keeps its list, so identity shows that nothing has changed.
     private Optional<RunningJob> job() throws SQLException {
         List<RunningJob> current = isBypassed ? List.of() : ThreadScope.fencingJobs();
-        if (current != jobs) {
+        // A driver may move a connection from a replica to the primary, so "another database" is not remembered.
+        if (current != jobs || (job.isEmpty() && !current.isEmpty())) {
             Optional<RunningJob> found = Optional.empty();
             for (int i = current.size() - 1; i >= 0 && found.isEmpty() && equals(innermost()); i--) {
                 HeldClaim claim = current.get(i).claim();
-                if (i == current.size() - 1 ? claim.isReachedBy(connection) : claim.encloses(connection)) {
+                if (i == current.size() - 1 ? claim.isReachedBy(session) : claim.encloses(session)) {
                     found = Optional.of(current.get(i));
                 }
             }

@@ -85,7 +85,7 @@ public record Fences(Dialect dialect, Epochs epochs, Acknowledger acknowledger, 
             T result = transaction.run(work);
             transaction.check();
             for (RunningJob job : ThreadScope.enclosing(token)) {
-                if (job.claim().encloses(connection)) {
+                if (job.claim().encloses(new Session(connection, Optional.empty()))) {
                     job.claim().confirm(connection);
                 }
             }

@@ -32,6 +32,7 @@ final class HeldClaim {
     private final ClaimState state;
     private final TableHome home;
     private final JobStatements statements;
+    private final Optional<LeaseDatabase> database;
 
     HeldClaim(Acknowledger acknowledger, Takeover takeover, FencingToken token, Optional<KeptClaim> execution) {
         this.acknowledger = acknowledger;
@@ -39,8 +40,11 @@ final class HeldClaim {
         this.token = token;
         this.execution = execution;
         this.state = ClaimState.of(token);
-        this.home = state.home().orElseGet(() -> new TableHome(acknowledger.jobs(), Optional.empty()));
+        this.home =
+                state.home().orElseGet(() -> new TableHome(acknowledger.jobs(), Optional.empty(), Optional.empty()));
         this.statements = acknowledger.statements().in(home);
+        this.database = execution.flatMap(
+                kept -> state.route().map(route -> new LeaseDatabase(acknowledger.dialect(), route, home, kept)));
     }
 
     Acknowledger acknowledger() {
@@ -94,14 +98,18 @@ final class HeldClaim {
     }
 
     /** Whether the connection leads to the database of the job's table. */
-    boolean isReachedBy(Connection connection) throws SQLException {
-        Optional<Route> claimedAt = state.route();
-        return claimedAt.isEmpty() || claimedAt.get().isReachedBy(connection, home.jobs());
+    boolean isReachedBy(Session session) throws SQLException {
+        return database.isEmpty() || database.get().isReachedBy(session);
     }
 
     /** Whether an inner job must check this claim too. A job that starts after this one has ended is independent. */
-    boolean encloses(Connection connection) throws SQLException {
-        return state.phase() != ClaimState.Step.ENDED && isReachedBy(connection);
+    boolean encloses(Session session) throws SQLException {
+        return state.phase() != ClaimState.Step.ENDED && isReachedBy(session);
+    }
+
+    /** Describes a connection that is known to lead to this claim's database, whichever pool it is from. */
+    Session sessionOf(Connection transaction) {
+        return new Session(transaction, state.route().flatMap(Route::pool));
     }
 
     /** Locks the job's row in the connection's transaction, and throws unless the claim is current. */

@@ -13,7 +13,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Wrapper;
+import java.util.Optional;
 import java.util.Set;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,8 +47,9 @@ public final class JdbcProxy {
         this.view = Proxies.create(Connection.class, new ConnectionHandler(fence.connection()));
     }
 
-    public static Connection of(Connection connection) {
-        return new JdbcProxy(ConnectionFence.borrow(connection)).view;
+    /** @param source the pool that has lent the connection, if that is known */
+    public static Connection of(Connection connection, Optional<DataSource> source) {
+        return new JdbcProxy(ConnectionFence.borrow(connection, source)).view;
     }
 
     /** Returns the object behind one of these proxies, and any other object as it is. */

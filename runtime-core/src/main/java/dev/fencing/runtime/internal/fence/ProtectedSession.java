@@ -49,7 +49,7 @@ final class ProtectedSession {
                 && !session.isInTransaction();
         try {
             for (RunningJob job : innermost.withEnclosing()) {
-                if (job.claim().encloses(session.connection())) {
+                if (job.claim().encloses(session)) {
                     job.claim().execution().orElseThrow().throwIfCancelled();
                     if (!mark(job)) {
                         return false;

@@ -9,6 +9,8 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Optional;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,7 @@ final class Session {
     private static final Logger LOGGER = System.getLogger("dev.fencing.runtime.FencingDataSource");
 
     private final Connection connection;
+    private final Optional<DataSource> source;
     private final ConnectionSettings settings = new ConnectionSettings();
     private @Nullable Dialect dialect;
     private boolean isInDoubt;
@@ -28,8 +31,14 @@ final class Session {
 
     private boolean isAbandoned;
 
-    Session(Connection connection) {
+    /** @param source the pool that has lent the connection, if that is known */
+    Session(Connection connection, Optional<DataSource> source) {
         this.connection = connection;
+        this.source = source;
+    }
+
+    Optional<DataSource> source() {
+        return source;
     }
 
     Connection connection() {

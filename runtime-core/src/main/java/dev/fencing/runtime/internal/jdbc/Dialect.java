@@ -74,6 +74,14 @@ public sealed interface Dialect permits PostgreSql, MariaDb, H2 {
      */
     String schemaAndRole();
 
+    /** Asks the server who it is. It needs no privilege. */
+    Server server(Connection connection) throws SQLException;
+
+    /** Whether a pooler such as PgBouncer is known to stand between the connection and its server. */
+    default boolean isBehindPooler(Connection connection) throws SQLException {
+        return false;
+    }
+
     /** Returns the clause with which a SELECT takes the same row lock as an UPDATE, and skips locked rows. */
     default String tryUpdateLock() {
         return "FOR UPDATE SKIP LOCKED";

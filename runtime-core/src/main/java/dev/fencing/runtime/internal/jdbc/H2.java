@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -42,6 +43,13 @@ public final class H2 implements Dialect {
     public String schemaAndRole() {
         return "SELECT CONCAT('\"', CURRENT_SCHEMA, '\"'), NULL"
                 + " FROM INFORMATION_SCHEMA.TABLES WHERE TABLE_SCHEMA = CURRENT_SCHEMA AND LOWER(TABLE_NAME) = LOWER('{jobs}')";
+    }
+
+    /** A database in memory has no path, and is known by its name alone. */
+    @Override
+    public Server server(Connection connection) throws SQLException {
+        List<String> row = Jdbc.texts(connection, "SELECT DATABASE(), DATABASE_PATH()");
+        return new Server(row.get(0), row.get(1), false);
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.sql.Statement;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** JDBC helpers for the runtime's statements. */
@@ -100,6 +101,21 @@ public final class Jdbc {
                 }
                 return numbers;
             }
+        }
+    }
+
+    /** Returns all values in a query's result as text, row by row. NULL is an empty string. */
+    public static List<String> texts(Connection connection, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(sql)) {
+            List<String> texts = new ArrayList<>();
+            int columns = rows.getMetaData().getColumnCount();
+            while (rows.next()) {
+                for (int column = 1; column <= columns; column++) {
+                    texts.add(Objects.requireNonNullElse(rows.getString(column), ""));
+                }
+            }
+            return texts;
         }
     }
 

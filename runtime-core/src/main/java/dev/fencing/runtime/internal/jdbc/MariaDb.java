@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
@@ -38,6 +39,12 @@ public final class MariaDb implements Dialect {
             SHOW VARIABLES WHERE Variable_name = 'wsrep_on' AND Value = 'ON'
                               OR Variable_name = 'group_replication_single_primary_mode' AND Value = 'OFF'
             """;
+
+    /** The identity of a Galera cluster, of a replication group, and of a single server. */
+    private static final List<String> IDENTITIES = List.of(
+            "SHOW STATUS WHERE Variable_name = 'wsrep_cluster_state_uuid' AND Value <> ''",
+            "SHOW VARIABLES WHERE Variable_name = 'group_replication_group_name' AND Value <> ''",
+            "SHOW VARIABLES WHERE Variable_name IN ('server_uuid', 'server_id', 'hostname', 'port', 'datadir')");
 
     private static final String TIME_STEP = """
             SELECT CAST(POW(10, 6 - COALESCE(MIN(datetime_precision), 0)) AS SIGNED)
@@ -133,6 +140,17 @@ public final class MariaDb implements Dialect {
     @Override
     public String schemaAndRole() {
         return "SELECT CONCAT('`', IFNULL(DATABASE(), ''), '`'), NULL";
+    }
+
+    /** The nodes of a cluster are one server here, since each of them accepts the job's writes. */
+    @Override
+    public Server server(Connection connection) throws SQLException {
+        List<String> row = Jdbc.texts(connection, "SELECT DATABASE(), @@read_only OR @@innodb_read_only");
+        List<String> instance = List.of();
+        for (int i = 0; i < IDENTITIES.size() && instance.isEmpty(); i++) {
+            instance = Jdbc.texts(connection, IDENTITIES.get(i));
+        }
+        return new Server(row.get(0), instance.toString(), row.get(1).equals("1"));
     }
 
     @Override

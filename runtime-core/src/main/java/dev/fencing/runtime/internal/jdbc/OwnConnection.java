@@ -4,6 +4,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Optional;
 import javax.sql.DataSource;
 
 /**
@@ -143,5 +144,8 @@ public final class OwnConnection implements AutoCloseable {
 
         /** Leaves statements alone until the returned step is run. */
         Runnable bypass();
+
+        /** Returns the source of the connection below the wrapper, if it is known. */
+        Optional<DataSource> source();
     }
 }

@@ -4,7 +4,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * PostgreSQL, from version 12.
@@ -42,6 +44,24 @@ public final class PostgreSql implements Dialect {
     @Override
     public String schemaAndRole() {
         return "SELECT CAST(relnamespace AS regnamespace), current_user FROM pg_class WHERE oid = to_regclass('{jobs}')";
+    }
+
+    /** The start time has microseconds. The system identifier would not do, because copies of one image share it. */
+    @Override
+    public Server server(Connection connection) throws SQLException {
+        List<String> row = Jdbc.texts(connection, """
+                SELECT current_database(), CAST(date_part('epoch', pg_postmaster_start_time()) * 1000000 AS bigint),
+                       CAST(pg_is_in_recovery() AS int)
+                """);
+        return new Server(row.get(0), row.get(1), row.get(2).equals("1"));
+    }
+
+    /** A pooler gives the driver a process id of its own. */
+    @Override
+    public boolean isBehindPooler(Connection connection) throws SQLException {
+        OptionalInt process = PostgreSqlDriver.processId(connection);
+        return process.isPresent()
+                && Jdbc.exists(connection, "SELECT 1 WHERE pg_backend_pid() <> ?", process.getAsInt());
     }
 
     @Override

@@ -2,51 +2,45 @@ package dev.fencing.runtime.internal.jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
 import java.util.Objects;
 import java.util.Optional;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The database and schema of a connection. With a routing {@code DataSource}, they depend on the thread's tenant.
+ * The way to the database and schema of a connection. With a routing {@code DataSource}, it depends on the thread's
+ * tenant.
  *
- * @param url may contain a password, so it is never shown
+ * @param pool see {@link Pools#lender}
+ * @param url may contain a password, so it is never shown. A cluster's driver changes it with the current writer.
  */
 public record Route(
+        Optional<DataSource> pool,
         @Nullable String url,
         @Nullable String catalog,
         @Nullable String schema) {
 
-    /** Returns the route of a connection. Reading the schema takes a round trip on PostgreSQL. */
-    public static Route of(Connection connection) throws SQLException {
-        return of(connection, Optional.empty());
+    /** Returns the route of a connection of this source. Reading the schema takes a round trip on PostgreSQL. */
+    public static Route of(DataSource source, Connection connection) throws SQLException {
+        return of(source, connection, Optional.empty());
     }
 
-    public static Route of(Connection connection, Optional<String> knownSchema) throws SQLException {
+    public static Route of(DataSource source, Connection connection, Optional<String> knownSchema) throws SQLException {
         String schema = knownSchema.isPresent() ? knownSchema.get() : connection.getSchema();
-        return new Route(connection.getMetaData().getURL(), connection.getCatalog(), schema);
+        return new Route(
+                Pools.lender(source, connection), connection.getMetaData().getURL(), connection.getCatalog(), schema);
     }
 
-    /** Whether the connection leads to the database in which the job table of this route is. */
-    public boolean isReachedBy(Connection connection, JobSchema jobs) throws SQLException {
-        String other;
-        try {
-            other = connection.getMetaData().getURL();
-        } catch (SQLFeatureNotSupportedException otherDriver) {
-            return false;
-        }
-        boolean isSameUrl = Objects.equals(url, other);
-        if (!isSameUrl && (url == null || other == null || !withoutOptions(url).equals(withoutOptions(other)))) {
-            return false;
-        }
-        // A qualified table is found from any catalog or schema. Otherwise the URL's options may select another schema.
-        return jobs.name().contains(".")
-                || (Objects.equals(catalog, connection.getCatalog())
-                        && (isSameUrl || Objects.equals(schema, connection.getSchema())));
+    /** Returns the route of the connections that this thread gets from the source. */
+    public static Route of(DataSource source) throws SQLException {
+        return OwnWork.inOwnStatement(source, connection -> of(source, connection));
     }
 
-    private static String withoutOptions(String url) {
-        return url.split("[?;]", 2)[0];
+    /** Whether both routes lead to the same tables. */
+    public boolean leadsTo(Route other) {
+        return ((pool.isPresent() && pool.equals(other.pool)) || Objects.equals(url, other.url))
+                && Objects.equals(catalog, other.catalog)
+                && Objects.equals(schema, other.schema);
     }
 
     @Override

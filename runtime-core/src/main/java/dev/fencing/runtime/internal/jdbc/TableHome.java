@@ -12,16 +12,18 @@ import java.util.Optional;
  *
  * @param jobs the table, named with its schema
  * @param role the role that made the claim, if the database lets a transaction switch to it
+ * @param server the server on which the first claim of this route was made
  */
-public record TableHome(JobSchema jobs, Optional<String> role) {
+public record TableHome(JobSchema jobs, Optional<String> role, Optional<Server> server) {
 
     /** Looks the table up on the connection that has made a claim. */
     public static TableHome of(Connection connection, Dialect dialect, JobSchema jobs) throws SQLException {
+        Optional<Server> server = Optional.of(dialect.server(connection));
         try (PreparedStatement query = connection.prepareStatement(jobs.sql(dialect.schemaAndRole()));
                 ResultSet row = query.executeQuery()) {
             return row.next()
-                    ? new TableHome(qualified(jobs, row.getString(1)), Optional.ofNullable(row.getString(2)))
-                    : new TableHome(jobs, Optional.empty());
+                    ? new TableHome(qualified(jobs, row.getString(1)), Optional.ofNullable(row.getString(2)), server)
+                    : new TableHome(jobs, Optional.empty(), server);
         }
     }
 

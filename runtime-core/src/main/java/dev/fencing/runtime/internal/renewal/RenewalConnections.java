@@ -24,7 +24,7 @@ public interface RenewalConnections {
     /** Called after each handler. */
     default void finished() {}
 
-    /** Called periodically. Releases the connections that no running handler needs. */
+    /** Called periodically. Releases the connections that no running handler needs, and replaces a missing one. */
     default void releaseIfIdle() {}
 
     /** Borrows a connection for each renewal, from a pool that handlers do not use up. */

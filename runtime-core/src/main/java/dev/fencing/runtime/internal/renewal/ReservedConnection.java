@@ -4,6 +4,7 @@ import dev.fencing.runtime.internal.jdbc.Deadline;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.NetworkTimeout;
 import dev.fencing.runtime.internal.jdbc.OwnConnection;
+import dev.fencing.runtime.internal.jdbc.Pools;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
@@ -11,8 +12,10 @@ import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -33,6 +36,12 @@ public final class ReservedConnection implements RenewalConnections {
 
     private static final Logger LOGGER = System.getLogger("dev.fencing.runtime.LeaseKeeper");
     private static final Duration RESERVATION_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration STUCK_AFTER = Duration.ofSeconds(30);
+    private static final Duration FIRST_BACKOFF = Duration.ofSeconds(2);
+    private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
+
+    /** A handler needs a connection for its transaction and one for the arbiter. The reserved one is the third. */
+    static final int MIN_POOL_SIZE = 3;
 
     /** How long a renewal waits for the reserved connection before it asks the pool. A normal renewal takes less. */
     private static final Duration RESERVED_WAIT = Duration.ofMillis(20);
@@ -49,7 +58,7 @@ public final class ReservedConnection implements RenewalConnections {
     private Future<?> reservation = CompletableFuture.completedFuture(true);
     private Deadline nextReservation = Deadline.after(Duration.ofNanos(-1));
     private Deadline reservationEnd = nextReservation;
-    private Duration backoff = Duration.ofSeconds(5);
+    private Duration backoff = FIRST_BACKOFF;
 
     private volatile boolean isPoolLargeEnough;
     private volatile boolean isMeasuring;
@@ -66,15 +75,10 @@ public final class ReservedConnection implements RenewalConnections {
         synchronized (this) {
             handlers++;
             isWanted = true;
-            if (isPoolLargeEnough && idle.size() + inUse > 0) {
+            if (isReserved()) {
                 return;
             }
-            boolean isStuck = reservationEnd.hasPassed() && !isMeasuring;
-            if ((reservation.isDone() || isStuck) && nextReservation.hasPassed()) {
-                reservation.cancel(true);
-                reservation = workers.submit(this::reserve);
-                reservationEnd = Deadline.after(RESERVATION_TIMEOUT);
-            }
+            reserveIfDue();
             end = reservationEnd;
             pending = reservation;
         }
@@ -90,6 +94,10 @@ public final class ReservedConnection implements RenewalConnections {
     public void releaseIfIdle() {
         synchronized (this) {
             isWanted = handlers > 0;
+            // The pool may have been slow or down when the handlers began, or the reserved connection has broken.
+            if (isWanted && !isReserved()) {
+                reserveIfDue();
+            }
         }
         closeSurplus();
     }
@@ -119,13 +127,32 @@ public final class ReservedConnection implements RenewalConnections {
         }
     }
 
+    public synchronized boolean isReserved() {
+        return isPoolLargeEnough && idle.size() + inUse > 0;
+    }
+
+    /** A request that is still waiting keeps its place in the pool's queue, unless it seems to hang. */
+    private synchronized void reserveIfDue() {
+        boolean isStuck = reservationEnd.remaining().plus(STUCK_AFTER).isNegative();
+        if ((reservation.isDone() || isStuck) && nextReservation.hasPassed() && !workers.isShutdown()) {
+            reservation.cancel(true);
+            reservation = workers.submit(this::reserve);
+            reservationEnd = Deadline.after(RESERVATION_TIMEOUT);
+        }
+    }
+
     private boolean reserve() throws SQLException {
         OwnConnection own = OwnConnection.borrowEagerly(pool);
         isMeasuring = !isPoolLargeEnough;
         try {
-            offer(own); // renewals need it while measurePool occupies the rest of a small pool
+            OptionalInt size;
+            try {
+                size = Pools.size(pool, own.connection());
+            } finally {
+                offer(own); // renewals need it while lendsTwoMore occupies the rest of a small pool
+            }
             if (isMeasuring) {
-                measurePool();
+                measured(size.isPresent() ? size.getAsInt() >= MIN_POOL_SIZE : lendsTwoMore());
             }
         } finally {
             isMeasuring = false;
@@ -134,12 +161,8 @@ public final class ReservedConnection implements RenewalConnections {
         return isPoolLargeEnough;
     }
 
-    /**
-     * Tests whether the pool is large enough to reserve a connection, by borrowing two more; JDBC does not expose a
-     * pool's size. A handler needs one for its transaction and one for the arbiter, so in a smaller pool the
-     * reservation would block it.
-     */
-    private void measurePool() {
+    /** Tests a pool whose size is not known. A pool that is only slow fails too, so the test is repeated. */
+    private boolean lendsTwoMore() {
         Future<?> probe = workers.submit(() -> {
             OwnConnection first = OwnConnection.borrowEagerly(pool);
             try (first) {
@@ -147,18 +170,26 @@ public final class ReservedConnection implements RenewalConnections {
             }
             return true;
         });
-        isPoolLargeEnough = succeedsWithin(probe, RESERVATION_TIMEOUT);
-        if (!isPoolLargeEnough) {
-            probe.cancel(true);
-            synchronized (this) {
-                nextReservation = Deadline.after(backoff);
-                backoff = backoff.multipliedBy(2);
-            }
-            LOGGER.log(
-                    Level.WARNING,
-                    "The pool has no connection to spare for lease renewals. Enlarge it, or pass a"
-                            + " separate pool to LeaseKeeper.of(arbiter, renewals).");
+        boolean succeeds = succeedsWithin(probe, RESERVATION_TIMEOUT);
+        probe.cancel(true);
+        return succeeds;
+    }
+
+    private void measured(boolean isLargeEnough) {
+        isPoolLargeEnough = isLargeEnough;
+        if (isLargeEnough) {
+            return;
         }
+        boolean isFirst;
+        synchronized (this) {
+            isFirst = backoff.equals(FIRST_BACKOFF);
+            nextReservation = Deadline.after(backoff);
+            backoff = Collections.min(List.of(backoff.multipliedBy(2), MAX_BACKOFF));
+        }
+        LOGGER.log(
+                isFirst ? Level.WARNING : Level.DEBUG,
+                "The pool has no connection to spare for lease renewals. Enlarge it, or pass a"
+                        + " separate pool to LeaseKeeper.of(arbiter, renewals).");
     }
 
     private synchronized OwnConnection take(Deadline deadline) throws SQLException {

@@ -3,9 +3,7 @@ package dev.fencing.runtime.internal.renewal;
 import dev.fencing.runtime.internal.claim.ClaimState;
 import dev.fencing.runtime.internal.claim.Lease;
 import dev.fencing.runtime.internal.jdbc.Deadline;
-import dev.fencing.runtime.internal.jdbc.OwnWork;
 import dev.fencing.runtime.internal.jdbc.Route;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -76,11 +74,7 @@ public final class Routes {
     }
 
     private Probe probe() {
-        return new Probe(workers.submit(this::routeOfThisThread), Deadline.after(PROBE_TIMEOUT));
-    }
-
-    private Route routeOfThisThread() throws SQLException {
-        return OwnWork.inOwnStatement(pool, Route::of);
+        return new Probe(workers.submit(() -> Route.of(pool)), Deadline.after(PROBE_TIMEOUT));
     }
 
     private record Probe(Future<Route> answer, Deadline deadline) {
@@ -91,7 +85,7 @@ public final class Routes {
          */
         boolean leadsTo(Route route) throws ExecutionException {
             try {
-                return route.equals(answer.get(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS));
+                return route.leadsTo(answer.get(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS));
             } catch (TimeoutException e) {
                 return true;
             } catch (InterruptedException e) {

@@ -4,6 +4,7 @@ import dev.fencing.runtime.internal.jdbc.Deadline;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.NetworkTimeout;
 import dev.fencing.runtime.internal.jdbc.OwnConnection;
+import dev.fencing.runtime.internal.jdbc.Pools;
 import dev.fencing.runtime.internal.jdbc.Route;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -105,7 +106,7 @@ final class TenantConnection implements RenewalConnections {
         // No connection is reserved. Try the pool: it may not route by tenant at all, and only have been unavailable
         // when the handler started.
         return new Dedicated(pool).use(timeout, seconds, connection -> {
-            if (!Route.of(connection).equals(route)) {
+            if (!Route.of(pool, connection).leadsTo(route)) {
                 throw new SQLException("no connection to " + route + " is reserved, because " + absenceReason);
             }
             return work.run(connection);
@@ -123,7 +124,7 @@ final class TenantConnection implements RenewalConnections {
         }
     }
 
-    /** Returns whether this call took a connection from the pool. */
+    /** Returns whether this call took a connection from a pool that may have no other. */
     private boolean reserve() throws SQLException {
         lock.lock();
         try {
@@ -134,8 +135,9 @@ final class TenantConnection implements RenewalConnections {
             own = borrowed;
             boolean isSameRoute = false;
             try {
-                isSameRoute = Route.of(borrowed.connection()).equals(route);
-                return isSameRoute;
+                isSameRoute = Route.of(pool, borrowed.connection()).leadsTo(route);
+                return isSameRoute
+                        && Pools.size(pool, borrowed.connection()).orElse(0) < ReservedConnection.MIN_POOL_SIZE;
             } finally {
                 if (!isSameRoute) {
                     release("the handler's thread is not routed to the claim's tenant");

@@ -1,0 +1,146 @@
+package dev.fencing.runtime;
+
+import static dev.fencing.runtime.CommitShape.ADD;
+import static dev.fencing.runtime.JobService.MINUTE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.jdbc.Route;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A job's connection is fenced unless it is known to lead to another database. Its URL proves nothing. */
+@Timeout(120)
+class LeaseDatabaseTest {
+    private final AtomicInteger hosts = new AtomicInteger();
+    private final List<String> sent = new CopyOnWriteArrayList<>();
+
+    @ParameterizedTest
+    @EnumSource
+    void theLeasesOwnPoolIsFencedWhateverItsUrl(TestDatabase database) throws Exception {
+        JobService service = JobService.withShippedTables(database);
+        try (HikariDataSource pool = withChangingUrl(service);
+                LeaseKeeper keeper = keeper(pool)) {
+            assertFenced(service, keeper, FencingDataSource.of(pool));
+
+            assertThat(keeper.renewals().routes().hasTenants()).isFalse();
+            assertThat(keeper.renewals().routes().isDefaultRoute(Route.of(pool)))
+                    .isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anotherPoolIsFencedIfItsServerSaysThatItIsTheSameDatabase(TestDatabase database) throws Exception {
+        JobService service = JobService.withShippedTables(database);
+        try (HikariDataSource pool = withChangingUrl(service);
+                LeaseKeeper keeper = keeper(service.dataSource)) {
+            assertFenced(service, keeper, FencingDataSource.of(pool));
+        }
+    }
+
+    @Test
+    void eachConnectionIsAskedOnceAndOutsideTheApplicationsTransaction() throws Exception {
+        JobService service = JobService.withShippedTables(TestDatabase.POSTGRESQL);
+        DataSource watched = Intercepted.of(service.dataSource, (connection, sql, call) -> {
+            sent.add(sql);
+            return call.proceed();
+        });
+        try (HikariDataSource pool = new HikariDataSource();
+                LeaseKeeper keeper = keeper(service.dataSource)) {
+            pool.setMaximumPoolSize(1);
+            pool.setDataSource(reporting(DataSource.class, watched, "jdbc:postgresql://writer/postgres"));
+            FencingDataSource wrapper = FencingDataSource.of(pool);
+            for (int run = 0; run < 3; run++) {
+                run(keeper, wrapper, () -> {
+                    try (Connection connection = wrapper.getConnection()) {
+                        connection.setAutoCommit(false);
+                        Jdbc.execute(connection, "SET TRANSACTION ISOLATION LEVEL SERIALIZABLE");
+                        connection.commit();
+                    }
+                });
+            }
+        }
+        assertThat(sent).filteredOn(sql -> sql.contains("pg_is_in_recovery")).hasSize(1);
+    }
+
+    private static void assertFenced(JobService service, LeaseKeeper keeper, FencingDataSource wrapper)
+            throws Exception {
+        service.stock("A", 0);
+        // With two connections at once, at least one is not the one that has made the claim.
+        run(keeper, wrapper, () -> {
+            try (Connection first = wrapper.getConnection();
+                    Connection second = wrapper.getConnection()) {
+                Jdbc.update(first, ADD);
+                Jdbc.update(second, ADD);
+            }
+        });
+        assertThatThrownBy(() -> run(keeper, wrapper, () -> {
+                    try (Connection first = wrapper.getConnection();
+                            Connection second = wrapper.getConnection()) {
+                        service.execute("UPDATE fencing_lease SET lease_epoch = lease_epoch + 1, status = 'done'");
+                        for (Connection connection : List.of(second, first)) {
+                            assertThatThrownBy(() -> Jdbc.update(connection, ADD))
+                                    .isInstanceOf(FencedOutException.class);
+                            Thread.interrupted();
+                        }
+                    }
+                }))
+                .isInstanceOf(FencedOutException.class);
+        assertThat(service.quantity()).isEqualTo(2);
+    }
+
+    private static LeaseKeeper keeper(DataSource pool) throws SQLException {
+        return LeaseKeeper.of(Arbiter.of(pool, JobTable.of("fencing_lease")));
+    }
+
+    private static void run(LeaseKeeper keeper, FencingDataSource wrapper, FencingDataSource.Task<Exception> task)
+            throws Exception {
+        assertThat(NamedLeases.of(keeper).runIfFree("job", "w", MINUTE, run -> wrapper.runFenced(run, task)))
+                .isTrue();
+    }
+
+    /** Each connection reports a host of its own, as if a cluster's writer kept changing. */
+    private HikariDataSource withChangingUrl(JobService service) {
+        HikariDataSource pool = new HikariDataSource();
+        pool.setMaximumPoolSize(5);
+        pool.setDataSource((DataSource) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {DataSource.class},
+                (proxy, method, arguments) -> method.invoke(
+                        reporting(DataSource.class, service.dataSource, "jdbc:x://node" + hosts.incrementAndGet()),
+                        arguments)));
+        return pool;
+    }
+
+    private static <T> T reporting(Class<T> type, Object target, String url) {
+        return type.cast(Proxy.newProxyInstance(
+                LeaseDatabaseTest.class.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                    try {
+                        return switch (method.getName()) {
+                            case "getURL" -> url;
+                            case "equals" -> proxy == arguments[0];
+                            case "getConnection" -> reporting(Connection.class, method.invoke(target, arguments), url);
+                            case "getMetaData" ->
+                                reporting(DatabaseMetaData.class, method.invoke(target, arguments), url);
+                            default -> method.invoke(target, arguments);
+                        };
+                    } catch (InvocationTargetException e) {
+                        throw e.getTargetException();
+                    }
+                }));
+    }
+}
