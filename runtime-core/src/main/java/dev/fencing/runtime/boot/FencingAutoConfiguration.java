@@ -93,18 +93,27 @@ public final class FencingAutoConfiguration {
     }
 
     @Bean
+    RenewalPool fencingRenewalPool(FencingProperties properties, Environment environment) {
+        return RenewalPool.of(properties, environment);
+    }
+
+    @Bean
     @Fallback
     @ConditionalOnMissingBean(name = "fencingLeaseKeeper")
     LeaseKeeper fencingLeaseKeeper(
-            @Qualifier("fencingArbiter") Arbiter arbiter, @Qualifier("fencingRenewals") Optional<DataSource> renewals)
+            @Qualifier("fencingArbiter") Arbiter arbiter,
+            @Qualifier("fencingRenewals") Optional<DataSource> bean,
+            RenewalPool configured)
             throws SQLException {
+        Optional<DataSource> renewals = configured.pool().or(() -> bean);
         if (renewals.isEmpty()) {
             return LeaseKeeper.of(arbiter);
         }
         for (StartupFinding finding : StartupCheck.run(renewals.get(), arbiter.jobs(), List.of())) {
             if (finding instanceof StartupFinding.MissingTable || finding instanceof StartupFinding.MissingPrivilege) {
                 throw new IllegalStateException(
-                        "The pool fencingRenewals must lead to the lease table, but " + finding.message());
+                        (configured.pool().isPresent() ? "fencing.runtime.renewal-url" : "The pool fencingRenewals")
+                                + " must lead to the lease table, but " + finding.message());
             }
         }
         return LeaseKeeper.of(arbiter, renewals.get());

@@ -30,6 +30,9 @@ record FencingProperties(
         @DurationUnit(ChronoUnit.SECONDS) @Nullable Duration maxRunTime,
         @DefaultValue("true") boolean sessionTermination,
         @DefaultValue("false") boolean refuseBackgroundWrites,
+        @Nullable String renewalUrl,
+        @Nullable String renewalUsername,
+        @Nullable String renewalPassword,
         @Nullable String worker,
         @Nullable String sharedCounter,
         @DefaultValue List<String> epochTables,
@@ -50,6 +53,12 @@ record FencingProperties(
             throw new IllegalArgumentException("fencing.runtime.ignored-findings has an unknown name in "
                     + ignoredFindings + ". Choose from " + known + ".");
         }
+    }
+
+    /** Leaves out the password and the URL, which may contain one. */
+    @Override
+    public String toString() {
+        return "FencingProperties[leaseTable=" + leaseTable + ", lease=" + lease + "]";
     }
 
     JobTable table(String name) {

@@ -6,9 +6,13 @@ import dev.fencing.runtime.internal.claim.Cancellation;
 import dev.fencing.runtime.internal.claim.ClaimState;
 import dev.fencing.runtime.internal.claim.Lease;
 import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.OwnWork;
 import dev.fencing.runtime.internal.store.SideRenewals;
 import dev.fencing.runtime.internal.takeover.Sessions;
 import dev.fencing.runtime.internal.takeover.Takeover;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,6 +31,8 @@ import javax.sql.DataSource;
 
 /** The threads and connections with which one keeper renews its claims and watches those of others. Thread-safe. */
 public final class Renewals {
+
+    private static final Logger LOGGER = System.getLogger("dev.fencing.runtime.LeaseKeeper");
 
     /** A claim that is being renewed. */
     public record Running(KeptClaim claim, LeaseWatch watch, RenewalConnections connections) {}
@@ -56,6 +62,9 @@ public final class Renewals {
                 ? new RenewalConnections.Dedicated(pool.get())
                 : new ReservedConnection(acknowledger.dataSource(), workers);
         this.routes = new Routes(acknowledger.dataSource(), workers, defaultConnections);
+        if (pool.isEmpty()) {
+            workers.execute(this::warnOfPooler);
+        }
         databases.put(defaultConnections, newShared(defaultConnections));
         // Otherwise the timer would keep each finished execution in memory until its next renewal was due.
         timer.setRemoveOnCancelPolicy(true);
@@ -131,6 +140,22 @@ public final class Renewals {
         timer.shutdown();
         workers.shutdown();
         routes.releaseIfIdle();
+    }
+
+    /** A pooler lends a server connection for each transaction, so reserving a connection to it reserves nothing. */
+    private void warnOfPooler() {
+        try {
+            if (OwnWork.inOwnStatement(acknowledger.dataSource(), dialect::isBehindPooler)) {
+                LOGGER.log(
+                        Level.WARNING,
+                        "Leases are renewed through a pooler such as PgBouncer. If requests use up its server"
+                                + " connections, a healthy job loses its lease, and a paused worker keeps its locks."
+                                + " Set fencing.runtime.renewal-url to the server's own JDBC URL. Without Spring Boot,"
+                                + " pass a direct pool to LeaseKeeper.of(arbiter, renewals).");
+            }
+        } catch (SQLException | RuntimeException e) {
+            LOGGER.log(Level.DEBUG, "The test for a pooler failed.", e);
+        }
     }
 
     private Shared newShared(RenewalConnections connections) {

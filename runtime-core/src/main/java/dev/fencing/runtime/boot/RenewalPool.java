@@ -1,0 +1,65 @@
+package dev.fencing.runtime.boot;
+
+import java.util.Map;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanWrapper;
+import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.boot.jdbc.DataSourceBuilder;
+import org.springframework.core.env.Environment;
+
+/**
+ * The small pool that {@code fencing.runtime.renewal-url} asks for, if any. It is not a {@code DataSource} bean,
+ * because Boot would then no longer configure the application's own.
+ */
+record RenewalPool(Optional<DataSource> pool) implements DisposableBean {
+
+    /** The settings, under the names that HikariCP, Tomcat's pool and DBCP give them. */
+    private static final Map<String, Object> SETTINGS = Map.of(
+            "poolName", "fencing-renewals",
+            "maximumPoolSize", 3,
+            "minimumIdle", 1,
+            "maxActive", 3,
+            "maxTotal", 3,
+            "maxIdle", 3,
+            "minIdle", 1,
+            "initialSize", 1,
+            "testOnBorrow", true);
+
+    static RenewalPool of(FencingProperties properties, Environment environment) {
+        String url = properties.renewalUrl();
+        if (url == null || url.isBlank()) {
+            return new RenewalPool(Optional.empty());
+        }
+        DataSource pool = DataSourceBuilder.create()
+                .url(url)
+                .username(orInherited(properties.renewalUsername(), "username", environment))
+                .password(orInherited(properties.renewalPassword(), "password", environment))
+                .build();
+        BeanWrapper settings = new BeanWrapperImpl(pool);
+        SETTINGS.forEach((name, value) -> {
+            if (settings.isWritableProperty(name)) {
+                settings.setPropertyValue(name, value);
+            }
+        });
+        return new RenewalPool(Optional.of(pool));
+    }
+
+    @Override
+    public void destroy() throws Exception {
+        if (pool.orElse(null) instanceof AutoCloseable closeable) {
+            closeable.close();
+        } else if (pool.isPresent()) {
+            // Tomcat's pool has this method without the interface.
+            pool.get().getClass().getMethod("close").invoke(pool.get());
+        }
+    }
+
+    private static @Nullable String orInherited(@Nullable String value, String name, Environment environment) {
+        return Optional.ofNullable(value)
+                .or(() -> Optional.ofNullable(environment.getProperty("spring.datasource.hikari." + name)))
+                .orElseGet(() -> environment.getProperty("spring.datasource." + name));
+    }
+}
