@@ -11,6 +11,7 @@ import dev.fencing.code.checks.JobStartCheck;
 import dev.fencing.code.checks.MemberChecker;
 import dev.fencing.code.checks.OrmRules;
 import dev.fencing.code.checks.PathCheck;
+import dev.fencing.code.checks.RequestAdvice;
 import dev.fencing.code.checks.Suppressions;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.models.mapping.Entities;
@@ -67,6 +68,7 @@ public final class JavaChecker {
     private final boolean followsPaths;
     private final JobStartCheck jobStarts;
     private final ClaimEntityCheck claimEntities;
+    private final RequestAdvice requestAdvice;
     private final LocalDate today;
     private final boolean suppressions;
     private final Set<String> answering;
@@ -122,7 +124,7 @@ public final class JavaChecker {
         this.answering = surroundings.answering();
         this.module = module;
         this.declarations = declarations;
-        this.checker = InternalAccess.engine(checker);
+        this.checker = InternalAccess.engine(checker).withCounters(SharedCounters.in(sources, declarations));
         this.queries = EntityQueries.of(Entities.of(module), declarations, today);
         this.summaries = new MethodSummaries(
                 module,
@@ -139,6 +141,7 @@ public final class JavaChecker {
         this.pathCheck = new PathCheck(orm, paths, followsPaths, seesBuild);
         this.jobStarts = new JobStartCheck(orm, paths);
         this.claimEntities = new ClaimEntityCheck(module, declarations);
+        this.requestAdvice = new RequestAdvice(orm.graph(), declarations);
         this.today = today;
         this.suppressions = suppressions;
     }
@@ -200,7 +203,7 @@ public final class JavaChecker {
             entryPoints.put(file.path(), pathCheck.check(file, local.findings()));
         }
         jobStarts.check(file, local.findings());
-        CheckResult result = local.findings().result(local.allowances());
+        CheckResult result = requestAdvice.apply(file, local.findings().result(local.allowances()));
         return suppressions ? Suppressions.in(file).apply(result) : result;
     }
 

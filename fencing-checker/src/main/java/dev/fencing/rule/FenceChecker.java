@@ -38,7 +38,7 @@ public final class FenceChecker {
         this(new SqlChecker(declarations, today));
     }
 
-    private FenceChecker(SqlChecker engine) {
+    FenceChecker(SqlChecker engine) {
         this.engine = engine;
     }
 

@@ -37,7 +37,12 @@ public enum Rule {
     UnknownEntryPoint(Severity.WARNING, "A fenced table is written from an entry point that may be a job"),
     RefusedWrite(Severity.WARNING, "The guards will refuse a write in a migration, a script or seed data"),
     InvalidJob(Severity.WARNING, "A @FencedJob declaration stops the application at startup"),
-    LostWork(Severity.WARNING, "A @FencedJob method can drop a call or a message whose work nobody does");
+    LostWork(Severity.WARNING, "A @FencedJob method can drop a call or a message whose work nobody does"),
+    WorkAfterRejection(
+            Severity.WARNING,
+            "The worker notices that a write was rejected, and repeats it or goes on to other writes"),
+    PartlyRejectedWrite(Severity.WARNING, "The count of a write to a list of keys is compared only with zero"),
+    EpochCounterReset(Severity.WARNING, "The shared counter that epochs come from is restarted, set back or dropped");
 
     /** The command that prints a documentation page. Append the page's name. */
     public static final String EXPLAIN = "mvn fencing:explain -Dpage=";

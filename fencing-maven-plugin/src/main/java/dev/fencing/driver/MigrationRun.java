@@ -99,7 +99,13 @@ public final class MigrationRun {
 
     /** The same, with options. */
     public static Result of(List<BuildModule> modules, MigrationOptions options, LocalDateTime now) {
-        MigrationRun run = new MigrationRun(load(modules), options);
+        MigrationRun run;
+        List<String> effects;
+        try (Build build =
+                Build.complete(modules.stream().map(BuildModule::module).toList())) {
+            run = new MigrationRun(load(modules, build), options);
+            effects = UnfencedEffects.in(build);
+        }
         run.modules.forEach(MigrationRun::requireReadableSettings);
         run.modules.forEach(MigrationRun::requireReadableMigrations);
         List<Candidate> targets = MigrationTargets.in(run.modules);
@@ -108,6 +114,7 @@ public final class MigrationRun {
         targets.forEach(target -> run.plan(target, targets, now));
         run.modules.forEach(run::noteUnreadDeclarations);
         run.files.forEach(MigrationRun::create);
+        run.messages.addAll(effects);
         run.brokenFiles.forEach(each -> run.steps.addAll(each.get()));
         return new Result(
                 List.copyOf(run.files.keySet()),
@@ -117,17 +124,14 @@ public final class MigrationRun {
     }
 
     /** Returns the checked modules. The others count only for the tables and their names. */
-    private static List<Loaded> load(List<BuildModule> modules) {
-        try (Build build =
-                Build.complete(modules.stream().map(BuildModule::module).toList())) {
-            return IntStream.range(0, modules.size())
-                    .filter(i -> modules.get(i).module().checked())
-                    .mapToObj(i -> new Loaded(
-                            build.modules().get(i),
-                            modules.get(i).dependencies(),
-                            build.declarations(build.modules().get(i))))
-                    .toList();
-        }
+    private static List<Loaded> load(List<BuildModule> modules, Build build) {
+        return IntStream.range(0, modules.size())
+                .filter(i -> modules.get(i).module().checked())
+                .mapToObj(i -> new Loaded(
+                        build.modules().get(i),
+                        modules.get(i).dependencies(),
+                        build.declarations(build.modules().get(i))))
+                .toList();
     }
 
     /** Such a file may create a declared table, or its guards. Mappers create neither. */

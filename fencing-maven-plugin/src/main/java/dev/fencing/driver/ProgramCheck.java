@@ -1,14 +1,17 @@
 package dev.fencing.driver;
 
 import dev.fencing.input.Inputs;
+import dev.fencing.input.config.Setting;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.input.mybatis.MapperStatement;
 import dev.fencing.report.Counted;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.FenceChecker;
+import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.rule.result.ResultMerger;
 import dev.fencing.schema.Schema;
 import dev.fencing.source.JavaSources;
@@ -58,13 +61,28 @@ final class ProgramCheck {
     }
 
     Map<LoadedModule, Found> run() {
-        FenceChecker checker = new FenceChecker(declarations, today);
+        FenceChecker checker = InternalAccess.withCounters(new FenceChecker(declarations, today), counters());
         progress.now("reading the schema from migrations");
         for (LoadedModule module : program.checked()) {
             schemas.put(module, new MigrationCheck(module.inputs(), checker).schema());
         }
         Schema shared = sharedSchema(checker);
         return checker.acrossStatements(each -> check(each, shared));
+    }
+
+    /** A module's migrations may change the counter that another module's claims use. */
+    private EpochCounters counters() {
+        return sources.counters(declarations)
+                .and(group.stream()
+                        .flatMap(module -> module.inputs().tools().sharedCounter().stream())
+                        .map(Setting::withDefaults))
+                .andOfClaims(
+                        group.stream()
+                                .flatMap(module -> module.inputs().texts().entrySet().stream())
+                                .filter(file -> !file.getKey().endsWith(".java"))
+                                .map(Map.Entry::getValue)
+                                .toList(),
+                        declarations);
     }
 
     /** Java code runs on the schema that the migrations of all modules leave. */

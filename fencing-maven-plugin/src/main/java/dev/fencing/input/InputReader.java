@@ -144,6 +144,7 @@ public final class InputReader {
                 flyway.layout(sqlAndJava, List.copyOf(histories)),
                 liquibase.roots(),
                 Settings.of("fencing.runtime", config).get(0).option("leaseTable"),
+                Settings.of("fencing.runtime", config).get(0).option("sharedCounter"),
                 initScripts.stream().map(ledger::path).toList());
         histories.addAll(liquibase.histories());
         List<SqlSource> scripts = scripts(histories, flyway);

@@ -11,7 +11,12 @@ import java.util.Optional;
  * its folder and name.
  *
  * @param leaseTable the setting {@code fencing.runtime.lease-table}
+ * @param sharedCounter the setting {@code fencing.runtime.shared-counter}
  * @param initScripts the paths of the scripts that the {@code spring.sql.init} settings name
  */
 public record MigrationTools(
-        FlywayLayout flyway, List<RootChangelog> changelogs, Optional<Setting> leaseTable, List<String> initScripts) {}
+        FlywayLayout flyway,
+        List<RootChangelog> changelogs,
+        Optional<Setting> leaseTable,
+        Optional<Setting> sharedCounter,
+        List<String> initScripts) {}

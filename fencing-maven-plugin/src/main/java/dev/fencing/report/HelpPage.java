@@ -27,6 +27,7 @@ public final class HelpPage {
             "guards",
             "inputs",
             "javac",
+            "job-queue",
             "jpa",
             "limits",
             "listeners",

@@ -2,12 +2,14 @@ package dev.fencing.source;
 
 import dev.fencing.code.ConfiguredModule;
 import dev.fencing.code.FencedWriteTables;
+import dev.fencing.code.JobEffects;
 import dev.fencing.code.MappedQueries;
 import dev.fencing.code.MappedRelations;
 import dev.fencing.code.MapperMethods;
 import dev.fencing.code.Module;
 import dev.fencing.code.Outside;
 import dev.fencing.code.ProjectChecker;
+import dev.fencing.code.SharedCounters;
 import dev.fencing.code.Surroundings;
 import dev.fencing.code.TableDeclarations;
 import dev.fencing.code.UnseenStatements;
@@ -21,6 +23,7 @@ import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.allowance.SharedAllowances;
+import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
@@ -219,6 +222,18 @@ public final class JavaSources {
     public CheckResult check(Declarations declarations, FenceChecker checker, LocalDate today, Set<String> answering) {
         return check(declarations, checker, today, answering, Map.of(), path -> {})
                 .result();
+    }
+
+    /** Returns the shared counters that the sources name. */
+    public EpochCounters counters(Declarations declarations) {
+        return SharedCounters.in(module, declarations);
+    }
+
+    /** Describes each call by which a job has an effect outside the database. */
+    public List<String> effects() {
+        return JobEffects.in(module).stream()
+                .map(each -> each.path() + ":" + each.line() + ": " + each.call() + " in " + each.caller())
+                .toList();
     }
 
     /** The findings and writes of the sources, and the entry points from which tables are written. */

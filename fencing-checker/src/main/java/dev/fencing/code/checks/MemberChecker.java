@@ -60,6 +60,7 @@ public final class MemberChecker {
     private final MethodSummaries summaries;
     private final ClaimMethodCheck claimMethods;
     private final UnlockedReadCheck unlockedReads;
+    private final TestedWriteCheck testedWrites;
     private final StaleInputCheck staleInputs;
     private final TemplateSites templates;
     private final FileFindings inFile;
@@ -99,7 +100,8 @@ public final class MemberChecker {
         this.templates = new TemplateSites(module, checker);
         this.summaries = summaries;
         this.claimMethods = new ClaimMethodCheck(module, declarations, queries, summaries);
-        this.unlockedReads = new UnlockedReadCheck(declarations, summaries);
+        this.unlockedReads = new UnlockedReadCheck(analysis, queries, summaries);
+        this.testedWrites = new TestedWriteCheck(module, declarations, queries, summaries);
         this.staleInputs = new StaleInputCheck(module, declarations, summaries);
         this.classifier = summaries.sql();
     }
@@ -168,7 +170,9 @@ public final class MemberChecker {
         new SharedClaimCheck(body, summaries).check();
         body.problems()
                 .addAll(ResultCheck.check(
-                        body, new BodyCalls(body, summaries, counted::contains, this::isFencedByTransaction)));
+                        body,
+                        new BodyCalls(body, summaries, counted::contains, this::isFencedByTransaction),
+                        testedWrites));
         for (Problem problem : body.problems()) {
             boolean elsewhere = problem.query().filter(this::readsOtherTables).isPresent();
             boolean unconcerned = problem.rule() == Rule.UnparsableSql && !mentionsTable(file.written(problem.at()));

@@ -22,13 +22,14 @@ final class ResultCheck {
 
     private ResultCheck() {}
 
-    static List<Problem> check(MethodState body, BodyCalls calls) {
+    static List<Problem> check(MethodState body, BodyCalls calls, TestedWriteCheck testedWrites) {
         List<Problem> problems = new ArrayList<>();
         for (Statement code : body.code()) {
             ResultAnalysis analysis = ResultAnalysis.of(code, calls);
             Stream.concat(analysis.defects().stream(), calls.defectsInCallees().stream())
                     .map(defect -> describe(defect, body))
                     .forEach(problems::add);
+            problems.addAll(testedWrites.check(body, analysis, calls));
             problems.addAll(analysis.throwsAnywhere() ? Retries.check(body, analysis::thrownIn) : List.of());
         }
         return problems;

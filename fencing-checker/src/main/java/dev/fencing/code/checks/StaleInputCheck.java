@@ -193,7 +193,7 @@ final class StaleInputCheck {
     }
 
     private boolean stores(SqlUse use, Predicate<Span> stale) {
-        return RowAccess.of(use, module.sql(), declarations).stream()
+        return RowAccess.of(use, module.sql(), declarations::fenced).stream()
                         .anyMatch(access -> access.overwrites(access.table(), stale))
                 || (summaries.sql().insertsFenced(use)
                         && use.allBound(module.sql()).map(SqlUse.Bound::at).anyMatch(stale));

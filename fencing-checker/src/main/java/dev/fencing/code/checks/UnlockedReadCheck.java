@@ -2,7 +2,11 @@ package dev.fencing.code.checks;
 
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.cfg.Taint;
+import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.library.FencingRuntime;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.library.Operation.Language;
+import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Problem;
@@ -13,6 +17,7 @@ import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.rule.Rule;
 import dev.fencing.table.Declarations;
@@ -36,12 +41,16 @@ final class UnlockedReadCheck {
     private record TaintedCall(Callee callee, List<Integer> arguments, TableName table) {}
 
     private final Declarations declarations;
+    private final EntityQueries queries;
+    private final EntityLoads entities;
     private final MethodSummaries summaries;
     private final Fixpoint<Callee, RowAccess> ofCallees = new Fixpoint<>(this::accessesIn);
     private final Fixpoint<TaintedCall, Boolean> storing = new Fixpoint<>(call -> Set.of(storesArgument(call)));
 
-    UnlockedReadCheck(Declarations declarations, MethodSummaries summaries) {
-        this.declarations = declarations;
+    UnlockedReadCheck(OrmAnalysis orm, EntityQueries queries, MethodSummaries summaries) {
+        this.declarations = orm.declarations();
+        this.queries = queries;
+        this.entities = new EntityLoads(orm);
         this.summaries = summaries;
     }
 
@@ -58,7 +67,7 @@ final class UnlockedReadCheck {
                 if (access.locks()) {
                     locked.add(access.table());
                 } else if (!locked.contains(access.table())) {
-                    Taint taint = new Taint(body.code().get(0), Set.of(), Set.of(call.span()));
+                    Taint taint = new Taint(body.code().get(0), Set.of(), valuesRead(body, call, access.table()));
                     stores(body, taint, access.table()).forEach(write -> problems.add(problem(write, access.table())));
                 }
             }
@@ -66,11 +75,44 @@ final class UnlockedReadCheck {
         return problems;
     }
 
+    /**
+     * Returns the expressions that give the values of a read. Of an entity, only the attributes that are written back
+     * count: its key may be used to fetch the new values from elsewhere.
+     */
+    private Set<Span> valuesRead(MethodState body, Expression read, TableName table) {
+        Set<String> written = callsInOrder(body).stream()
+                .flatMap(call -> accesses(body, call).stream())
+                .filter(access -> access.table().equals(table))
+                .flatMap(access -> access.columns().stream())
+                .collect(Collectors.toSet());
+        if (!entities.isEntity(body, read, table)) {
+            List<MethodState> loaders = site(body, read).callee().map(summaries::bodies).orElse(List.of()).stream()
+                    .filter(callee ->
+                            callsInOrder(callee).stream().anyMatch(call -> entities.isEntity(callee, call, table)))
+                    .toList();
+            boolean matters = loaders.isEmpty()
+                    || loaders.stream()
+                            .anyMatch(callee -> entities.getters(callee, table, written)
+                                    .findAny()
+                                    .isPresent());
+            return matters ? Set.of(read.span()) : Set.of();
+        }
+        Taint loaded = new Taint(body.code().get(0), Set.of(), Set.of(read.span()));
+        return entities.getters(body, table, written)
+                .map(Expression::span)
+                .filter(loaded::reaches)
+                .collect(Collectors.toSet());
+    }
+
+    private static CallSite site(MethodState body, Expression call) {
+        return Objects.requireNonNull(body.calls().get(call));
+    }
+
     private static Problem problem(Span write, TableName table) {
         String message = "This write stores a value computed from an unlocked read of " + table
                 + ", so an update between the two is lost.";
         String fix =
-                "Read with SELECT ... FOR UPDATE in the same transaction, use FencedRead, or compute the value in the UPDATE.";
+                "Read with SELECT ... FOR UPDATE or a pessimistic lock mode in the same transaction, use FencedRead, or compute the value in the UPDATE.";
         return new Problem(Rule.UnlockedRead, write, Optional.of(table.toString()), message, Optional.of(fix));
     }
 
@@ -82,16 +124,20 @@ final class UnlockedReadCheck {
 
     private List<RowAccess> direct(MethodState body, Expression call) {
         return body.executedBy(call).stream()
-                .flatMap(each -> RowAccess.of(each.use(), body.module().sql(), declarations).stream())
+                .flatMap(each -> accesses(body, each.use()))
                 .toList();
     }
 
     private List<RowAccess> accesses(MethodState body, Expression call) {
-        CallSite site = Objects.requireNonNull(body.calls().get(call));
-        if (site.owner().equals(FencingRuntime.READ)) {
+        CallSite site = site(body, call);
+        if (site.owner().equals(FencingRuntime.READ) || ManagedEntities.isLockedLoad(site.owner())) {
             return declarations.fenced().stream()
-                    .map(table -> new RowAccess(table.name(), true, List.of(), List.of()))
+                    .map(table -> RowAccess.read(table.name(), true))
                     .toList();
+        }
+        List<RowAccess> loads = entities.of(body, call, site);
+        if (!loads.isEmpty()) {
+            return loads;
         }
         return site.callee()
                 .filter(callee -> body.executedBy(call).isEmpty())
@@ -145,7 +191,14 @@ final class UnlockedReadCheck {
     }
 
     private Stream<RowAccess> annotated(MethodState caller, Callee callee) {
-        return AnnotationSql.of(caller.module(), callee).stream()
-                .flatMap(use -> RowAccess.of(use, caller.module().sql(), declarations).stream());
+        return AnnotationSql.of(caller.module(), callee).stream().flatMap(use -> accesses(caller, use));
+    }
+
+    private Stream<RowAccess> accesses(MethodState body, SqlUse use) {
+        return RowAccess.of(
+                use,
+                body.module().sql(),
+                name -> use.language() == Language.ENTITIES ? queries.table(name) : declarations.fenced(name))
+                .stream();
     }
 }

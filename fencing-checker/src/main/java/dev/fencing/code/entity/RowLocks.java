@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public record RowLocks(ProgramIndex module) {
 
     /** Whether the entities that a call returns are locked. */
-    boolean areTakenBy(TypedBody body, Expression.Call call) {
+    public boolean areTakenBy(TypedBody body, Expression.Call call) {
         return hasLockMode(call)
                 || body.targets(call).stream().anyMatch(this::isLockingQuery)
                 || (EntityLocking.takesQuery(call.name())

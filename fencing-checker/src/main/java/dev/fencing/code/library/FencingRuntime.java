@@ -45,6 +45,9 @@ public final class FencingRuntime {
     /** A read that locks or stamps its rows. */
     public static final String READ = "dev.fencing.runtime.FencedRead";
 
+    /** The method of {@code JobTable.Builder} and {@code FencedRows} that names a shared counter. */
+    public static final String SHARED_COUNTER = "sharedCounter";
+
     private static final Set<String> ISSUING = Set.of("claim", "claimDue", "completeAndClaimNext", "tryAcquire");
     private static final String BOUND = "dev.fencing.runtime.BoundStatement";
     private static final String BATCH = "dev.fencing.runtime.FencedBatch";

@@ -60,7 +60,7 @@ final class CallTransfer {
                 return path.mistaken(Mistake.FLAG);
             }
             path.advance(returned.isPresent() ? Phase.UNTESTED : Phase.NOTICED);
-            return returned.orElse(Fact.UNRELATED);
+            return rejection.partial ? Fact.SUM : returned.orElse(Fact.UNRELATED);
         }
         if (path.phase.isUntested() && (calls.hasEffect(call) || calls.sendsRequest(call))) {
             path.set(RejectionFlow.EFFECT, Fact.UNRELATED);
@@ -81,6 +81,8 @@ final class CallTransfer {
         } else if (calls.hasEffect(call) || (!path.reacting && calls.sendsRequest(call))) {
             rejection.continues = true;
             rejection.next = rejection.next.isEmpty() ? Trees.methodOf(call) : rejection.next;
+        } else if (!path.reacting && !path.cleansUp && !path.mentionsOutcome(call)) {
+            rejection.following.add(call);
         }
         return result;
     }

@@ -81,6 +81,11 @@ final class Decisions {
                         ifRejected.stream().allMatch(outer -> outer.span().contains(loop.span())))
                 .map(loop -> !visitsElements(loop))
                 .orElse(ifRejected.filter(Decisions::visitsElements).isPresent());
+        rejection.awaited |= ifRejected
+                .filter(loop ->
+                        ifApplied.stream().noneMatch(inner -> loop.span().contains(inner.span())))
+                .filter(loop -> onlyRepeats(loop, rejection))
+                .isPresent();
         path.advance(expected && path.phase == Phase.EXCUSED ? Phase.HANDLED : Phase.NOTICED);
         return List.of(taken);
     }
@@ -156,6 +161,19 @@ final class Decisions {
                         node.instruction() instanceof Instruction.LoopEnd end ? Stream.of(end.loop()) : Stream.empty())
                 .filter(loop -> loop.span().contains(rejection.origin))
                 .findFirst();
+    }
+
+    /** Whether a loop has no next element, no new claim, no fallback and no check of its claim. */
+    private static boolean onlyRepeats(Statement.Loop loop, Rejection rejection) {
+        CallFacts calls = rejection.calls;
+        return loop.over().isEmpty()
+                && !calls.claimsPerIteration(loop.span())
+                && Trees.find(loop, Expression.Call.class)
+                        .filter(call -> !call.span().equals(rejection.origin))
+                        .noneMatch(call -> Callbacks.advancesCursor(call.name())
+                                || calls.hasEffect(call)
+                                || calls.checksClaim(call)
+                                || !calls.summary(call).equals(RejectionSummary.NONE));
     }
 
     private static boolean visitsElements(Statement.Loop loop) {

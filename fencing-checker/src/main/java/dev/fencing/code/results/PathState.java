@@ -21,6 +21,9 @@ final class PathState {
     Phase phase;
     boolean ended;
 
+    /** Whether the node is in a {@code finally} block. */
+    boolean cleansUp;
+
     PathState(Rejection rejection, Phase phase, Map<String, Fact> variables, boolean rejects, boolean reacting) {
         this.rejection = rejection;
         this.phase = phase;
@@ -54,6 +57,12 @@ final class PathState {
     boolean mentionsResult(Object code) {
         return Trees.find(code, Expression.Name.class)
                 .anyMatch(name -> get(name.name()).carriesResult());
+    }
+
+    /** Whether the code uses the result, or a variable that shows which branch the result selected. */
+    boolean mentionsOutcome(Object code) {
+        return Trees.find(code, Expression.Name.class)
+                .anyMatch(name -> get(name.name()).dependence() != Fact.Dependence.NONE);
     }
 
     void advance(Phase next) {

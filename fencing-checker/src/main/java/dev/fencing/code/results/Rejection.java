@@ -2,8 +2,10 @@ package dev.fencing.code.results;
 
 import dev.fencing.code.cfg.ControlFlowGraph;
 import dev.fencing.code.cfg.Node;
+import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -70,6 +72,15 @@ final class Rejection {
 
     /** The first write or request that follows the rejection. */
     String next = "";
+
+    /** The other calls that run whether or not the write was applied, after the code has noticed that it was not. */
+    final List<Expression> following = new ArrayList<>();
+
+    /** Whether only some of the write's rows are rejected, so that its count is too small but need not be 0. */
+    boolean partial;
+
+    /** Whether a loop repeats the write until it is applied, and nothing in the loop can find the claim lost. */
+    boolean awaited;
 
     boolean reached;
     boolean usedOnSomePath;

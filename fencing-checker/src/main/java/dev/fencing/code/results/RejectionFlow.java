@@ -120,6 +120,7 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
     private List<Kind> step(Node node, PathState path) {
         Instruction instruction = node.instruction();
         FactEvaluator evaluator = new FactEvaluator(path);
+        path.cleansUp = node.isInFinally();
         // No test is needed where the rejected write goes too, or for skipping a loop over the counts.
         if (path.phase.isUntested()
                 && (rejection.targets.contains(node)

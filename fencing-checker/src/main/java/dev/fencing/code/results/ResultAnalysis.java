@@ -54,9 +54,18 @@ public final class ResultAnalysis {
         }
     }
 
+    /**
+     * A write without a defect, and what the code does after noticing its rejection.
+     *
+     * @param awaited whether a loop repeats it until it is applied
+     * @param following the calls that then run just as after an applied write
+     */
+    public record Tested(Expression write, boolean awaited, List<Expression> following) {}
+
     private final CallFacts calls;
     private final Statement body;
     private final List<Defect> defects = new ArrayList<>();
+    private final List<Tested> tested = new ArrayList<>();
     private final Set<Rejection.Thrown> thrown = new LinkedHashSet<>();
     private boolean continuesAfterGeneralCatch;
     private RejectionSummary summary = RejectionSummary.NONE;
@@ -126,6 +135,20 @@ public final class ResultAnalysis {
         return defects;
     }
 
+    public List<Tested> tested() {
+        return tested;
+    }
+
+    /** Whether the body tests, or returns, a count that is greater than 0 and less than it should be. */
+    public boolean noticesShortCount(Expression write) {
+        Rejection rejection = rejectionAt(write.span());
+        rejection.partial = true;
+        RejectionFlow flow = new RejectionFlow(rejection, ControlFlowGraph.of(body), false);
+        flow.solve(Phase.BEFORE, Map.of());
+        return rejection.usedOnSomePath
+                || flow.returned().filter(Fact::isResult).isPresent();
+    }
+
     public RejectionSummary summary() {
         return summary.join(RejectionSummary.throwing(thrownIn(body.span())));
     }
@@ -157,6 +180,8 @@ public final class ResultAnalysis {
                     new Defect(rejection.retried ? Kind.RETRIED : Kind.CONTINUED, call.span(), name, rejection.next));
         } else if (callee.result().isPresent() && rejection.reached && rejection.isIgnored()) {
             defects.add(new Defect(Kind.IGNORED, call.span(), name, "", rejection.mistake()));
+        } else if (rejection.reached) {
+            tested.add(new Tested(call, rejection.awaited, List.copyOf(rejection.following)));
         }
     }
 

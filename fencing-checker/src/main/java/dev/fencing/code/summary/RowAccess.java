@@ -8,37 +8,42 @@ import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.rule.parse.TableReads;
 import dev.fencing.rule.parse.UpdateParameters;
-import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
  * How a statement accesses a fenced table.
  *
  * @param locks whether it locks or stamps the rows
+ * @param columns the columns that an update sets, or the attributes in lower case
  * @param stored where the values that an update stores are bound
  * @param compared where the expected old values of a compare-and-set are bound
  */
-public record RowAccess(TableName table, boolean locks, List<Span> stored, List<Span> compared) {
+public record RowAccess(TableName table, boolean locks, Set<String> columns, List<Span> stored, List<Span> compared) {
 
-    public static List<RowAccess> of(SqlUse use, SqlParser parser, Declarations declarations) {
+    public static RowAccess read(TableName table, boolean locks) {
+        return new RowAccess(table, locks, Set.of(), List.of(), List.of());
+    }
+
+    /** Returns the accesses of a statement. {@code tables} gives the fenced table for a name in it. */
+    public static List<RowAccess> of(SqlUse use, SqlParser parser, Function<TableName, Optional<FencedTable>> tables) {
         List<RowAccess> accesses = new ArrayList<>();
         for (Alternative text : Expansion.of(use.text())) {
             ParsedSql sql = parser.parse(text.atUse());
             for (UpdateParameters update : UpdateParameters.of(sql)) {
-                declarations
-                        .fenced(update.table())
+                tables.apply(update.table())
                         .ifPresent(table -> accesses.add(update(table.name(), update, use, Placeholders.in(sql))));
             }
             for (TableName read : TableReads.in(sql)) {
-                declarations
-                        .fenced(read)
-                        .ifPresent(table -> accesses.add(
-                                new RowAccess(table.name(), TableReads.locksRows(sql), List.of(), List.of())));
+                tables.apply(read).ifPresent(table -> accesses.add(read(table.name(), TableReads.locksRows(sql))));
             }
         }
         return accesses;
@@ -61,7 +66,7 @@ public record RowAccess(TableName table, boolean locks, List<Span> stored, List<
         }
         // Values that are bound together, as one array, cannot be told from the key.
         stored.removeAll(keys);
-        return new RowAccess(table, true, stored, compared);
+        return new RowAccess(table, true, update.columns(), stored, compared);
     }
 
     /** Whether it stores a tainted value without also comparing one, as a compare-and-set does. */

@@ -61,12 +61,17 @@ final class EpochResetRules {
         }
     }
 
+    /** Whether the current migration has overwritten the epochs of a fenced table. */
+    boolean setsStoredEpochs() {
+        return resets.stream().anyMatch(reset -> reset.table() instanceof DeclaredTable.Fenced);
+    }
+
     /**
      * Returns a result for each reset in the migration that just ended. A reset is a violation unless the migration set
      * both the stored epochs and the claim counter.
      */
     List<PendingResult> endMigration() {
-        boolean epochsSet = resets.stream().anyMatch(reset -> reset.table() instanceof DeclaredTable.Fenced);
+        boolean epochsSet = setsStoredEpochs();
         counterSet |= resets.stream().anyMatch(reset -> reset.table() instanceof DeclaredTable.Claims);
         List<PendingResult> results = new ArrayList<>();
         for (Reset reset : resets) {

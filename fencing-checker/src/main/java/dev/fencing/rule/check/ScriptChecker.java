@@ -2,6 +2,7 @@ package dev.fencing.rule.check;
 
 import dev.fencing.rule.context.DeclaredTable;
 import dev.fencing.rule.context.DeclaredTables;
+import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.rule.context.ProtectionTimeline;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.parse.ParsedScript;
@@ -32,6 +33,7 @@ final class ScriptChecker {
     private final SchemaChecker schemaChecker;
     private final LimitRules limitRules;
     private final EpochResetRules resetRules;
+    private final CounterRules counterRules;
     private final Schema initial;
 
     /** Created at the first schema change, because it copies the whole schema. */
@@ -46,6 +48,7 @@ final class ScriptChecker {
             ProtectionTimeline timeline,
             SqlOrigin origin,
             WriteChecker writeChecker,
+            EpochCounters counters,
             Schema initial) {
         this.timeline = timeline;
         this.origin = origin;
@@ -53,6 +56,7 @@ final class ScriptChecker {
         this.schemaChecker = new SchemaChecker(tables, timeline);
         this.limitRules = new LimitRules(tables, timeline.resolver(), origin);
         this.resetRules = new EpochResetRules(tables.declarations(), origin);
+        this.counterRules = new CounterRules(counters, tables.declarations(), origin);
         this.initial = initial;
     }
 
@@ -104,6 +108,7 @@ final class ScriptChecker {
             routines.recordCalls(step, timeline);
             checkWrites(step, write -> true, isProtected);
             resetRules.recordCounterChanges(step);
+            counterRules.check(step);
         } else {
             checkWrites(step, write -> runsImmediately(step, write), isProtected);
             routines.define(step);
@@ -154,6 +159,7 @@ final class ScriptChecker {
     }
 
     private void endMigration() {
+        resetResults.addAll(counterRules.endMigration(resetRules.setsStoredEpochs()));
         resetResults.addAll(resetRules.endMigration());
         schemaChecker.endMigration(schema());
     }

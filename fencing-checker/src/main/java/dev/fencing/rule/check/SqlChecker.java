@@ -13,6 +13,7 @@ import dev.fencing.rule.context.ConfiguredTables;
 import dev.fencing.rule.context.DeclaredTable;
 import dev.fencing.rule.context.DeclaredTables;
 import dev.fencing.rule.context.EpochBindings;
+import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.rule.context.ProtectionTimeline;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.context.TableResolver;
@@ -33,6 +34,7 @@ import dev.fencing.table.Wording;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,11 +53,12 @@ public final class SqlChecker {
 
     /** An undo script is expected to remove columns and tables, so these rules do not apply to it. */
     private static final Set<Rule> SCHEMA_RULES =
-            Set.of(Rule.EpochColumnChanged, Rule.EpochColumnMissing, Rule.EpochColumnNullable);
+            Set.of(Rule.EpochColumnChanged, Rule.EpochColumnMissing, Rule.EpochColumnNullable, Rule.EpochCounterReset);
 
     private final DeclaredTables tables;
     private final LocalDate today;
     private final Schema schema;
+    private final EpochCounters counters;
     private final Set<String> relevantNames;
     private final TableNamePrefilter prefilter;
 
@@ -70,15 +73,22 @@ public final class SqlChecker {
 
     /** Creates a checker that uses {@code today} to expire allowances. */
     public SqlChecker(Declarations declarations, LocalDate today) {
-        this(new DeclaredTables(declarations), today, Schema.unknown(), Optional.empty());
+        this(new DeclaredTables(declarations), today, Schema.unknown(), EpochCounters.DEFAULT, Optional.empty());
     }
 
-    private SqlChecker(DeclaredTables tables, LocalDate today, Schema schema, Optional<ClaimTableEvidence> evidence) {
+    private SqlChecker(
+            DeclaredTables tables,
+            LocalDate today,
+            Schema schema,
+            EpochCounters counters,
+            Optional<ClaimTableEvidence> evidence) {
         this.tables = tables;
         this.today = today;
         this.schema = schema;
         this.evidence = evidence;
-        this.relevantNames = TableResolver.relevantNames(tables, schema);
+        this.counters = counters;
+        this.relevantNames = new HashSet<>(TableResolver.relevantNames(tables, schema));
+        relevantNames.addAll(counters.names());
         this.prefilter = TableNamePrefilter.forNames(relevantNames);
         this.unchanged = ProtectionTimeline.forSchema(tables, schema);
     }
@@ -88,6 +98,7 @@ public final class SqlChecker {
         this.today = other.today;
         this.schema = other.schema;
         this.evidence = Optional.of(evidence);
+        this.counters = other.counters;
         this.relevantNames = other.relevantNames;
         this.prefilter = other.prefilter;
         this.unchanged = other.unchanged;
@@ -108,7 +119,13 @@ public final class SqlChecker {
     }
 
     public SqlChecker withSchema(Schema other) {
-        return new SqlChecker(tables, today, other, evidence);
+        return new SqlChecker(tables, today, other, counters, evidence);
+    }
+
+    /** Returns a checker that also knows these counters. */
+    public SqlChecker withCounters(EpochCounters more) {
+        EpochCounters all = counters.and(more.names().stream());
+        return all.equals(counters) ? this : new SqlChecker(tables, today, schema, all, evidence);
     }
 
     /** Checks a script or a shell command, in which every declared table is protected. */
@@ -232,7 +249,7 @@ public final class SqlChecker {
 
     private ScriptChecker scriptChecker(ProtectionTimeline timeline, SqlOrigin origin, EpochBindings bindings) {
         WriteChecker writes = new WriteChecker(tables, timeline.resolver(), origin, bindings, evidence.orElseThrow());
-        return new ScriptChecker(tables, timeline, origin, writes, schema);
+        return new ScriptChecker(tables, timeline, origin, writes, counters, schema);
     }
 
     /** Applies each script's allowance comments to its results, and turns the remaining violations into findings. */

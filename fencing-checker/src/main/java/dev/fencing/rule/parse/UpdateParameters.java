@@ -18,9 +18,10 @@ import java.util.stream.Collectors;
 /**
  * A table that an UPDATE writes, and what the UPDATE does with each bind parameter.
  *
+ * @param columns the columns that it sets
  * @param parameters all parameters of the SQL string, in order
  */
-public record UpdateParameters(TableName table, List<Parameter> parameters) {
+public record UpdateParameters(TableName table, Set<String> columns, List<Parameter> parameters) {
 
     /** What an UPDATE does with a parameter. */
     public enum Role {
@@ -39,6 +40,7 @@ public record UpdateParameters(TableName table, List<Parameter> parameters) {
     public record Parameter(String name, Role role) {}
 
     public UpdateParameters {
+        columns = Set.copyOf(columns);
         parameters = List.copyOf(parameters);
     }
 
@@ -47,17 +49,18 @@ public record UpdateParameters(TableName table, List<Parameter> parameters) {
         List<UpdateParameters> updates = new ArrayList<>();
         for (Write.ToTable write : StatementKinds.mainUpdates(sql)) {
             if (write.target().name() instanceof Target.Name.Known known) {
-                updates.add(new UpdateParameters(known.table(), parameters(TokenCursor.of(sql.tokens()), write)));
+                Set<String> assigned = write instanceof Write.Update update
+                        ? update.assignments().stream().map(Assignment::column).collect(Collectors.toSet())
+                        : Set.of();
+                updates.add(new UpdateParameters(
+                        known.table(), assigned, parameters(TokenCursor.of(sql.tokens()), write, assigned)));
             }
         }
         return updates;
     }
 
-    private static List<Parameter> parameters(TokenCursor code, Write.ToTable write) {
+    private static List<Parameter> parameters(TokenCursor code, Write.ToTable write, Set<String> assigned) {
         BitSet stored = newValueOffsets(write);
-        Set<String> assigned = write instanceof Write.Update update
-                ? update.assignments().stream().map(Assignment::column).collect(Collectors.toSet())
-                : Set.of();
         List<Parameter> parameters = new ArrayList<>();
         for (int i = 0; i < code.size(); i++) {
             Token token = code.get(i);

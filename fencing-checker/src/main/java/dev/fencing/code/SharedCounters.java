@@ -1,0 +1,37 @@
+package dev.fencing.code;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.library.FencingRuntime;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.rule.context.EpochCounters;
+import dev.fencing.table.Declarations;
+import java.util.stream.Stream;
+
+/** Finds the shared counters that Java sources name. This type is internal. */
+public final class SharedCounters {
+
+    private SharedCounters() {}
+
+    public static EpochCounters in(Module sources, Declarations declarations) {
+        ProgramIndex module = sources.index();
+        return module.shared(EpochCounters.class, declarations.claims().toString(), () -> find(module, declarations));
+    }
+
+    private static EpochCounters find(ProgramIndex module, Declarations declarations) {
+        return EpochCounters.DEFAULT
+                .andOfClaims(module.files().stream().map(SourceFile::text).toList(), declarations)
+                .and(module.files().stream()
+                        .filter(file -> file.text().contains(FencingRuntime.SHARED_COUNTER))
+                        .flatMap(file -> passedToRuntime(module, file)));
+    }
+
+    private static Stream<String> passedToRuntime(ProgramIndex module, SourceFile file) {
+        CallGraph graph = CallGraph.of(module);
+        return graph.members(file).stream()
+                .flatMap(member -> graph.body(member).syntax().calls().stream()
+                        .filter(call -> call.name().equals(FencingRuntime.SHARED_COUNTER))
+                        .flatMap(call -> call.arguments().stream())
+                        .flatMap(name -> module.strings(name, member.in()).stream()));
+    }
+}

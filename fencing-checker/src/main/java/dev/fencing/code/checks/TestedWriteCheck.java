@@ -1,0 +1,190 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.models.mybatis.MapperScripts;
+import dev.fencing.code.models.orm.EntityQueries;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.results.Fact;
+import dev.fencing.code.results.RejectionSummary;
+import dev.fencing.code.results.ResultAnalysis;
+import dev.fencing.code.state.CallSite;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.summary.BodyCalls;
+import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.parse.KeyLists;
+import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.table.Declarations;
+import dev.fencing.text.Expansion;
+import dev.fencing.write.Target;
+import dev.fencing.write.Write;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reports {@code WorkAfterRejection} and {@code PartlyRejectedWrite}: the code tests the result of a fenced write, but
+ * the test does not stop a stale worker.
+ */
+final class TestedWriteCheck {
+
+    /** How a write to a table with an epoch column selects its rows. */
+    private enum Selection {
+        KEY_LIST,
+        OTHER
+    }
+
+    private final ProgramIndex module;
+    private final Declarations declarations;
+    private final Declarations entities;
+    private final MethodSummaries summaries;
+    private final Fixpoint<Callee, Selection> selections = new Fixpoint<>(this::selectionsIn);
+    private final Predicate<Callee> writers;
+
+    TestedWriteCheck(ProgramIndex module, Declarations declarations, EntityQueries queries, MethodSummaries summaries) {
+        this.module = module;
+        this.declarations = declarations;
+        this.entities = queries.declarations();
+        this.summaries = summaries;
+        this.writers = summaries.reaching(this::writesItself);
+    }
+
+    List<Problem> check(MethodState body, ResultAnalysis analysis, BodyCalls calls) {
+        List<Problem> problems = new ArrayList<>();
+        for (ResultAnalysis.Tested tested : analysis.tested()) {
+            Expression write = tested.write();
+            // A refused claim or acknowledgement has its own rules, and may be followed by other work.
+            if (!calls.hasEffect(write)) {
+                continue;
+            }
+            if (tested.awaited()) {
+                problems.add(retried(write));
+            } else {
+                tested.following().stream()
+                        .distinct()
+                        .sorted(Comparator.comparingInt(call -> call.span().end()))
+                        .filter(call -> calls.summary(call).equals(RejectionSummary.NONE) && writes(body, call))
+                        .findFirst()
+                        .ifPresent(next -> problems.add(continued(write, next)));
+            }
+            if (calls.summary(write).result().equals(Optional.of(Fact.ZERO_ROWS))
+                    && selections(body, write).collect(Collectors.toSet()).equals(Set.of(Selection.KEY_LIST))
+                    && !analysis.noticesShortCount(write)) {
+                problems.add(partlyRejected(write));
+            }
+        }
+        return problems;
+    }
+
+    private static Problem retried(Expression write) {
+        return new Problem(
+                Rule.WorkAfterRejection,
+                write.span(),
+                "This write is repeated with the same epoch, which a row that has rejected it once never accepts.",
+                "Return or throw if no row was written. Only a new claim has a newer epoch.");
+    }
+
+    private static Problem continued(Expression write, Expression next) {
+        return new Problem(
+                Rule.WorkAfterRejection,
+                write.span(),
+                "After this write changed no row, the worker still writes with " + Trees.methodOf(next)
+                        + "(), although it may have lost its claim.",
+                "Return or throw if no row was written.");
+    }
+
+    private static Problem partlyRejected(Expression write) {
+        return new Problem(
+                Rule.PartlyRejectedWrite,
+                write.span(),
+                "The count of this write to a list of keys is compared only with 0, so one written row hides the"
+                        + " rejected ones.",
+                "Compare the count with the number of rows that you expect, and roll back if it differs.");
+    }
+
+    private Stream<Selection> selections(MethodState body, Expression call) {
+        return body.executedBy(call).isEmpty()
+                ? site(body, call).filter(summaries::sharesClaim).flatMap(CallSite::callee).stream()
+                        .flatMap(callee -> selections.get(callee).stream())
+                : executed(body, call).flatMap(this::selections);
+    }
+
+    private Set<Selection> selectionsIn(Callee callee) {
+        return Stream.concat(
+                        annotated(callee).flatMap(this::selections),
+                        summaries.bodies(callee).stream()
+                                .flatMap(
+                                        body -> body.calls().keySet().stream().flatMap(call -> selections(body, call))))
+                .collect(Collectors.toSet());
+    }
+
+    /** The texts of one statement may differ in the length of their list, so one with a list decides. */
+    private Stream<Selection> selections(SqlUse use) {
+        if (!summaries.sql().areFenced(use)) {
+            return Stream.empty();
+        }
+        boolean listed = texts(use).anyMatch(sql -> KeyLists.in(sql, declarations) || KeyLists.in(sql, entities));
+        return Stream.of(listed ? Selection.KEY_LIST : Selection.OTHER);
+    }
+
+    /** Whether a call writes to the database, other than to give up its claim. */
+    private boolean writes(MethodState body, Expression call) {
+        return writesDirectly(body, call)
+                || site(body, call)
+                        .flatMap(CallSite::callee)
+                        .filter(callee -> !summaries.isJob(callee))
+                        .filter(writers)
+                        .isPresent();
+    }
+
+    private boolean writesItself(Callee callee) {
+        return annotated(callee).anyMatch(this::writesData)
+                || summaries.bodies(callee).stream()
+                        .anyMatch(body -> body.calls().keySet().stream().anyMatch(call -> writesDirectly(body, call)));
+    }
+
+    private boolean writesDirectly(MethodState body, Expression call) {
+        return executed(body, call).anyMatch(this::writesData)
+                || site(body, call)
+                        .filter(site -> site.is(Operation.WritesOwn.class) || site.is(Operation.WritesEntity.class))
+                        .isPresent();
+    }
+
+    private boolean writesData(SqlUse use) {
+        return texts(use)
+                .flatMap(sql -> sql.writes().stream())
+                .anyMatch(write -> write instanceof Write.ToTable toTable
+                        && toTable.target().name() instanceof Target.Name.Known known
+                        && declarations.claim(known.table()).isEmpty()
+                        && entities.claim(known.table()).isEmpty());
+    }
+
+    private Stream<ParsedSql> texts(SqlUse use) {
+        return Expansion.of(use.text()).stream()
+                .flatMap(text -> MapperScripts.of(text, use.language()).orElse(List.of()).stream())
+                .map(text -> module.sql().parse(text.atUse()));
+    }
+
+    private Stream<SqlUse> annotated(Callee callee) {
+        return AnnotationSql.of(module, callee).stream();
+    }
+
+    private static Stream<SqlUse> executed(MethodState body, Expression call) {
+        return body.executedBy(call).stream().map(MethodState.Execution::use);
+    }
+
+    private static Optional<CallSite> site(MethodState body, Expression call) {
+        return Optional.ofNullable(body.calls().get(call));
+    }
+}

@@ -1,0 +1,22 @@
+package dev.fencing.javac;
+
+import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
+import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
+
+import com.google.errorprone.BugPattern;
+import dev.fencing.rule.Rule;
+
+/** The rule {@link Rule#PartlyRejectedWrite}. */
+@BugPattern(
+        summary = "The count of a write to a list of keys is compared only with zero",
+        severity = WARNING,
+        linkType = CUSTOM,
+        link = Rule.EXPLAIN + "docs/rules/PartlyRejectedWrite.md")
+public final class PartlyRejectedWrite extends FencingCheck {
+
+    private static final long serialVersionUID = 1L;
+
+    public PartlyRejectedWrite() {
+        super(Rule.PartlyRejectedWrite);
+    }
+}

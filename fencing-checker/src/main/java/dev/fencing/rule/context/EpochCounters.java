@@ -1,0 +1,66 @@
+package dev.fencing.rule.context;
+
+import dev.fencing.sql.Chars;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.TableName;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The sequences and one-row tables from which claims take their epochs.
+ *
+ * @param names in lower case and without schemas
+ */
+public record EpochCounters(Set<String> names) {
+
+    /** The counter of the runtime's schema files. */
+    public static final EpochCounters DEFAULT = new EpochCounters(Set.of("job_epoch"));
+
+    /** Matches what follows the epoch column in a claim that takes the next value of a sequence. */
+    private static final Pattern NEXT_VALUE = Pattern.compile(
+            "(?i)\\s*+=\\s*+(?:nextval\\s*+\\(\\s*+'?+([\\w.]++)|next\\s++value\\s++for\\s++([\\w.]++)|([\\w.]+)\\.nextval)");
+
+    public EpochCounters {
+        names = Set.copyOf(names);
+    }
+
+    public boolean has(TableName written) {
+        return names.contains(written.name());
+    }
+
+    /** Adds counters by their names as written, which may have a schema. */
+    public EpochCounters and(Stream<String> written) {
+        Stream<String> more =
+                written.flatMap(name -> TableName.parse(name).stream()).map(TableName::name);
+        return new EpochCounters(Stream.concat(names.stream(), more).collect(Collectors.toSet()));
+    }
+
+    /**
+     * Adds the sequences that the claims in some files use. This searches their text, because the names must be known
+     * before any statement is checked.
+     */
+    public EpochCounters andOfClaims(List<? extends CharSequence> files, Declarations declarations) {
+        Set<String> found = new HashSet<>();
+        declarations.claims().stream()
+                .flatMap(table ->
+                        Stream.of(table.epochColumn(), table.epochColumn().toUpperCase(Locale.ROOT)))
+                .distinct()
+                .forEach(column -> files.forEach(file -> addSequences(Chars.of(file), column, found)));
+        return and(found.stream());
+    }
+
+    private static void addSequences(Chars text, String column, Set<String> found) {
+        for (int at = text.indexOf(column, 0); at >= 0; at = text.indexOf(column, at + 1)) {
+            Matcher next = NEXT_VALUE.matcher(text).region(at + column.length(), text.length());
+            if (next.lookingAt()) {
+                found.add(next.group(next.start(1) >= 0 ? 1 : next.start(2) >= 0 ? 2 : 3));
+            }
+        }
+    }
+}

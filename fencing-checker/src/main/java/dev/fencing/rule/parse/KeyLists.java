@@ -1,0 +1,91 @@
+package dev.fencing.rule.parse;
+
+import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.BooleanExpression;
+import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
+import dev.fencing.write.Assignment;
+import dev.fencing.write.Condition;
+import dev.fencing.write.Target;
+import dev.fencing.write.Write;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Recognises a write that selects its rows by a list of bound values, as in {@code WHERE sku IN (:skus)}. */
+public final class KeyLists {
+
+    private KeyLists() {}
+
+    /** Whether the text updates or deletes such a list of rows in a table with an epoch column. */
+    public static boolean in(ParsedSql sql, Declarations declarations) {
+        return sql.writes().stream()
+                .anyMatch(write -> write instanceof Write.ToTable toTable
+                        && toTable.target().name() instanceof Target.Name.Known known
+                        && declarations
+                                .fenced(known.table())
+                                .filter(table -> table.hasEpochColumn() && hasList(write, table))
+                                .isPresent());
+    }
+
+    private static boolean hasList(Write write, FencedTable table) {
+        if (write instanceof Write.Update update) {
+            Set<String> assigned =
+                    update.assignments().stream().map(Assignment::column).collect(Collectors.toSet());
+            return hasList(write.at(), update.condition(), assigned, table);
+        }
+        return write instanceof Write.Delete delete && hasList(write.at(), delete.condition(), Set.of(), table);
+    }
+
+    /** In {@code sku = ? AND state IN (?, ?)}, the list only restricts one row. Any column may be the key. */
+    private static boolean hasList(Tokens statement, Condition condition, Set<String> assigned, FencedTable table) {
+        List<TokenCursor> tests = condition.parts().stream()
+                .flatMap(part -> BooleanExpression.conjuncts(part).stream())
+                .map(TokenCursor::of)
+                .toList();
+        return (tests.stream().anyMatch(test -> isList(test, assigned)) || joinsArray(TokenCursor.of(statement)))
+                && tests.stream().noneMatch(test -> maySelectOneRow(test, table));
+    }
+
+    /** A list for a column that the statement sets holds old values, such as the states that may be left. */
+    private static boolean isList(TokenCursor test, Set<String> assigned) {
+        int operator = test.find(0, test.size(), "IN", "=");
+        if (operator < 1 || !test.isName(operator - 1) || test.is(operator - 1, "NOT")) {
+            return false;
+        }
+        if (assigned.contains(test.lowerCase(operator - 1))) {
+            return false;
+        }
+        if (test.is(operator, "=")) {
+            return test.is(operator + 1, "ANY") && isBound(test, operator + 3);
+        }
+        int first = test.is(operator + 1, "(") ? operator + 2 : operator + 1;
+        // A named parameter may hold a collection, and a single "?" holds one value.
+        return test.is(operator, "IN")
+                && isBound(test, first)
+                && !(test.firstCharacter(first) == '?'
+                        && test.get(first).value().isEmpty()
+                        && test.is(first + 1, ")"));
+    }
+
+    private static boolean joinsArray(TokenCursor statement) {
+        return IntStream.range(0, statement.size())
+                .anyMatch(i -> statement.is(i, "UNNEST") && isBound(statement, i + 2));
+    }
+
+    private static boolean maySelectOneRow(TokenCursor test, FencedTable table) {
+        int equals = test.find(0, test.size(), "=");
+        return equals > 0
+                && test.is(equals, "=")
+                && (isBound(test, equals + 1) || isBound(test, equals - 1))
+                && IntStream.range(0, test.size())
+                        .noneMatch(i -> test.isName(i) && test.lowerCase(i).equals(table.epochColumn()));
+    }
+
+    private static boolean isBound(TokenCursor code, int i) {
+        return code.isKind(i, TokenKind.PARAMETER) || code.isKind(i, TokenKind.HOLE);
+    }
+}

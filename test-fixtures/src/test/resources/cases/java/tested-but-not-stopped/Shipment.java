@@ -1,0 +1,9 @@
+package shop;
+
+import jakarta.persistence.*;
+
+@Entity
+class Shipment {
+    @Id
+    long id;
+}

@@ -1,0 +1,2 @@
+-- expect: EpochCounterReset
+ALTER SEQUENCE job_epoch RESTART WITH 1;

@@ -1,0 +1,4 @@
+-- expect: EpochCounterReset
+DROP SEQUENCE job_epoch;
+
+CREATE SEQUENCE job_epoch;
