@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fencing.runtime.internal.fence.SqlShape;
 import dev.fencing.runtime.internal.fence.SqlShape.Wrapping;
 import dev.fencing.runtime.internal.fence.StatementKind;
+import dev.fencing.runtime.internal.jdbc.H2;
+import dev.fencing.runtime.internal.jdbc.PostgreSql;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,8 +53,8 @@ class SqlShapeTest {
             --x COMMIT                                                   | SETTING               | SCRIPT
             """)
     void classifies(String sql, StatementKind onPostgreSql, StatementKind elsewhere) {
-        assertThat(SqlShape.of(sql, true).kind()).isEqualTo(onPostgreSql);
-        assertThat(SqlShape.of(sql, false).kind()).isEqualTo(elsewhere);
+        assertThat(SqlShape.of(sql, new PostgreSql()).kind()).isEqualTo(onPostgreSql);
+        assertThat(SqlShape.of(sql, new H2()).kind()).isEqualTo(elsewhere);
     }
 
     @ParameterizedTest
@@ -66,12 +68,12 @@ class SqlShapeTest {
             BEGIN; UPDATE t SET a = 1                | LEAVES_OPEN
             """)
     void knowsWhetherATransactionWouldChangeIt(String sql, Wrapping wrapping) {
-        assertThat(SqlShape.of(sql, true).wrapping()).isEqualTo(wrapping);
+        assertThat(SqlShape.of(sql, new PostgreSql()).wrapping()).isEqualTo(wrapping);
     }
 
     @Test
     void namesEveryFunctionThatAQueryMayCall() {
-        assertThat(SqlShape.of("SELECT $$'$$, Pay /* now */ (1), $$'$$, a$b(2)", true)
+        assertThat(SqlShape.of("SELECT $$'$$, Pay /* now */ (1), $$'$$, a$b(2)", new PostgreSql())
                         .calls())
                 .containsExactlyInAnyOrder("pay", "a$b");
     }

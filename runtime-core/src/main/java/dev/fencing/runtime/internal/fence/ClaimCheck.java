@@ -6,8 +6,8 @@ import dev.fencing.runtime.internal.claim.RenewalGate;
 import dev.fencing.runtime.internal.jdbc.Failures;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.NetworkTimeout;
-import dev.fencing.runtime.internal.jdbc.PostgreSql;
 import dev.fencing.runtime.internal.jdbc.RetryableFailure;
+import dev.fencing.runtime.internal.jdbc.Trait;
 import dev.fencing.runtime.internal.renewal.KeptClaim;
 import dev.fencing.runtime.internal.store.JobStatements;
 import dev.fencing.runtime.internal.takeover.Marked;
@@ -99,7 +99,7 @@ final class ClaimCheck {
 
     /** Whether {@link #tryAtOnce} is worth trying. */
     boolean mayCheckAtOnce() {
-        return claim.dialect() instanceof PostgreSql
+        return claim.dialect().has(Trait.PIPELINES)
                 && marked != null
                 && !marked.isReadOnly()
                 && marked.mayLockRow()
@@ -163,8 +163,7 @@ final class ClaimCheck {
         stopRenewing();
         if (marked != null) {
             marked.remove(!isCommitSent || claim.state().mayHaveExpired());
-        } else if (!(claim.dialect() instanceof PostgreSql)) {
-            // PostgreSQL's mark has ended with the transaction.
+        } else if (!claim.dialect().has(Trait.TRANSACTIONAL_MARKS)) {
             throw new SQLException("The session may have been marked in part.");
         }
     }
@@ -187,7 +186,7 @@ final class ClaimCheck {
         if (claim.execution().isEmpty()) {
             return;
         }
-        if (!(claim.dialect() instanceof PostgreSql && claim.isRunning())) {
+        if (!(claim.dialect().has(Trait.PIPELINES) && claim.isRunning())) {
             mayBeOutdated = !tryLock(() -> lock.acquire(connection), true);
             return;
         }

@@ -2,6 +2,7 @@ package dev.fencing.runtime.internal.fence;
 
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.OwnConnection;
+import dev.fencing.runtime.internal.jdbc.Trait;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -22,6 +23,11 @@ public final class ConnectionFence implements OwnConnection.Bypassable, JobSessi
     private @Nullable ConnectionFence innermost;
     private boolean isBypassed;
     private boolean isKept;
+
+    /** The thread that has used the connection last, and whether it is in a call. Any thread may close it. */
+    private volatile Thread user = Thread.currentThread();
+
+    private volatile boolean isExecuting;
 
     /** The jobs for which {@link #job} was found. */
     private List<RunningJob> jobs = List.of();
@@ -107,6 +113,16 @@ public final class ConnectionFence implements OwnConnection.Bypassable, JobSessi
 
     @Nullable
     Object execute(StatementCall call) throws SQLException {
+        user = Thread.currentThread();
+        isExecuting = true;
+        try {
+            return send(call);
+        } finally {
+            isExecuting = false;
+        }
+    }
+
+    private @Nullable Object send(StatementCall call) throws SQLException {
         Optional<RunningJob> current = job();
         StatementCall sent = call;
         if (isNonJobWriter() && !isFenced()) {
@@ -125,6 +141,7 @@ public final class ConnectionFence implements OwnConnection.Bypassable, JobSessi
      * @param checksAgain whether to check the claim even if the job has such an object already
      */
     boolean expectUnseenWrites(boolean checksAgain) throws SQLException {
+        user = Thread.currentThread();
         Optional<RunningJob> current = job();
         if (current.isPresent()) {
             return jobWrites.expectUnseenWrites(current.get(), checksAgain);
@@ -181,7 +198,7 @@ public final class ConnectionFence implements OwnConnection.Bypassable, JobSessi
             return null;
         };
         // SQL may have turned auto-commit off without the driver knowing, and the call then commits.
-        if (autoCommit && session.isInDoubt() && !session.isPostgreSql()) {
+        if (autoCommit && session.isInDoubt() && session.has(Trait.IMPLICIT_COMMITS)) {
             jobWrites.mayCommit(call);
         } else {
             call.proceed();
@@ -203,7 +220,21 @@ public final class ConnectionFence implements OwnConnection.Bypassable, JobSessi
     /** Returns the connection to its pool, unless the job must get it again; see {@link JobSessions#keep}. */
     void close() throws SQLException {
         isKept = false;
-        Optional<RunningJob> current = session.isInDoubt() ? ThreadScope.currentJob() : Optional.empty();
+        if (session.isUnpooled()
+                && user != Thread.currentThread()
+                && (jobWrites.isActive() || nonJobWrites.isActive())) {
+            // The other thread may be waiting for the server, and only this call ends that wait. Any statement would
+            // queue behind it. If that thread is in a call of the wrapper, it cleans up when the call fails.
+            boolean isBusy = isExecuting;
+            connection.close();
+            if (isBusy) {
+                return;
+            }
+            session.abandon(new SQLException("Another thread has closed the connection."));
+        }
+        // Without a pool, nobody gets this session again, and closing it rolls back.
+        Optional<RunningJob> current =
+                session.isInDoubt() && !session.isUnpooled() ? ThreadScope.currentJob() : Optional.empty();
         if (current.isPresent()) {
             session.reset(() -> {
                 isKept = session.isInTransactionBySql();
@@ -229,13 +260,18 @@ public final class ConnectionFence implements OwnConnection.Bypassable, JobSessi
         return hasWrites[0];
     }
 
-    private void release() throws SQLException {
+    /** Clears the session for its next borrower. A pool above the wrapper calls this in place of {@link #close}. */
+    void endRequest() {
         if (jobWrites.isActive()) {
             jobWrites.close();
         }
         if (nonJobWrites.isActive()) {
             nonJobWrites.close();
         }
+    }
+
+    private void release() throws SQLException {
+        endRequest();
         if (!isAbandoned()) {
             connection.close();
         }

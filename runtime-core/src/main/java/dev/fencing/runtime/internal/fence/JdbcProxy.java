@@ -165,6 +165,10 @@ public final class JdbcProxy {
                 }
                 case "setAutoCommit" -> fence.setAutoCommit((Boolean) arguments[0]);
                 case "setTransactionIsolation" -> fence.setIsolation((Integer) arguments[0], call);
+                case "endRequest" -> {
+                    fence.endRequest();
+                    call.proceed();
+                }
                 case "isClosed" -> {
                     return isClosed || target.isClosed();
                 }
@@ -219,7 +223,7 @@ public final class JdbcProxy {
 
         @Override
         boolean isStreaming() throws SQLException {
-            return rows != null && !rows.isClosed() && target.getFetchSize() < 0;
+            return rows != null && !target.isClosed() && !rows.isClosed() && target.getFetchSize() < 0;
         }
 
         @Override
@@ -256,7 +260,7 @@ public final class JdbcProxy {
 
         @Override
         boolean isStreaming() throws SQLException {
-            return statement instanceof Statement owner && owner.getFetchSize() < 0;
+            return statement instanceof Statement owner && !owner.isClosed() && owner.getFetchSize() < 0;
         }
 
         private @Nullable Object statement() throws SQLException {

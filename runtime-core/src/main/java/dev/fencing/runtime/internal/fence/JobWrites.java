@@ -1,10 +1,9 @@
 package dev.fencing.runtime.internal.fence;
 
-import dev.fencing.runtime.internal.fence.SqlShape.Wrapping;
 import dev.fencing.runtime.internal.jdbc.Failures;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
-import dev.fencing.runtime.internal.jdbc.MariaDb;
 import dev.fencing.runtime.internal.jdbc.PostgreSqlDriver;
+import dev.fencing.runtime.internal.jdbc.Trait;
 import dev.fencing.runtime.internal.renewal.KeptClaim;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
@@ -15,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Fences what jobs send on one connection. There are two cases. If the wrapper sees the commit, as that of a
  * transaction or of one plain statement in auto-commit mode, the {@link ProtectedTransaction} checks the claim in that
- * transaction. Otherwise the {@link ProtectedSession} marks the session, and the call is sent as it is. Not
- * thread-safe.
+ * transaction. Otherwise the {@link ProtectedSession} marks the session, and the call is sent as it is. {@link Sending}
+ * chooses. Not thread-safe.
  */
 final class JobWrites {
     private static final String HAS_NOT_WRITTEN = "SELECT 1 WHERE txid_current_if_assigned() IS NULL";
@@ -54,7 +53,7 @@ final class JobWrites {
     /** @param job the thread's innermost job whose claim this connection can check */
     @Nullable
     Object execute(Optional<RunningJob> job, StatementCall call) throws SQLException {
-        SqlShape sql = call.shape(session.isPostgreSql());
+        SqlShape sql = call.shape(session.dialect());
         if (sql.readsDiagnostics() && hasHiddenDiagnostics) {
             throw Refusals.diagnostics();
         }
@@ -66,7 +65,9 @@ final class JobWrites {
             }
             case BEGIN -> {
                 session.settings().changedBySql();
-                yield session.isPostgreSql() ? session.doubting(call).proceed() : mayCommit(session.doubting(call));
+                yield session.has(Trait.IMPLICIT_COMMITS)
+                        ? mayCommit(session.doubting(call))
+                        : session.doubting(call).proceed();
             }
             case COMMIT -> commit(call, false);
             case ENDING -> mayCommit(session.doubting(call));
@@ -228,74 +229,67 @@ final class JobWrites {
         if (!kind.isPlain()) {
             job.mayHaveChangedFunctions();
         }
+        // Asking for the session's mode would replace the diagnostics.
         if (sql.readsDiagnostics() && marks.job().isPresent() && marks.protect(job)) {
             return marks.execute(call);
         }
-        boolean isInTransaction = session.isInTransaction();
-        if (!isInTransaction) {
+        Sending.Mode mode = mode();
+        if (mode != Sending.Mode.IN_TRANSACTION) {
             forgetEndedTransaction();
         }
-        boolean cannotCommit = kind.isPlain() || (kind == StatementKind.OTHER && session.isPostgreSql());
-        if (isInTransaction && cannotCommit) {
-            transaction.fence(job);
-            return transaction.execute(call);
+        Sending way = Sending.choose(kind, sql.wrapping(), call.form(), mode, true, session.dialect());
+        if (way == Sending.MARKED_SESSION && !protect(job, call)) {
+            way = Sending.choose(kind, sql.wrapping(), call.form(), mode, false, session.dialect());
         }
-        if (isInTransaction && sql.wrapping() == Wrapping.MUST_COME_FIRST && session.isPostgreSql()) {
-            return transaction.fenceAfter(job, call);
+        return send(way, job, kind, call);
+    }
+
+    /** After a script, this asks the server, and a takeover may have ended the session since then. */
+    private Sending.Mode mode() throws SQLException {
+        try {
+            return session.mode();
+        } catch (SQLException failure) {
+            marks.throwIfLost(failure);
+            throw failure;
         }
-        boolean streams = kind == StatementKind.QUERY && session.dialect() instanceof MariaDb && call.mayStream();
-        if (!isInTransaction && kind.isPlain() && !call.isBatch() && !streams && connection.getAutoCommit()) {
-            return alone(job, () -> transaction.execute(call.whole()));
-        }
-        transaction.requireFencedBy(job);
-        if (protect(job, call)) {
-            transaction.mayHaveEnded();
-            reader = null;
-            return marks.execute(kind.isPlain() ? call : session.doubting(call));
-        }
-        JdbcCall whole = isInTransaction ? call : call.whole();
-        return writeWithoutSessionMark(
-                job,
-                sql.wrapping(),
-                isInTransaction,
-                call,
-                () -> cannotCommit ? transaction.execute(whole) : checkBefore(whole));
+    }
+
+    private @Nullable Object send(Sending way, RunningJob job, StatementKind kind, StatementCall call)
+            throws SQLException {
+        return switch (way) {
+            case IN_TRANSACTION -> {
+                transaction.fence(job);
+                yield transaction.execute(call);
+            }
+            case BEFORE_THE_MARK -> transaction.fenceAfter(job, call);
+            case OWN_TRANSACTION -> alone(job, kind, call.through(() -> transaction.execute(call.whole())));
+            case MARKED_SESSION -> {
+                transaction.mayHaveEnded();
+                reader = null;
+                yield marks.execute(kind.isPlain() ? call : session.doubting(call));
+            }
+            case LOCKED_FIRST -> {
+                transaction.fence(job);
+                yield checkBefore(call);
+            }
+            case LOCKED_FIRST_IN_OWN_TRANSACTION -> alone(job, kind, call.through(() -> checkBefore(call.whole())));
+            case UNFENCED -> {
+                job.claim().execution().orElseThrow().throwIfCancelled();
+                yield call.proceed();
+            }
+            case REFUSED -> throw Refusals.ownTransactions(null);
+        };
     }
 
     /** In a failed transaction, marking fails as the call would. A batch must report that in its own way. */
     private boolean protect(RunningJob job, StatementCall call) throws SQLException {
+        transaction.requireFencedBy(job);
         try {
             return marks.protect(job);
         } catch (SQLException e) {
             throw call.isBatch() && Failures.isAbortedTransaction(e)
                     ? new BatchUpdateException(e.getMessage(), e.getSQLState(), new int[0], e)
                     : e;
-        }
-    }
-
-    /** Fences a call by a transaction alone, if that leaves the call as it is. */
-    private @Nullable Object writeWithoutSessionMark(
-            RunningJob job, Wrapping wrapping, boolean isInTransaction, JdbcCall call, JdbcCall checked)
-            throws SQLException {
-        if (wrapping == Wrapping.NEEDLESS && !isInTransaction) {
-            job.claim().execution().orElseThrow().throwIfCancelled();
-            return call.proceed();
-        }
-        // H2 and clusters cannot be kept from committing within a call. The manual lists that as a limit.
-        boolean isRefused = session.isPostgreSql()
-                ? wrapping == Wrapping.ENDS_EARLY || (wrapping == Wrapping.LEAVES_OPEN && !isInTransaction)
-                : wrapping == Wrapping.LEAVES_OPEN;
-        if (isRefused || (!isInTransaction && !connection.getAutoCommit())) {
-            throw Refusals.ownTransactions(null);
-        }
-        if (isInTransaction) {
-            transaction.fence(job);
-            return checked.proceed();
-        }
-        try {
-            return alone(job, checked);
-        } catch (SQLException e) {
-            throw Refusals.explain(e);
         }
     }
 
@@ -306,7 +300,7 @@ final class JobWrites {
         if (marks.job().isPresent() && (unseenWriter == null || unseenWriter.hasEnded()) && !session.hasBegun()) {
             marks.release();
         }
-        if (kind.isPlain() || (kind == StatementKind.OTHER && session.isPostgreSql())) {
+        if (kind.cannotCommit(session.dialect())) {
             transaction.mark();
             return transaction.execute(call);
         }
@@ -321,13 +315,17 @@ final class JobWrites {
         return transaction.execute(session.doubting(call));
     }
 
-    private @Nullable Object alone(RunningJob job, JdbcCall call) throws SQLException {
+    private @Nullable Object alone(RunningJob job, StatementKind kind, StatementCall call) throws SQLException {
         hasHiddenDiagnostics = true;
-        return session.inOwnTransaction(
-                () -> transaction.fence(job),
-                call,
-                () -> transaction.commit(session::commit, true),
-                () -> transaction.rollback(this::rollBackSession));
+        try {
+            return session.inOwnTransaction(
+                    () -> transaction.fence(job),
+                    call,
+                    () -> transaction.commit(session::commit, true),
+                    () -> transaction.rollback(this::rollBackSession));
+        } catch (SQLException e) {
+            throw kind.isPlain() ? e : Refusals.explain(e);
+        }
     }
 
     private void forgetEndedTransaction() throws SQLException {
@@ -354,7 +352,9 @@ final class JobWrites {
         RunningJob writer = marks.job().orElse(unseenWriter);
         if (writer != null
                 && !transaction.isFenced()
-                && ((session.isPostgreSql() || writer.hasEnded()) ? session.hasBegun() : session.isInTransaction())) {
+                && ((session.has(Trait.REPORTS_TRANSACTION_STATE) || writer.hasEnded())
+                        ? session.hasBegun()
+                        : session.isInTransaction())) {
             transaction.fence(writer);
         }
     }
@@ -364,7 +364,7 @@ final class JobWrites {
      * not, this may commit it, which saves the round trip.
      */
     private boolean hasWritten(boolean mayCommit) throws SQLException {
-        if (!session.isPostgreSql() || !session.hasBegun()) {
+        if (!session.has(Trait.REPORTS_WRITES) || !session.hasBegun()) {
             return false;
         }
         return (mayCommit && PostgreSqlDriver.commitsAtOnce(connection))

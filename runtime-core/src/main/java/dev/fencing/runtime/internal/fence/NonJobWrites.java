@@ -2,10 +2,10 @@ package dev.fencing.runtime.internal.fence;
 
 import dev.fencing.runtime.internal.fence.SqlShape.Wrapping;
 import dev.fencing.runtime.internal.jdbc.Failures;
-import dev.fencing.runtime.internal.jdbc.H2;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.OwnConnection;
 import dev.fencing.runtime.internal.jdbc.PostgreSqlDriver;
+import dev.fencing.runtime.internal.jdbc.Trait;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -79,20 +79,24 @@ final class NonJobWrites {
     /** Sends a statement of a non-job writer. */
     @Nullable
     Object execute(StatementCall call) throws SQLException {
-        SqlShape sql = call.shape(session.isPostgreSql());
+        SqlShape sql = call.shape(session.dialect());
         if (!sql.kind().mayWrite() && !callsWritingFunction(sql)) {
             return follow(sql.kind(), call);
         }
         ThreadScope.beforeNonJobWrite();
-        if (!session.isPostgreSql()) {
+        if (!isTransactional()) {
             setInSession();
             return call.proceed();
         }
-        boolean isInTransaction = session.isInTransaction();
+        Sending.Mode mode = session.mode();
+        boolean isInTransaction = mode == Sending.Mode.IN_TRANSACTION;
         boolean mayEnd = sql.kind() == StatementKind.SCRIPT && sql.wrapping() != Wrapping.MUST_COME_FIRST;
         boolean isSeen = isInTransaction
                 ? !mayEnd
-                : !call.isBatch() && sql.kind() != StatementKind.OTHER && sql.kind() != StatementKind.SCRIPT;
+                : mode == Sending.Mode.AUTO_COMMIT
+                        && !call.isBatch()
+                        && sql.kind() != StatementKind.OTHER
+                        && sql.kind() != StatementKind.SCRIPT;
         if (isSetInSession || (!isSeen && setInSession())) {
             return call.proceed();
         }
@@ -105,7 +109,10 @@ final class NonJobWrites {
         }
         try {
             return session.inOwnTransaction(
-                    () -> Jdbc.execute(connection, SET_LOCAL), call.whole(), session::commit, session::rollBack);
+                    () -> Jdbc.execute(connection, SET_LOCAL),
+                    call.through(call.whole()),
+                    session::commit,
+                    session::rollBack);
         } catch (SQLException e) {
             throw isSeen ? e : Refusals.explain(e);
         }
@@ -114,13 +121,13 @@ final class NonJobWrites {
     /** Sends a statement of other code. A transaction that was declared stays so until it ends. */
     @Nullable
     Object executeOther(StatementCall call) throws SQLException {
-        return follow(call.shape(session.isPostgreSql()).kind(), call);
+        return follow(call.shape(session.dialect()).kind(), call);
     }
 
     /** Called before other code sends a statement, and before a job's fence begins a transaction for it. */
     void beforeOther(StatementCall call) throws SQLException {
         if ((isUnwrapped || connection.getAutoCommit())
-                && !call.shape(session.isPostgreSql()).readsDiagnostics()) {
+                && !call.shape(session.dialect()).readsDiagnostics()) {
             clearSession();
         }
     }
@@ -150,12 +157,13 @@ final class NonJobWrites {
     void close() {
         session.reset(() -> {
             // The pool's rollback would undo the clearing.
-            if (mustClear && session.isPostgreSql() && !connection.getAutoCommit()) {
+            if (mustClear && isTransactional() && !connection.getAutoCommit()) {
                 connection.rollback();
             }
         });
         clearSession();
         isSetInTransaction = false;
+        isUnwrapped = false;
         if (mustClear) {
             hasAnyToClear = true;
             session.reset(() -> TO_CLEAR.add(connection.unwrap(Connection.class)));
@@ -189,6 +197,10 @@ final class NonJobWrites {
             });
         }
         return mayWriteUnseen;
+    }
+
+    private boolean isTransactional() throws SQLException {
+        return session.has(Trait.TRANSACTIONAL_SETTINGS);
     }
 
     private static boolean endsSetting(StatementKind kind) {
@@ -226,10 +238,11 @@ final class NonJobWrites {
         if (isSetInSession) {
             return true;
         }
-        if (!session.isPostgreSql()) {
+        if (!isTransactional()) {
             Jdbc.execute(
                     connection,
-                    SAVE_VARIABLE + (session.dialect() instanceof H2 ? "; SET " : ", ") + "@fencing_non_job = 1");
+                    SAVE_VARIABLE + (session.has(Trait.SETS_SEVERAL_VARIABLES) ? ", " : "; SET ")
+                            + "@fencing_non_job = 1");
             isSetInSession = true;
             mustClear = true;
             return true;
@@ -261,11 +274,11 @@ final class NonJobWrites {
         session.reset(() -> {
             if (connection.isClosed()) {
                 mustClear = false; // the pool has discarded the session
-            } else if (!session.isPostgreSql() || !session.hasBegun()) {
+            } else if (!isTransactional() || !session.hasBegun()) {
                 mustClear = false;
                 isSetInSession = false;
                 session.change(own -> {
-                    Jdbc.execute(own, session.isPostgreSql() ? CLEAR_SESSION : CLEAR_VARIABLE);
+                    Jdbc.execute(own, isTransactional() ? CLEAR_SESSION : CLEAR_VARIABLE);
                     return true;
                 });
             }

@@ -3,11 +3,14 @@ package dev.fencing.runtime.internal.fence;
 import dev.fencing.runtime.ExecutionCancelledException;
 import dev.fencing.runtime.internal.jdbc.Failures;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.jdbc.Trait;
 import dev.fencing.runtime.internal.takeover.Sessions;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 final class ProtectedSession {
     private final Session session;
     private final List<SessionMark> marks = new ArrayList<>();
+
+    /** Another thread may close the connection just as the job ends. */
+    private final Lock removal = new ReentrantLock();
 
     /** On PostgreSQL, a rollback undoes a setting that was made in its transaction. */
     private boolean mayLoseEpoch;
@@ -64,6 +70,9 @@ final class ProtectedSession {
             // The job can no longer send what would end its transaction or unlock its tables.
             discard(lost);
             throw lost;
+        } catch (SQLException failure) {
+            throwIfLost(innermost, failure);
+            throw failure;
         }
     }
 
@@ -73,19 +82,22 @@ final class ProtectedSession {
         try {
             return call.proceed();
         } catch (SQLException failure) {
-            if (Failures.mayHaveTakenEffect(failure)) {
-                throwIfLost(failure);
-            }
+            throwIfLost(failure);
             throw failure;
         } finally {
             afterTransaction();
         }
     }
 
+    /** Throws the loss of the claim if the failure comes from a takeover that has ended the marked session. */
+    void throwIfLost(SQLException failure) {
+        job().ifPresent(job -> throwIfLost(job, failure));
+    }
+
     /** Presents the epoch again after a transaction has withdrawn it. PostgreSQL's session setting is not affected. */
     void presentAgain() {
         job().ifPresent(job -> session.reset(() -> {
-            if (!session.isPostgreSql()) {
+            if (!session.has(Trait.TRANSACTIONAL_SETTINGS)) {
                 present(job);
             }
         }));
@@ -111,7 +123,12 @@ final class ProtectedSession {
 
     /** Removes all marks. No transaction may be open. */
     void release() {
-        removeFrom(0);
+        removal.lock();
+        try {
+            removeFrom(0);
+        } finally {
+            removal.unlock();
+        }
     }
 
     /** Removes the marks of jobs that have ended, once their last transaction has. */
@@ -127,7 +144,7 @@ final class ProtectedSession {
         if (marks.stream().anyMatch(mark -> mark.job().token().equals(job.token()))) {
             return true;
         }
-        mayLoseEpoch = session.isPostgreSql() && session.hasBegun();
+        mayLoseEpoch = session.has(Trait.TRANSACTIONAL_SETTINGS) && session.hasBegun();
         Optional<Sessions.Unchecked> taken;
         try {
             taken = session.change(connection ->
@@ -168,15 +185,20 @@ final class ProtectedSession {
 
     /** A transaction that is still open keeps the marks, by which its commit is checked. */
     private void leave(RunningJob job) {
-        session.reset(() -> {
-            for (int i = 0; i < marks.size() && !session.hasBegun(); i++) {
-                if (marks.get(i).job().equals(job)) {
-                    removeFrom(i);
+        removal.lock();
+        try {
+            session.reset(() -> {
+                for (int i = 0; i < marks.size() && !session.hasBegun(); i++) {
+                    if (marks.get(i).job().equals(job)) {
+                        removeFrom(i);
+                    }
                 }
+            });
+            if (session.isAbandoned()) {
+                release();
             }
-        });
-        if (session.isAbandoned()) {
-            release();
+        } finally {
+            removal.unlock();
         }
     }
 
@@ -187,13 +209,13 @@ final class ProtectedSession {
                 mark.remove();
                 return true;
             }));
-            mark.endSession();
+            mark.awaitEnd();
         }
         job().ifPresent(job -> session.reset(() -> present(job)));
     }
 
     private void present(RunningJob job) throws SQLException {
-        mayLoseEpoch = session.isPostgreSql() && session.hasBegun();
+        mayLoseEpoch = session.has(Trait.TRANSACTIONAL_SETTINGS) && session.hasBegun();
         String present = session.dialect().presentEpoch();
         session.change(connection -> {
             Jdbc.execute(connection, present, job.token().epoch());
@@ -201,11 +223,17 @@ final class ProtectedSession {
         });
     }
 
-    private void throwIfLost(SQLException failure) {
+    private void throwIfLost(RunningJob innermost, SQLException failure) {
         try {
-            for (SessionMark mark : List.copyOf(marks)) {
-                mark.job().claim().throwIfLost();
-                mark.job().claim().confirmAside();
+            if (!session.mayBeEnded(failure)) {
+                return;
+            }
+            for (RunningJob job : innermost.withEnclosing()) {
+                boolean hasMarked = marks.stream().anyMatch(mark -> mark.job().equals(job));
+                if (hasMarked || job.equals(innermost)) {
+                    job.claim().throwIfLost();
+                    job.claim().confirmAside();
+                }
             }
         } catch (ExecutionCancelledException lost) {
             lost.addSuppressed(failure);

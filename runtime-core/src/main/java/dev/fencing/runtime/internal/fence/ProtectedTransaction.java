@@ -108,7 +108,7 @@ final class ProtectedTransaction {
             CommitFence lost = fence;
             if (lost != null
                     && job != null
-                    && Failures.mayHaveTakenEffect(failure)
+                    && session.mayBeEnded(failure)
                     && !session.connection().isValid(VALIDATION_SECONDS)) {
                 session.abandon(failure);
                 clear();

@@ -1,5 +1,6 @@
 package dev.fencing.runtime.internal.fence;
 
+import dev.fencing.runtime.internal.jdbc.Dialect;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -11,8 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 /** What the wrapper remembers about a statement: its SQL, its batch and its warnings. Not thread-safe. */
 final class SentStatement {
-    private static final SqlShape UNKNOWN = SqlShape.of(SqlTokens.DOUBT, false);
-
     private final Statement target;
     private final @Nullable String preparedSql;
     private @Nullable SqlShape preparedShape;
@@ -34,10 +33,7 @@ final class SentStatement {
     StatementCall call(@Nullable String sql, JdbcCall call) {
         hasReadWarnings = false;
         return new StatementCall(
-                call,
-                isPostgreSql -> sql == null ? prepared(isPostgreSql) : SqlShape.of(sql, isPostgreSql),
-                false,
-                this);
+                call, dialect -> sql == null ? prepared(dialect) : SqlShape.of(sql, dialect), false, this);
     }
 
     StatementCall batch(JdbcCall call) {
@@ -48,7 +44,7 @@ final class SentStatement {
             after("clearBatch", null);
             return call.proceed();
         };
-        return new StatementCall(sending, isPostgreSql -> batchShape(texts, size, isPostgreSql), size > 1, this);
+        return new StatementCall(sending, dialect -> batchShape(texts, size, dialect), size > 1, this);
     }
 
     /** Notes a call that has succeeded. */
@@ -95,21 +91,21 @@ final class SentStatement {
         }
     }
 
-    private SqlShape prepared(boolean isPostgreSql) {
+    private SqlShape prepared(Dialect dialect) {
         if (preparedShape == null) {
-            preparedShape = preparedSql == null ? UNKNOWN : SqlShape.of(preparedSql, isPostgreSql);
+            preparedShape = SqlShape.of(preparedSql == null ? SqlTokens.DOUBT : preparedSql, dialect);
         }
         return preparedShape;
     }
 
-    private SqlShape batchShape(List<String> texts, int size, boolean isPostgreSql) {
+    private SqlShape batchShape(List<String> texts, int size, Dialect dialect) {
         if (texts.isEmpty()) {
-            return size == 0 || !(target instanceof PreparedStatement) ? SqlShape.WRITE : prepared(isPostgreSql);
+            return size == 0 || !(target instanceof PreparedStatement) ? SqlShape.WRITE : prepared(dialect);
         }
         List<SqlShape> shapes = new ArrayList<>();
-        texts.forEach(text -> shapes.add(SqlShape.of(text, isPostgreSql)));
+        texts.forEach(text -> shapes.add(SqlShape.of(text, dialect)));
         if (size > texts.size()) {
-            shapes.add(prepared(isPostgreSql));
+            shapes.add(prepared(dialect));
         }
         return SqlShape.ofBatch(shapes);
     }

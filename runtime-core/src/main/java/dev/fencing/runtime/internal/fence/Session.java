@@ -2,9 +2,11 @@ package dev.fencing.runtime.internal.fence;
 
 import dev.fencing.runtime.internal.jdbc.Dialect;
 import dev.fencing.runtime.internal.jdbc.Dialect.CommitMode;
+import dev.fencing.runtime.internal.jdbc.Failures;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
-import dev.fencing.runtime.internal.jdbc.PostgreSql;
+import dev.fencing.runtime.internal.jdbc.Pools;
 import dev.fencing.runtime.internal.jdbc.Resets;
+import dev.fencing.runtime.internal.jdbc.Trait;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
@@ -29,7 +31,7 @@ final class Session {
     /** While in doubt, the mode that was chosen through JDBC, and in which the pool believes the connection to be. */
     private boolean isAutoCommitByJdbc;
 
-    private boolean isAbandoned;
+    private volatile boolean isAbandoned;
 
     /** @param source the pool that has lent the connection, if that is known */
     Session(Connection connection, Optional<DataSource> source) {
@@ -60,8 +62,8 @@ final class Session {
         return dialect;
     }
 
-    boolean isPostgreSql() throws SQLException {
-        return dialect() instanceof PostgreSql;
+    boolean has(Trait trait) throws SQLException {
+        return dialect().has(trait);
     }
 
     /** Call before a call that may change the transaction mode behind the driver's back. */
@@ -91,12 +93,24 @@ final class Session {
 
     /** Whether the next statement would not commit by itself. PostgreSQL's answer takes no round trip. */
     boolean isInTransaction() throws SQLException {
-        if (!isInDoubt && !isPostgreSql()) {
+        if (!isInDoubt && !has(Trait.REPORTS_TRANSACTION_STATE)) {
             return !connection.getAutoCommit();
         }
         CommitMode mode = dialect().commitMode(connection);
         isInDoubt &= mode != (isAutoCommitByJdbc ? CommitMode.AUTO_COMMIT : CommitMode.MANUAL);
         return mode != CommitMode.AUTO_COMMIT;
+    }
+
+    Sending.Mode mode() throws SQLException {
+        if (isInTransaction()) {
+            return Sending.Mode.IN_TRANSACTION;
+        }
+        if (!connection.getAutoCommit()) {
+            return Sending.Mode.AUTO_COMMIT_BY_SQL;
+        }
+        return has(Trait.READ_ONLY_FLAG_NEEDS_TRANSACTION) && connection.isReadOnly()
+                ? Sending.Mode.AUTO_COMMIT_READ_ONLY
+                : Sending.Mode.AUTO_COMMIT;
     }
 
     /** Whether SQL has turned auto-commit off or begun a transaction, which the pool therefore would not end. */
@@ -127,7 +141,7 @@ final class Session {
      * that transaction would undo the change, and its snapshot would be taken too early.
      */
     <T> T change(Jdbc.Work<T> work) throws SQLException {
-        boolean commits = isPostgreSql() && !connection.getAutoCommit() && !hasBegun();
+        boolean commits = has(Trait.TRANSACTIONAL_SETTINGS) && !connection.getAutoCommit() && !hasBegun();
         T result = work.run(connection);
         if (commits) {
             connection.commit();
@@ -137,7 +151,7 @@ final class Session {
 
     /** Runs a statement of auto-commit mode in a transaction, which {@code commit} ends. */
     @Nullable
-    Object inOwnTransaction(Jdbc.Cleanup prepare, JdbcCall call, Jdbc.Cleanup commit, Jdbc.Cleanup rollback)
+    Object inOwnTransaction(Jdbc.Cleanup prepare, StatementCall call, Jdbc.Cleanup commit, Jdbc.Cleanup rollback)
             throws SQLException {
         connection.setAutoCommit(false);
         Jdbc.Cleanup restore = () -> reset(() -> setAutoCommit(true));
@@ -147,7 +161,7 @@ final class Session {
             try {
                 prepare.close();
                 try {
-                    result = call.proceed();
+                    result = healing(call);
                 } catch (SQLException e) {
                     failure = e;
                 }
@@ -170,6 +184,26 @@ final class Session {
             }
             throw failure;
         }
+    }
+
+    /** Outside a transaction, the driver prepares a single statement again if DDL has changed its result type. */
+    private @Nullable Object healing(StatementCall call) throws SQLException {
+        StatementKind kind = call.shape(dialect()).kind();
+        boolean isSingle = !call.isBatch() && (kind.isPlain() || kind == StatementKind.READ);
+        Jdbc.Cleanup restore = isSingle ? dialect().healOutdatedPlans(connection) : () -> {};
+        try (restore) {
+            return call.proceed();
+        }
+    }
+
+    /** Whether the failure may mean that the session is gone. For a batch, MySQL's driver then says only S1009. */
+    boolean mayBeEnded(SQLException failure) throws SQLException {
+        return Failures.mayHaveTakenEffect(failure) || "S1009".equals(failure.getSQLState()) || connection.isClosed();
+    }
+
+    /** Whether closing the connection ends its session. */
+    boolean isUnpooled() {
+        return Pools.isUnpooled(connection);
     }
 
     /** Whether the connection was discarded and has already returned to its pool. */

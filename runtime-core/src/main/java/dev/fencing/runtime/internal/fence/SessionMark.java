@@ -8,6 +8,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -56,7 +57,7 @@ final class SessionMark implements JobSessions.Mark {
         leave.run();
     }
 
-    /** Removes the mark and withdraws the epoch. If it throws, call {@link #endSession}. */
+    /** Removes the mark and withdraws the epoch. If it throws, call {@link #awaitEnd}. */
     void remove() throws SQLException {
         lock.lock();
         try {
@@ -73,9 +74,18 @@ final class SessionMark implements JobSessions.Mark {
      */
     @Override
     public void endSession() {
+        end(Optional.of("the job has ended without waiting for it"));
+    }
+
+    /** As {@link #endSession}, for a session whose connection was discarded. It usually ends by itself. */
+    void awaitEnd() {
+        end(Optional.empty());
+    }
+
+    private void end(Optional<String> reason) {
         lock.lock();
         try {
-            if (!isGone && !tryToEnd()) {
+            if (!isGone && !tryToEnd(reason)) {
                 job.claim().state().leftStraySession();
                 kept.cancellation()
                         .cancel(InternalAccess.leaseLapsed(
@@ -87,12 +97,12 @@ final class SessionMark implements JobSessions.Mark {
         }
     }
 
-    private boolean tryToEnd() {
+    private boolean tryToEnd(Optional<String> reason) {
         HeldClaim claim = job.claim();
         try {
             return kept.onOtherConnection(
                     claim.state().lease(),
-                    other -> claim.takeover().sessions().endOwn(other, claim.mark(), mark.session()));
+                    other -> claim.takeover().sessions().endOwn(other, claim.mark(), mark.session(), reason));
         } catch (SQLException | RuntimeException e) {
             LOGGER.log(Level.WARNING, "Database session " + mark.session() + " could not be ended.", e);
             return false;
@@ -116,7 +126,7 @@ final class SessionMark implements JobSessions.Mark {
             Acknowledgement state = kept.onOtherConnection(
                     claim.state().lease(), other -> claim.statements().read(other, job.token()));
             if (!state.isAccepted() && claim.isRunning() && !isGone) {
-                endSession();
+                end(Optional.of("its claim is lost"));
                 kept.cancellation()
                         .cancel(InternalAccess.fencedOut(claim.acknowledger().report(state)));
                 return;

@@ -1,5 +1,7 @@
 package dev.fencing.runtime.internal.fence;
 
+import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.Trait;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -55,10 +57,10 @@ public record SqlShape(StatementKind kind, Set<String> calls, boolean readsDiagn
     /** The words after SET with which MySQL commits, or runs another statement. */
     private static final Set<String> NO_SETTINGS = Set.of("password", "default", "statement");
 
-    public static SqlShape of(String sql, boolean isPostgreSql) {
-        List<List<String>> statements = split(SqlTokens.of(sql, isPostgreSql));
+    public static SqlShape of(String sql, Dialect dialect) {
+        List<List<String>> statements = split(SqlTokens.of(sql, dialect));
         List<SqlShape> shapes = new ArrayList<>();
-        statements.forEach(tokens -> shapes.add(ofStatement(tokens, isPostgreSql)));
+        statements.forEach(tokens -> shapes.add(ofStatement(tokens, dialect)));
         return shapes.size() == 1 ? shapes.get(0) : ofScript(shapes);
     }
 
@@ -72,22 +74,25 @@ public record SqlShape(StatementKind kind, Set<String> calls, boolean readsDiagn
         return ofScript(shapes);
     }
 
-    private static SqlShape ofStatement(List<String> tokens, boolean isPostgreSql) {
-        StatementKind kind = kind(tokens, isPostgreSql);
+    private static SqlShape ofStatement(List<String> tokens, Dialect dialect) {
+        StatementKind kind = kind(tokens, dialect);
         Set<String> calls = calls(tokens);
         Wrapping wrapping = Wrapping.POSSIBLE;
         if (kind == StatementKind.SETTING && tokens.stream().anyMatch(token -> token.startsWith("transaction"))) {
             wrapping = Wrapping.MUST_COME_FIRST;
         } else if (kind == StatementKind.BEGIN
-                || (!isPostgreSql && tokens.get(0).equals("lock"))) {
+                || (!dialect.has(Trait.TRANSACTIONAL_TABLE_LOCKS)
+                        && tokens.get(0).equals("lock"))) {
             wrapping = Wrapping.LEAVES_OPEN;
-        } else if (isPostgreSql && kind == StatementKind.OTHER && isMaintenance(tokens)) {
+        } else if (dialect.has(Trait.MAINTENANCE_OUTSIDE_TRANSACTIONS)
+                && kind == StatementKind.OTHER
+                && isMaintenance(tokens)) {
             wrapping = Wrapping.NEEDLESS;
         }
         return new SqlShape(
                 kind,
                 kind == StatementKind.READ || kind == StatementKind.LOCKING_READ ? calls : Set.of(),
-                !isPostgreSql && readsDiagnostics(tokens, calls),
+                dialect.has(Trait.DIAGNOSTICS) && readsDiagnostics(tokens, calls),
                 wrapping);
     }
 
@@ -124,7 +129,7 @@ public record SqlShape(StatementKind kind, Set<String> calls, boolean readsDiagn
         return new SqlShape(kind, Set.of(), false, wrapping);
     }
 
-    private static StatementKind kind(List<String> tokens, boolean isPostgreSql) {
+    private static StatementKind kind(List<String> tokens, Dialect dialect) {
         String first =
                 tokens.stream().filter(token -> !token.equals("(")).findFirst().orElse("(");
         String second = tokens.size() > 1 ? tokens.get(1) : "";
@@ -137,8 +142,8 @@ public record SqlShape(StatementKind kind, Set<String> calls, boolean readsDiagn
         return switch (first) {
             case "select", "with", "values", "table" -> query(tokens);
             case "show", "use", "savepoint", "release" -> StatementKind.SETTING;
-            case "set" -> isPostgreSql ? StatementKind.SETTING : assignment(tokens, second);
-            case "lock" -> isPostgreSql ? StatementKind.LOCK : StatementKind.OTHER;
+            case "set" -> dialect.has(Trait.SET_EVALUATES) ? assignment(tokens, second) : StatementKind.SETTING;
+            case "lock" -> dialect.has(Trait.TRANSACTIONAL_TABLE_LOCKS) ? StatementKind.LOCK : StatementKind.OTHER;
             // On MariaDB, BEGIN may open a block of statements instead.
             case "begin" -> second.equals("not") ? StatementKind.SCRIPT : StatementKind.BEGIN;
             case "start" -> second.equals("transaction") ? StatementKind.BEGIN : StatementKind.OTHER;

@@ -1,5 +1,7 @@
 package dev.fencing.runtime.internal.fence;
 
+import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.Trait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -21,7 +23,8 @@ final class SqlTokens {
     private SqlTokens() {}
 
     /** Returns the tokens. A literal or quoted name appears as its first sign. */
-    static List<String> of(String sql, boolean isPostgreSql) {
+    static List<String> of(String sql, Dialect dialect) {
+        boolean isStandard = dialect.has(Trait.STANDARD_COMMENTS);
         List<String> tokens = new ArrayList<>();
         boolean isUnambiguous = true;
         for (int at = 0; at < sql.length(); ) {
@@ -31,7 +34,7 @@ final class SqlTokens {
                 end = endOfWord(sql, at, true);
                 tokens.add(sql.substring(at, end).toLowerCase(Locale.ROOT));
             } else if (!Character.isWhitespace(sign)) {
-                int skipped = !isUnambiguous ? NONE : isPostgreSql ? skipOnPostgreSql(sql, at) : skipOnOthers(sql, at);
+                int skipped = !isUnambiguous ? NONE : isStandard ? skipStandard(sql, at) : skipVarying(sql, at);
                 if (skipped == AMBIGUOUS) {
                     isUnambiguous = false;
                     tokens.add(DOUBT);
@@ -55,7 +58,7 @@ final class SqlTokens {
     }
 
     /** Returns the end of the literal, quoted name or comment that starts here. */
-    private static int skipOnPostgreSql(String sql, int start) {
+    private static int skipStandard(String sql, int start) {
         char sign = sql.charAt(start);
         if (sign == '$') {
             int tagEnd = endOfWord(sql, start + 1, false);
@@ -66,10 +69,10 @@ final class SqlTokens {
             int close = sql.indexOf(tag, tagEnd + 1);
             return close < 0 ? AMBIGUOUS : close + tag.length();
         }
-        return sql.startsWith("--", start) ? endOfLine(sql, start) : sign == '`' ? NONE : skipOnAll(sql, start);
+        return sql.startsWith("--", start) ? endOfLine(sql, start) : sign == '`' ? NONE : skipCommon(sql, start);
     }
 
-    private static int skipOnOthers(String sql, int start) {
+    private static int skipVarying(String sql, int start) {
         if (sql.startsWith("-- ", start)) {
             int end = endOfLine(sql, start);
             // A carriage return alone ends the comment on H2, but not on MySQL.
@@ -81,10 +84,10 @@ final class SqlTokens {
                 return AMBIGUOUS;
             }
         }
-        return skipOnAll(sql, start);
+        return skipCommon(sql, start);
     }
 
-    private static int skipOnAll(String sql, int start) {
+    private static int skipCommon(String sql, int start) {
         char sign = sql.charAt(start);
         if (sign == '\'' || sign == '"' || sign == '`') {
             int close = sql.indexOf(sign, start + 1);

@@ -1,5 +1,6 @@
 package dev.fencing.runtime.internal.fence;
 
+import dev.fencing.runtime.internal.jdbc.Dialect;
 import java.sql.SQLException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -7,13 +8,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A call that sends the application's SQL.
  *
- * @param shapes gives the shape of the SQL, on PostgreSQL or elsewhere. Outside a scope it is never asked.
+ * @param shapes gives the shape of the SQL in a dialect. Outside a scope it is never asked.
  * @param isBatch whether it sends several statements, which in auto-commit mode commit one by one or in groups
  * @param statement null if the call is made on a result set
  */
 record StatementCall(
         JdbcCall call,
-        Function<Boolean, SqlShape> shapes,
+        Function<Dialect, SqlShape> shapes,
         boolean isBatch,
         @Nullable SentStatement statement) implements JdbcCall {
 
@@ -26,19 +27,21 @@ record StatementCall(
         return call.proceed();
     }
 
-    SqlShape shape(boolean isPostgreSql) {
-        return shapes.apply(isPostgreSql);
+    SqlShape shape(Dialect dialect) {
+        return shapes.apply(dialect);
     }
 
-    /** Whether the driver may leave rows of the result on the server. */
-    boolean mayStream() throws SQLException {
-        return statement != null && statement.mayStream();
+    Sending.Form form() throws SQLException {
+        if (isBatch) {
+            return Sending.Form.BATCH;
+        }
+        return statement != null && statement.mayStream() ? Sending.Form.FETCHED_IN_PARTS : Sending.Form.SINGLE;
     }
 
     /** Returns the call in a form whose result and warnings outlast the statements that follow it. */
     JdbcCall whole() {
-        SentStatement sent = statement;
-        return sent == null ? call : () -> sent.whole(call);
+        SentStatement own = statement;
+        return own == null ? call : () -> own.whole(call);
     }
 
     StatementCall through(JdbcCall other) {

@@ -1,5 +1,8 @@
 package dev.fencing.runtime.internal.fence;
 
+import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.Trait;
+
 /** What a piece of SQL may do to its transaction. In doubt, {@link SqlShape} chooses the kind that is checked more. */
 public enum StatementKind {
     /** A query that takes no lock. It can still write if it calls a function that does. */
@@ -29,6 +32,11 @@ public enum StatementKind {
     /** Whether it is one statement, whose writes are part of the transaction in which it runs. */
     boolean isPlain() {
         return this == LOCKING_READ || this == QUERY || this == WRITE;
+    }
+
+    /** Whether it certainly leaves an open transaction open. */
+    boolean cannotCommit(Dialect dialect) {
+        return isPlain() || (this == OTHER && !dialect.has(Trait.IMPLICIT_COMMITS));
     }
 
     boolean mayWrite() {

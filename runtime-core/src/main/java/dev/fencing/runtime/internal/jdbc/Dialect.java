@@ -34,6 +34,9 @@ public sealed interface Dialect permits PostgreSql, MariaDb, H2 {
         };
     }
 
+    /** Whether this database behaves in this way. */
+    boolean has(Trait trait);
+
     /** Returns the SQL expression for the database's current time. */
     String now();
 
@@ -125,6 +128,14 @@ public sealed interface Dialect permits PostgreSql, MariaDb, H2 {
     /** Returns the session's mode as the server has it, which SQL may have changed behind the driver's back. */
     default CommitMode commitMode(Connection connection) throws SQLException {
         return connection.getAutoCommit() ? CommitMode.AUTO_COMMIT : CommitMode.MANUAL;
+    }
+
+    /**
+     * Makes the driver treat an outdated prepared statement in a transaction as it does in auto-commit mode, and
+     * returns the step that undoes this.
+     */
+    default Jdbc.Cleanup healOutdatedPlans(Connection connection) throws SQLException {
+        return () -> {};
     }
 
     /** Whether a transaction has begun and not ended, even one that has only read. */

@@ -19,14 +19,17 @@ public final class Failures {
      */
     private static final List<String> UNKNOWN_OUTCOME_STATES = List.of("08", "57", "70", "25S03", "40003");
 
+    /** MySQL gives this error only the general SQLSTATE. */
+    private static final int SESSION_WAS_KILLED = 3169;
+
     private Failures() {}
 
     /** Whether the statement may have taken effect although it failed. */
     public static boolean mayHaveTakenEffect(Throwable failure) {
         return sqlCauses(failure)
-                .map(SQLException::getSQLState)
-                .anyMatch(state ->
-                        state == null || UNKNOWN_OUTCOME_STATES.stream().anyMatch(state::startsWith));
+                .anyMatch(cause -> cause.getSQLState() == null
+                        || cause.getErrorCode() == SESSION_WAS_KILLED
+                        || UNKNOWN_OUTCOME_STATES.stream().anyMatch(cause.getSQLState()::startsWith));
     }
 
     /** Whether a lock wait timed out: 55P03 on PostgreSQL, 1205 on MySQL and MariaDB, 50200 on H2. */

@@ -4,8 +4,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * H2, from version 2.2.
@@ -17,6 +19,13 @@ import java.util.Optional;
  * are.
  */
 public final class H2 implements Dialect {
+
+    private static final Set<Trait> TRAITS = EnumSet.of(Trait.IMPLICIT_COMMITS, Trait.SET_EVALUATES, Trait.DIAGNOSTICS);
+
+    @Override
+    public boolean has(Trait trait) {
+        return TRAITS.contains(trait);
+    }
 
     @Override
     public String now() {

@@ -4,9 +4,11 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -16,6 +18,13 @@ import java.util.UUID;
  * recent, but a comparison with it cannot use an index.
  */
 public final class MariaDb implements Dialect {
+
+    private static final Set<Trait> TRAITS = EnumSet.of(
+            Trait.IMPLICIT_COMMITS,
+            Trait.STREAMS_IN_AUTO_COMMIT,
+            Trait.SETS_SEVERAL_VARIABLES,
+            Trait.SET_EVALUATES,
+            Trait.DIAGNOSTICS);
 
     private static final String ACTIVE_TRANSACTION = "25001";
     private static final int NO_SUCH_SAVEPOINT = 1305;
@@ -120,6 +129,11 @@ public final class MariaDb implements Dialect {
         }
         int verbEnd = sql.indexOf(' ');
         return UTC_ON_MARIADB + sql.substring(0, verbEnd) + UTC_ON_MYSQL + sql.substring(verbEnd);
+    }
+
+    @Override
+    public boolean has(Trait trait) {
+        return TRAITS.contains(trait);
     }
 
     @Override

@@ -4,9 +4,11 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 
 /**
  * PostgreSQL, from version 12.
@@ -16,6 +18,23 @@ import java.util.OptionalInt;
  * wrapped in a scalar subquery, which is evaluated once.
  */
 public final class PostgreSql implements Dialect {
+
+    private static final Set<Trait> TRAITS = EnumSet.of(
+            Trait.TRANSACTIONAL_SETTINGS,
+            Trait.TRANSACTIONAL_MARKS,
+            Trait.REPORTS_TRANSACTION_STATE,
+            Trait.REPORTS_WRITES,
+            Trait.SNAPSHOT_AT_FIRST_QUERY,
+            Trait.PIPELINES,
+            Trait.READ_ONLY_FLAG_NEEDS_TRANSACTION,
+            Trait.TRANSACTIONAL_TABLE_LOCKS,
+            Trait.MAINTENANCE_OUTSIDE_TRANSACTIONS,
+            Trait.STANDARD_COMMENTS);
+
+    @Override
+    public boolean has(Trait trait) {
+        return TRAITS.contains(trait);
+    }
 
     @Override
     public String now() {
@@ -84,6 +103,12 @@ public final class PostgreSql implements Dialect {
             return CommitMode.MANUAL;
         }
         return hasBegun(connection) ? CommitMode.BEGUN_BY_SQL : CommitMode.AUTO_COMMIT;
+    }
+
+    /** Retrying above the pool would be too late: HikariCP closes a connection on which it sees this error. */
+    @Override
+    public Jdbc.Cleanup healOutdatedPlans(Connection connection) throws SQLException {
+        return PostgreSqlDriver.saveAlways(connection);
     }
 
     /**

@@ -24,8 +24,8 @@ import java.util.stream.IntStream;
  * Marks, finds and ends the sessions of a claim on MariaDB and MySQL, with user locks ({@code GET_LOCK}).
  *
  * <p>A fenced transaction takes a <em>job lock</em>, which shows that some transaction of the job is open, and a
- * <em>slot lock</em>, whose name is the claim's followed by a digit. A worker that takes the job over kills the owners
- * of the slot locks. Meanwhile it holds the <em>gate lock</em>, whose name is the claim's without a digit. The
+ * <em>slot lock</em>, whose name is the claim's followed by a number. A worker that takes the job over kills the owners
+ * of the slot locks. Meanwhile it holds the <em>gate lock</em>, whose name is the claim's without a number. The
  * unchecked mark is a lock whose name has no epoch, so that a worker finds it even if an earlier takeover did not
  * finish.
  */
@@ -33,9 +33,12 @@ final class MariaDbSessions implements Sessions {
 
     /**
      * How many concurrent transactions of one claim can be marked. A user lock has only one owner, so each transaction
-     * needs its own lock name, called a slot.
+     * needs its own lock name, called a slot. Workers of release 0.4.0 and earlier know only the first eight.
      */
-    private static final int SLOTS = 8;
+    private static final int SLOTS = 64;
+
+    /** The length of the gate lock's name, which is also the start of each slot's. */
+    private static final int GATE_LENGTH = 56;
 
     /** How many sessions of one job can have the unchecked mark at a time. */
     private static final int UNCHECKED_SLOTS = 64;
@@ -73,9 +76,8 @@ final class MariaDbSessions implements Sessions {
                 SESSION innodb_lock_wait_timeout = CAST(
                     IFNULL(@fencing_lock_wait{depth}, @@innodb_lock_wait_timeout) AS UNSIGNED),
                 @fencing_mark{depth} = CAST(%s AS CHAR)
-            """.formatted(PASS_GATE
-            .replace("{gate}", "LEFT({slot}, CHAR_LENGTH({slot}) - 1)")
-            .replace("{slot}", "@fencing_mark{depth}"));
+            """.formatted(
+            PASS_GATE.replace("{gate}", "LEFT({slot}, " + GATE_LENGTH + ")").replace("{slot}", "@fencing_mark{depth}"));
 
     /** Takes the first free lock of the unchecked mark and the first free slot lock, and selects their numbers. */
     private static final String MARK_UNCHECKED = """
@@ -172,19 +174,24 @@ final class MariaDbSessions implements Sessions {
         return Optional.of(new Unchecked(taken.get(0), () -> Jdbc.execute(connection, release)));
     }
 
-    /** Returns the locks of the unchecked mark that other sessions hold, each as SQL for its name. */
     private Map<String, Long> uncheckedLocks(Connection connection, ClaimMark claim) throws SQLException {
+        return dialect.clusterStep().isEmpty()
+                ? heldLocks(connection, claim, uncheckedName(claim), UNCHECKED_SLOTS)
+                : Map.of();
+    }
+
+    /** Returns the numbered locks of a name that other sessions hold, each as SQL for its name, with its owner. */
+    private static Map<String, Long> heldLocks(Connection connection, ClaimMark claim, String name, int slots)
+            throws SQLException {
+        String owner = "IFNULL(NULLIF(IS_USED_LOCK(CONCAT(n, '#')), CONNECTION_ID()), 0)";
+        List<Long> owners = Jdbc.numbers(
+                connection,
+                "SELECT " + eachSlot(slots, owner, ", ") + " FROM (SELECT " + lock(claim, name)
+                        + " AS n LIMIT 1) AS job");
         Map<String, Long> held = new LinkedHashMap<>();
-        if (dialect.clusterStep().isEmpty()) {
-            String owner = "IFNULL(NULLIF(IS_USED_LOCK(CONCAT(u, '#')), CONNECTION_ID()), 0)";
-            List<Long> owners = Jdbc.numbers(
-                    connection,
-                    "SELECT " + eachSlot(UNCHECKED_SLOTS, owner, ", ") + " FROM (SELECT "
-                            + lock(claim, uncheckedName(claim)) + " AS u LIMIT 1) AS job");
-            for (int slot = 0; slot < UNCHECKED_SLOTS; slot++) {
-                if (owners.get(slot) != 0) {
-                    held.put(lock(claim, uncheckedName(claim) + slot), owners.get(slot));
-                }
+        for (int slot = 0; slot < slots; slot++) {
+            if (owners.get(slot) != 0) {
+                held.put(lock(claim, name + slot), owners.get(slot));
             }
         }
         return held;
@@ -201,7 +208,7 @@ final class MariaDbSessions implements Sessions {
      */
     @Override
     public List<Long> markedSessions(Connection connection, ClaimMark claim) throws SQLException {
-        return owners(connection, eachSlot(SLOTS, "IS_USED_LOCK(" + lock(claim, claimName(claim) + "#") + ")", ", "));
+        return List.copyOf(heldLocks(connection, claim, claimName(claim), SLOTS).values());
     }
 
     @Override
@@ -218,8 +225,9 @@ final class MariaDbSessions implements Sessions {
             String hasLease = dialect.withClock(claim.jobs().sql(HAS_LEASE));
             List<Long> ended = new ArrayList<>();
             if (!Jdbc.exists(connection, hasLease, dialect.bindable(claim.job().value()), claim.epoch())) {
-                for (int slot = 0; slot < SLOTS; slot++) {
-                    ended.addAll(endOwner(connection, lock(claim, claimName(claim) + slot)));
+                for (String slot :
+                        heldLocks(connection, claim, claimName(claim), SLOTS).keySet()) {
+                    ended.addAll(endOwner(connection, slot));
                 }
             }
             return ended;

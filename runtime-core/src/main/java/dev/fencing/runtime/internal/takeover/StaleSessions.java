@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
@@ -97,8 +98,22 @@ public final class StaleSessions {
         return endUnchecked(connection, claim, session -> true, endsSessions);
     }
 
-    /** Ends one session with the unchecked mark of this worker's own claim, and returns whether it is gone. */
-    public boolean endOwn(Connection connection, ClaimMark claim, long session) throws SQLException {
+    /**
+     * Ends one session with the unchecked mark of this worker's own claim, and returns whether it is gone. It does so
+     * even if session termination is switched off, because nothing else keeps that session from committing.
+     *
+     * @param reason says in the log why, if the session is still there
+     */
+    public boolean endOwn(Connection connection, ClaimMark claim, long session, Optional<String> reason)
+            throws SQLException {
+        if (reason.isPresent()
+                && Sessions.of(dialect).uncheckedSessions(connection, claim).contains(session)) {
+            LOGGER.log(
+                    Level.WARNING,
+                    "Ending this worker's own database session " + session + " of job "
+                            + claim.job().printable() + " of " + jobs + ", because " + reason.get()
+                            + " and the session could commit without a claim check.");
+        }
         return endUnchecked(connection, claim, id -> id == session, true);
     }
 
