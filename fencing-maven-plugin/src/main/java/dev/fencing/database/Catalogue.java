@@ -53,6 +53,11 @@ sealed interface Catalogue permits PostgreSqlCatalogue, MySqlCatalogue, H2Catalo
         return Optional.empty();
     }
 
+    /** Returns what is wrong with the accounts as which a table's guards run, or cannot be found out about them. */
+    default List<Definers.Problem> definerProblems(Connection connection, LiveTable table) throws SQLException {
+        return List.of();
+    }
+
     /** Returns the schema in which a table's observing guards keep their records. */
     default String recordsSchema(Connection connection, LiveTable table) throws SQLException {
         return table.schema();

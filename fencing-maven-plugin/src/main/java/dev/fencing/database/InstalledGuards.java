@@ -87,6 +87,21 @@ final class InstalledGuards {
         return Optional.empty();
     }
 
+    void report(GuardedTable declared, LiveTable table, Definers.Problem problem) {
+        if (!problem.isCertain()) {
+            note(table, "has guards that run as " + problem.description() + ". " + problem.remedy());
+            return;
+        }
+        findings.add(new Finding(
+                Rule.BrokenGuard,
+                table.definition().path(),
+                0,
+                0,
+                Optional.of(declared.name().toString()),
+                "The guards of " + table.tableName() + " run as " + problem.description() + ".",
+                Optional.of(problem.remedy())));
+    }
+
     void note(LiveTable table, String text) {
         notes.add(table.tableName() + " " + text);
     }

@@ -75,6 +75,9 @@ public final class LiveSchema {
                 Optional<GuardVersion> version = guards.compare(
                         declared, table, catalogue.dialect().id(), catalogue.triggers(connection, table));
                 if (version.isPresent()) {
+                    for (Definers.Problem problem : catalogue.definerProblems(connection, table)) {
+                        guards.report(declared, table, problem);
+                    }
                     LiveGuards.read(
                                     connection,
                                     catalogue,

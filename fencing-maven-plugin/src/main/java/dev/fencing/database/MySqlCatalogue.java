@@ -182,6 +182,11 @@ final class MySqlCatalogue implements Catalogue {
     }
 
     @Override
+    public List<Definers.Problem> definerProblems(Connection connection, LiveTable table) throws SQLException {
+        return Definers.check(connection, table);
+    }
+
+    @Override
     public Optional<List<GuardTrigger>> triggers(Connection connection, LiveTable table) throws SQLException {
         List<GuardTrigger> triggers = Query.rows(
                 connection,

@@ -26,8 +26,10 @@ final class MySqlGrants {
     private record Grant(boolean revoked, List<String> privileges, Pattern database, String table) {}
 
     private final List<Grant> grants = new ArrayList<>();
+    private final boolean hasRoles;
 
     private MySqlGrants(List<String> lines) {
+        hasRoles = lines.stream().anyMatch(line -> line.startsWith("GRANT `"));
         for (String line : lines) {
             Matcher parts = LINE.matcher(line);
             if (parts.lookingAt()) {
@@ -41,8 +43,21 @@ final class MySqlGrants {
     }
 
     static MySqlGrants read(Connection connection) throws SQLException {
+        return read(connection, "SHOW GRANTS");
+    }
+
+    /** Returns the privileges of an account, without those of its roles. That of another user needs a privilege. */
+    static MySqlGrants of(Connection connection, String account) throws SQLException {
+        return read(connection, "SHOW GRANTS FOR " + account);
+    }
+
+    boolean hasRoles() {
+        return hasRoles;
+    }
+
+    private static MySqlGrants read(Connection connection, String statement) throws SQLException {
         try {
-            return new MySqlGrants(Query.rows(connection, "SHOW GRANTS", row -> row.getString(1)));
+            return new MySqlGrants(Query.rows(connection, statement, row -> row.getString(1)));
         } catch (SQLException e) {
             if (e.getErrorCode() == SKIP_GRANT_TABLES) {
                 return new MySqlGrants(List.of("GRANT ALL PRIVILEGES ON *.* TO everyone"));

@@ -83,7 +83,11 @@ record RealTables(RealNames names, Function<String, List<List<Step>>> schemas, S
         Optional<String> exact = real.spelling(table.spelling()).table();
         boolean isAlias = !real.name().name().equals(table.name().name());
         GuardedTable named = isAlias ? table.named(real.name().name()) : table;
-        return named.at(real.schema().map(schema -> sql(schema, real)), exact);
+        GuardedTable placed = named.at(real.schema().map(schema -> sql(schema, real)), exact);
+        // With DATABASE_TO_UPPER=FALSE, H2 keeps the case of an unquoted name.
+        return exact.isEmpty() && dialect.equals("h2") && resolution instanceof Resolution.Found
+                ? placed.writtenAs(real.table().text())
+                : placed;
     }
 
     /** Quotes protect a reserved word. They would change the meaning of a placeholder, and of a name on H2. */

@@ -15,6 +15,7 @@ final class SessionMarks {
     static final List<String> WORDS = List.of("fencing_non_job", "fencing_epoch", "session_replication_role");
 
     private static final Pattern ASSIGNMENT = Pattern.compile("(?is)/\\*.*?\\*/|--[^\\n]*+"
+            + "|Fenced out:[^\\n]*+" // a guard's message, which quotes such a statement
             + "|set_config\\s*+\\(\\s*+'(?<function>fencing\\.\\w++|session_replication_role)'\\s*+,"
             + "\\s*+(?<argument>[^,]{1,200}+),\\s*+(?<local>\\w++)"
             + "|\\b(?:RESET|SET(?:\\s++SESSION|\\s++(?<setLocal>LOCAL))?)\\s++"

@@ -3,13 +3,31 @@ package dev.fencing.guard;
 /** The error messages of a table's guards. */
 final class GuardMessage {
 
-    private final GuardedTable table;
+    static final String SET_VARIABLE = "SET @fencing_non_job = 1";
 
-    GuardMessage(GuardedTable table) {
+    private final GuardedTable table;
+    private final boolean namesRepair;
+    private final String declaration;
+
+    /** @param declaration the statement with which a session declares itself as a non-job writer */
+    GuardMessage(GuardedTable table, GuardVersion version, String declaration) {
         this.table = table;
+        this.namesRepair = version == GuardVersion.CURRENT && table.isFenced();
+        this.declaration = declaration;
     }
 
     String of(RowEvent event) {
+        return of(event, Integer.MAX_VALUE);
+    }
+
+    /** If the message would be longer, the problem is shortened, so that the statement can still be copied. */
+    String of(RowEvent event, int maxLength) {
+        String problem = problem(event);
+        String advice = namesRepair ? ". To repair: " + declaration : "";
+        return problem.substring(0, Math.min(problem.length(), maxLength - advice.length())) + advice;
+    }
+
+    private String problem(RowEvent event) {
         if (event == RowEvent.DELETE && table.order() != GuardedTable.Order.TRANSACTION) {
             return delete();
         }
@@ -18,8 +36,8 @@ final class GuardMessage {
             case REENTRANT ->
                 "Fenced out: an update of " + table.name() + " must store the " + table.epoch() + " of its claim";
             case TRANSACTION ->
-                "Fenced out: a write to " + table.name()
-                        + " needs a fenced transaction, a presented epoch or NonJobWrite";
+                "Fenced out: a write to " + table.name() + " needs a fenced transaction"
+                        + (namesRepair ? "" : ", a presented epoch or NonJobWrite");
             case COUNTER ->
                 "Fenced out: " + table.epoch() + " of " + table.name() + " counts claims and never goes back";
         };

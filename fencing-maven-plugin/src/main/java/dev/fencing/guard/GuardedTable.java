@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param epoch the column whose value must not decrease
  * @param sequence the column that orders the writes of one claim
  * @param schemaSql the qualifier that the guards must use, as SQL, if the declaration alone does not tell it
+ * @param unquotedName the table's name as its {@code CREATE TABLE} writes it, if that leaves its case to the database
  */
 public record GuardedTable(
         TableName name,
@@ -22,7 +23,8 @@ public record GuardedTable(
         Optional<String> sequence,
         Order order,
         Spelling spelling,
-        Optional<String> schemaSql) {
+        Optional<String> schemaSql,
+        Optional<String> unquotedName) {
 
     /** The rule that a table's guards enforce for the epoch column. */
     public enum Order {
@@ -62,12 +64,19 @@ public record GuardedTable(
                 table.sequenceColumn(),
                 table.hasEpochColumn() ? order : Order.TRANSACTION,
                 spelling,
+                Optional.empty(),
                 Optional.empty());
     }
 
     private static GuardedTable of(ClaimTable table, Spelling spelling) {
         return new GuardedTable(
-                table.name(), table.epochColumn(), Optional.empty(), Order.COUNTER, spelling, Optional.empty());
+                table.name(),
+                table.epochColumn(),
+                Optional.empty(),
+                Order.COUNTER,
+                spelling,
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Returns the table's schema, if it has one. A name that the user declared in quotes keeps its case. */
@@ -83,12 +92,18 @@ public record GuardedTable(
      */
     public GuardedTable at(Optional<String> schema, Optional<String> exact) {
         Spelling spelt = new Spelling(spelling.schema(), exact, spelling.epochColumn(), spelling.sequenceColumn());
-        return new GuardedTable(name, epoch, sequence, order, spelt, schema);
+        return new GuardedTable(name, epoch, sequence, order, spelt, schema, unquotedName);
+    }
+
+    /** Returns the same table with the name that its {@code CREATE TABLE} writes without quotes. */
+    public GuardedTable writtenAs(String unquoted) {
+        return new GuardedTable(name, epoch, sequence, order, spelling, schemaSql, Optional.of(unquoted));
     }
 
     /** Returns the same table under another name, in the same schema. */
     public GuardedTable named(String table) {
-        return new GuardedTable(new TableName(name.schema(), table), epoch, sequence, order, spelling, schemaSql);
+        return new GuardedTable(
+                new TableName(name.schema(), table), epoch, sequence, order, spelling, schemaSql, Optional.empty());
     }
 
     /** Whether the guards name a schema that the declaration lacks, other than PostgreSQL's and H2's usual one. */

@@ -2,6 +2,7 @@ package dev.fencing.guard;
 
 import dev.fencing.guard.GuardedTable.Order;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -140,7 +141,7 @@ final class H2Guards implements GuardDialect {
     private static String source(GuardedTable table, RowEvent event, GuardVersion version) {
         String nonJob = version != GuardVersion.JOBS_ONLY && table.isFenced() ? nonJobChecks(table, event) : "";
         String source = switch (version) {
-            case CURRENT -> H2Recording.SWITCHABLE;
+            case CURRENT, WITHOUT_REPAIR_ADVICE -> H2Recording.SWITCHABLE;
             case OBSERVING -> H2Recording.OBSERVING;
             case ENFORCING, JOBS_ONLY -> SOURCE;
         };
@@ -151,7 +152,7 @@ final class H2Guards implements GuardDialect {
                 .replace(
                         "{sequence}",
                         table.exactSequence().map(H2Guards::escapeJava).orElse(""))
-                .replace("{message}", escapeJava(new GuardMessage(table).of(event)))
+                .replace("{message}", escapeJava(new GuardMessage(table, version, GuardMessage.SET_VARIABLE).of(event)))
                 .replace("{state}", SQL_STATE);
     }
 
@@ -189,10 +190,13 @@ final class H2Guards implements GuardDialect {
 
     /**
      * Quotes a name only if it has special characters. An unquoted name works whether H2 is set to store names in upper
-     * case or in lower case.
+     * case, in lower case or as they are written. So does one in backticks, which also protect a reserved word.
      */
     private static String quotedIfNeeded(String name) {
-        return SIMPLE_NAME.matcher(name).matches() ? name : quoted(name);
+        if (SIMPLE_NAME.matcher(name).matches()) {
+            return name;
+        }
+        return SIMPLE_NAME.matcher(name.toLowerCase(Locale.ROOT)).matches() ? "`" + name + "`" : quoted(name);
     }
 
     private static String quoted(String name) {

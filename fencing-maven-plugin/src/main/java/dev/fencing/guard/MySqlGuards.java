@@ -137,9 +137,11 @@ final class MySqlGuards implements GuardDialect {
     private String action(GuardedTable table, RowEvent event, GuardVersion version) {
         String record = MySqlRecording.block(literal(table.name().name()), event);
         String signal = "SIGNAL SQLSTATE '" + SQL_STATE + "' SET MESSAGE_TEXT = '"
-                + literal(new GuardMessage(table).of(event)) + "';";
+                + literal(new GuardMessage(table, version, GuardMessage.SET_VARIABLE).of(event, MAX_MESSAGE_LENGTH))
+                + "';";
         return switch (version) {
-            case CURRENT -> REFUSE_UNLESS_OBSERVING.formatted(ModeTable.TABLE, modeKey(table), signal) + record;
+            case CURRENT, WITHOUT_REPAIR_ADVICE ->
+                REFUSE_UNLESS_OBSERVING.formatted(ModeTable.TABLE, modeKey(table), signal) + record;
             case OBSERVING -> record;
             case ENFORCING, JOBS_ONLY -> signal;
         };

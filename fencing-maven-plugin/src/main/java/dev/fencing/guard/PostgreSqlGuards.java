@@ -88,13 +88,13 @@ final class PostgreSqlGuards implements GuardDialect {
         }
 
         boolean records(GuardVersion version) {
-            return (version == GuardVersion.CURRENT || version == GuardVersion.OBSERVING) && this != STORED;
+            return !version.fixedMode().equals(Optional.of(GuardMode.ENFORCE)) && this != STORED;
         }
 
         String body(GuardedTable table, GuardVersion version) {
             // The startup check of earlier releases takes a trigger with "RETURN OLD" for one that swallows updates.
             String action = switch (version) {
-                case CURRENT ->
+                case CURRENT, WITHOUT_REPAIR_ADVICE ->
                     REFUSE_UNLESS_OBSERVING
                                     .replace("{raise}", RAISE)
                                     .replace("{state}", SQL_STATE)
@@ -173,7 +173,7 @@ final class PostgreSqlGuards implements GuardDialect {
 
     private static List<Trigger> plan(GuardedTable table, GuardVersion version) {
         Comparison comparison = new Comparison(table, SYNTAX, version);
-        GuardMessage message = new GuardMessage(table);
+        GuardMessage message = new GuardMessage(table, version, "SET LOCAL fencing.non_job = 'on'");
         List<Trigger> triggers = new ArrayList<>();
         for (RowEvent event : table.events()) {
             triggers.add(new Trigger(

@@ -45,7 +45,8 @@ record RowTriggers(int maxNameLength, UnaryOperator<String> exact, UnaryOperator
                 + table.spelling()
                         .table()
                         .map(exact)
-                        .orElseGet(() -> plain.apply(table.name().name()));
+                        .orElseGet(() -> plain.apply(
+                                table.unquotedName().orElse(table.name().name())));
     }
 
     String undo(List<GuardedTable> tables) {

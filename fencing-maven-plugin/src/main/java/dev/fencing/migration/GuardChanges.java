@@ -67,7 +67,8 @@ public record GuardChanges(
             GuardMode mode = modes.of(table.name()).or(() -> before).orElse(GuardMode.ENFORCE);
             Transition transition = new Transition(table, before, mode);
             transitions.add(transition);
-            Optional<GuardedTable> current = intact(table, states, dialect, GuardVersion.CURRENT);
+            Optional<GuardedTable> current = intact(table, states, dialect, GuardVersion.CURRENT)
+                    .or(() -> intact(table, states, dialect, GuardVersion.WITHOUT_REPAIR_ADVICE));
             boolean keepsMode = before.equals(Optional.of(mode));
             if (current.isPresent() && keepsMode) {
                 continue;

@@ -40,6 +40,19 @@ final class GuardModeTest extends MigratedProject {
         assertThat(observed()).containsExactly("account", "stock");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"postgresql", "mysql-connector-j", "h2"})
+    void guardsWhoseMessagesNameNoRepairAreLeftAlone(String driver) throws IOException {
+        resource("db/migration/V1__init.sql", CREATE);
+        run(driver, "enforce", null);
+        String current = read("db/migration/V2__fencing.sql");
+        String released = current.replaceAll("\\. To repair: .*? = (1|''on'')", ", a presented epoch or NonJobWrite");
+        assertThat(released).isNotEqualTo(current);
+        resource("db/migration/V2__fencing.sql", released);
+
+        assertSettled(driver);
+    }
+
     @Test
     void withoutTheOptionTheGoalWarnsAboutRunningInstances() throws IOException {
         resource("db/migration/V1__init.sql", CREATE);

@@ -1,6 +1,7 @@
 package dev.fencing.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fencing.fixtures.database.DatabaseServer;
 import dev.fencing.fixtures.database.H2Server;
@@ -10,6 +11,7 @@ import dev.fencing.fixtures.projects.RealTools;
 import dev.fencing.input.names.Resolution;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
@@ -191,5 +193,31 @@ final class RealNamesTest {
                                                     .sql()))
                             .isEmpty());
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "`PriceList`, ;MODE=MySQL;DATABASE_TO_UPPER=FALSE",
+        "PriceList, ;DATABASE_TO_UPPER=FALSE",
+        "`PriceList`, ;DATABASE_TO_LOWER=TRUE",
+        "PriceList, ;MODE=PostgreSQL"
+    })
+    void guardsFindATableInMixedCaseOnH2(String table, String options) throws IOException {
+        TemporaryProject project = new TemporaryProject(folder)
+                .withEntity("PriceList", "@Entity @Table(name = \"`PriceList`\")")
+                .with("~/db/migration/V1__init.sql", "CREATE TABLE " + table + " (id BIGINT PRIMARY KEY);");
+        MigrationRun.of(
+                List.of(new MigrationRun.BuildModule(
+                        project.config().withDialect("h2"), () -> new Dependencies(List.of(), List.of()))),
+                LocalDateTime.of(2030, 2, 3, 4, 5));
+        DataSource database = new DriverManagerDataSource("jdbc:h2:" + folder.resolve("shop") + options);
+        Flyway.configure()
+                .dataSource(database)
+                .locations("filesystem:" + project.resources().resolve("db/migration"))
+                .load()
+                .migrate();
+
+        assertThatThrownBy(() -> new JdbcTemplate(database).update("INSERT INTO " + table + " VALUES (1)"))
+                .hasMessageContaining("Fenced out");
     }
 }

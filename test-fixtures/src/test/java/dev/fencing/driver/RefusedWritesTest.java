@@ -152,6 +152,15 @@ final class RefusedWritesTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"postgresql", "mysql", "h2"})
+    void theAdviceInAGuardsMessageDeclaresNothing(String dialect) throws IOException {
+        String guards = GuardDialect.named(dialect).asScript(guards(dialect));
+
+        assertThat(refused(flyway(folder, dialect).with("~/db/migration/V2__fencing.sql", ALLOW + guards + WRITE)))
+                .hasSize(1);
+    }
+
     @Test
     void reportsAJavaMigration() throws IOException {
         TemporaryProject project = flyway(folder, "postgresql").with("src/main/java/db/migration/V3__Clear.java", """
