@@ -109,6 +109,7 @@
         <spring-batch.version>5.2.4</spring-batch.version>
         <jakarta-data.version>1.0.1</jakarta-data.version>
         <mybatis-dynamic-sql.version>1.5.2</mybatis-dynamic-sql.version>
+        <mybatis-generator.version>1.4.2</mybatis-generator.version>
         <spring-retry.version>2.0.13</spring-retry.version>
         <aspectj.version>1.9.25.1</aspectj.version>
         <hikaricp.version>7.1.0</hikaricp.version>
@@ -414,6 +415,11 @@
                 <groupId>org.mybatis.dynamic-sql</groupId>
                 <artifactId>mybatis-dynamic-sql</artifactId>
                 <version>${mybatis-dynamic-sql.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.mybatis.generator</groupId>
+                <artifactId>mybatis-generator-core</artifactId>
+                <version>${mybatis-generator.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.springframework.retry</groupId>

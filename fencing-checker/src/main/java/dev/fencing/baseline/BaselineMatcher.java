@@ -195,7 +195,8 @@ public final class BaselineMatcher {
         Finding at = place.at();
         Fingerprints file = needed.file(place);
         String line = file.of(at).line();
-        return Stream.concat(Stream.of(at.rule()), rules.stream())
+        // Releases up to 0.4.0 reported a statement that they could not parse instead of its paths.
+        return Stream.concat(Stream.of(at.rule(), Rule.UnparsableSql), rules.stream())
                 .flatMap(rule -> take(file.of(at.as(rule))).stream())
                 .findFirst()
                 .or(() -> byPath.getOrDefault(names.apply(at.path()), List.of()).stream()

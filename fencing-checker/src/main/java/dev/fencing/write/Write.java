@@ -91,7 +91,15 @@ public sealed interface Write {
      *
      * @param why the reason, worded to follow the message's "cannot be read: …"
      */
-    record Unreadable(Tokens at, WriteScope writeScope, Target target, String why) implements ToTable {}
+    record Unreadable(Tokens at, WriteScope writeScope, Target target, String why) implements ToTable {
+
+        /** The reason for a statement that every database rejects. */
+        public static final String INCOMPLETE = "it has no values to write";
+
+        public boolean isIncomplete() {
+            return why.equals(INCOMPLETE);
+        }
+    }
 
     /** Dynamic SQL whose text is unknown, such as {@code EXECUTE p_sql}. */
     record UnknownText(Tokens at, WriteScope writeScope) implements Write {}

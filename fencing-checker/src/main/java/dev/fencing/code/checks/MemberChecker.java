@@ -1,5 +1,7 @@
 package dev.fencing.code.checks;
 
+import dev.fencing.rule.message.Messages;
+import dev.fencing.rule.result.ResultMerger;
 import dev.fencing.code.dataflow.Invocations;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.library.FencingRuntime;
@@ -234,7 +236,7 @@ public final class MemberChecker {
                                         .check(body, use, each, MapperScripts.notation(each, use.language()), false)
                                         .findings()
                                         .stream()
-                                        .anyMatch(found -> found.rule().defaultSeverity() == Severity.ERROR));
+                                        .anyMatch(found -> found.rule().defaultSeverity() == Severity.ERROR && !Messages.isIncomplete(found)));
         Expansion.Values values = violated ? new Expansion.Values(sample, true) : Expansion.all(use.text());
         if (!values.complete()) {
             use.mark(SqlUse.Trait.INCOMPLETE);
@@ -346,7 +348,11 @@ public final class MemberChecker {
         List<CheckResult> results = variants.get().stream()
                 .map(variant -> threadSql.check(body, use, variant, notation, knownTableOnly))
                 .toList();
-        CheckResult found = MapperScripts.merged(text, results);
+        CheckResult merged = MapperScripts.merged(text, results);
+        CheckResult found = merged.findings().stream().anyMatch(Messages::isIncomplete)
+                        && Expansion.of(use.text()).size() > 1
+                ? ResultMerger.withoutIncomplete(merged)
+                : merged;
         if (use.generated().isEmpty()
                 && !found.findings().isEmpty()
                 && found.findings().stream().allMatch(each -> each.rule() == Rule.UnverifiableWrite)

@@ -1,5 +1,9 @@
 package dev.fencing.code.checks;
 
+import java.util.Optional;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.execution.Components;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.execution.Contexts;
 import dev.fencing.code.execution.EntryPoints;
@@ -194,7 +198,7 @@ final class PathFixes {
             return "Launch the batch job in a method with " + jobs.forLauncher(member)
                     + ", and run its steps on that thread.";
         } else if (isPart(route)) {
-            return jobs.moveOneUnit(member);
+            return wholeCallback(route).map(this::annotate).orElseGet(() -> jobs.moveOneUnit(member));
         }
         JobMethods methods = new JobMethods(graph);
         if (methods.isLifecycleCallback(member)) {
@@ -211,6 +215,36 @@ final class PathFixes {
                 + jobs.changeResult(member)
                 + (listens ? NAME_PER_MESSAGE : "")
                 + (methods.canBeProxied(member) ? "" : " " + OrmMessages.allowProxy(member, graph));
+    }
+
+    private String annotate(Member job) {
+        return "Annotate " + PathMessages.name(job) + " with " + jobs.annotation(job) + "." + jobs.changeResult(job);
+    }
+
+    /** Returns the method of another bean that does all the work of a scheduled callback, as in {@code bean::run}. */
+    private Optional<Member> wholeCallback(Route route) {
+        Step first = route.first();
+        if (route.start() != Start.SCHEDULED
+                || !(first.next() instanceof Step.Call next)
+                || !(first.at() instanceof Expression.Call call)) {
+            return Optional.empty();
+        }
+        TypedBody body = graph.body(first.member());
+        boolean isAll = body.syntax().isReference(call)
+                || body.syntax()
+                        .enclosingClosure(call)
+                        .filter(closure -> body.syntax().calls().stream()
+                                .filter(each -> closure.span().contains(each.span()))
+                                .allMatch(each -> call.span().contains(each.span())))
+                        .isPresent();
+        JobMethods methods = new JobMethods(graph);
+        return Optional.of(next.callee())
+                .filter(callee -> isAll
+                        && callee.method().body().isPresent()
+                        && body.targets(call).contains(callee)
+                        && methods.canBeProxied(callee)
+                        && Components.of(graph).mayIntercept(callee)
+                        && methods.withoutProxy(first.member(), body.receiver(call)).isEmpty());
     }
 
     /** Whether the job is a loop or a callback within its method, or begins in a constructor. */

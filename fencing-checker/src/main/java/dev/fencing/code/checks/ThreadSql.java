@@ -42,7 +42,7 @@ record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, FileWrite
                 .filter(site ->
                         site.status() == WriteSite.Status.ALLOWED && site.note().startsWith(NonJobWriters.NOTE))
                 .forEach(site -> ofNonJobWriter(use, site, digest(use, text)));
-        if (!statements.needsJob(alone) || hasAllowance(text, alone)) {
+        if (!statements.needsJob(alone) || hasAllowance(text, alone) || suppressesUnparsable(use, alone)) {
             return alone;
         }
         CheckResult inJob = sql.inJob().of(body, use, text, notation, knownTableOnly);
@@ -89,7 +89,7 @@ record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, FileWrite
                         new Write(
                                 at.at(),
                                 writes.reach(at, table),
-                                alone.map(Finding::rule).orElse(Rule.UnfencedWrite),
+                                alone.map(Finding::rule).filter(Rule.IndirectWrite::equals).orElse(Rule.UnfencedWrite),
                                 subject(use, site),
                                 Optional.of(site),
                                 alone,
@@ -108,6 +108,14 @@ record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, FileWrite
                 .anyMatch(allowance -> alone.findings().stream()
                         .flatMap(each -> each.table().stream())
                         .anyMatch(table -> allowance.covers(Names.table(table))));
+    }
+
+    /** Releases up to 0.4.0 reported such a statement instead of its paths, so the suppression covers those. */
+    private boolean suppressesUnparsable(SqlUse use, CheckResult alone) {
+        return alone.findings().stream().anyMatch(each -> each.rule() == Rule.UnparsableSql)
+                && writes.at(use.at())
+                        .filter(at -> Suppressions.cover(orm.graph().annotations(at.member()), Rule.UnparsableSql))
+                        .isPresent();
     }
 
     private boolean isNamedQuery(SqlUse use) {

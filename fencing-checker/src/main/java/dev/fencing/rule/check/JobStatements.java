@@ -1,5 +1,7 @@
 package dev.fencing.rule.check;
 
+import dev.fencing.rule.message.Messages;
+import java.util.Set;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.JavaPlace.Permission;
@@ -17,10 +19,12 @@ import java.util.List;
  */
 public record JobStatements(Declarations declarations) {
 
+    private static final Set<Rule> SETTLED_BY_JOB = Set.of(Rule.UnfencedWrite, Rule.IndirectWrite, Rule.UnparsableSql);
+
     /** Whether a job might remove a finding: it is about an unfenced write to a table without an epoch column. */
     public boolean needsJob(CheckResult alone) {
         return alone.findings().stream()
-                .anyMatch(each -> (each.rule() == Rule.UnfencedWrite || each.rule() == Rule.IndirectWrite)
+                .anyMatch(each -> SETTLED_BY_JOB.contains(each.rule()) && !Messages.isIncomplete(each)
                         && each.table().filter(this::hasNoEpoch).isPresent());
     }
 

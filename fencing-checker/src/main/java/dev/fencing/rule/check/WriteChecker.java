@@ -113,9 +113,17 @@ final class WriteChecker {
     private WriteOutcome check(DeclaredWrite write) {
         DeclaredTable declared = write.target().declared();
         if (write.write() instanceof Write.Unreadable unreadable) {
-            return WriteOutcome.violation(
-                    Messages.unparsable(write.kind(), declared.name(), unreadable.why(), write.wording()));
+            // A transaction fences whatever the statement does, so only its target matters.
+            return !declared.hasEpochColumn() && !unreadable.isIncomplete() && !checkParsed(write).isRejected()
+                    ? WriteOutcome.of(Optional.empty())
+                    : WriteOutcome.violation(
+                            Messages.unparsable(write.kind(), declared.name(), unreadable.why(), write.wording()));
         }
+        return checkParsed(write);
+    }
+
+    private WriteOutcome checkParsed(DeclaredWrite write) {
+        DeclaredTable declared = write.target().declared();
         if (declared instanceof DeclaredTable.Claims claims) {
             return claimRules.check(write, claims.table(), tables);
         }

@@ -1,5 +1,6 @@
 package dev.fencing.rule.message;
 
+import dev.fencing.rule.Finding;
 import dev.fencing.rule.JavaPlace.InterfaceMethod;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
@@ -25,6 +26,11 @@ public final class Messages {
                 Rule.UnparsableSql,
                 "This " + kind + " may write " + wording.table(table) + " and cannot be parsed: " + reason + ".",
                 "Correct the statement, or allow it: " + AllowanceSyntax.forTables(wording.table(table)));
+    }
+
+    /** Whether a finding of {@link #unparsable} is about a statement that every database rejects. */
+    public static boolean isIncomplete(Finding finding) {
+        return finding.rule() == Rule.UnparsableSql && finding.message().contains(Write.Unreadable.INCOMPLETE);
     }
 
     public static Diagnostic unverifiable(String kind, List<TableName> tables, SqlOrigin origin) {

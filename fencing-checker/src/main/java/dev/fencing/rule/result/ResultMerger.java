@@ -1,5 +1,7 @@
 package dev.fencing.rule.result;
 
+import java.util.HashSet;
+import java.util.Set;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Notation;
@@ -47,7 +49,28 @@ public final class ResultMerger {
                 .map(finding -> affectsEveryVariant(finding, variants) ? finding : forSomeVariants(finding, notation))
                 .map(Finding::withoutEdits)
                 .toList();
-        return new CheckResult(findings, worstStatus(merged.sites()));
+        CheckResult result = new CheckResult(findings, worstStatus(merged.sites()));
+        // The incomplete variants are dropped last, because a baseline's fingerprint of another finding includes them.
+        return variants.size() > 1 ? withoutIncomplete(result, merged.findings()) : result;
+    }
+
+    /** Removes the writes that the database would reject from the result for one of several values of a string. */
+    public static CheckResult withoutIncomplete(CheckResult value) {
+        return withoutIncomplete(value, value.findings());
+    }
+
+    private static CheckResult withoutIncomplete(CheckResult result, List<Finding> ofAllVariants) {
+        Set<Integer> incomplete = new HashSet<>();
+        ofAllVariants.stream().filter(Messages::isIncomplete).forEach(each -> incomplete.add(each.start()));
+        ofAllVariants.stream()
+                .filter(each -> each.rule() == Rule.UnparsableSql && !Messages.isIncomplete(each))
+                .forEach(each -> incomplete.remove(each.start()));
+        return new CheckResult(
+                result.findings().stream().filter(each -> !Messages.isIncomplete(each)).toList(),
+                result.sites().stream()
+                        .filter(site ->
+                                !site.note().equals(Rule.UnparsableSql.id()) || !incomplete.contains(site.start()))
+                        .toList());
     }
 
     /**
@@ -104,13 +127,13 @@ public final class ResultMerger {
                     finding.start() + finding.table().orElse(""),
                     finding,
                     (one, other) ->
-                            rank(one.rule()) <= rank(other.rule()) ? one.alsoCovering(other) : other.alsoCovering(one));
+                            rank(one) <= rank(other) ? one.alsoCovering(other) : other.alsoCovering(one));
         }
         return List.copyOf(byPosition.values());
     }
 
-    private static int rank(Rule rule) {
-        return PRECEDENCE.indexOf(rule);
+    private static int rank(Finding finding) {
+        return Messages.isIncomplete(finding) ? PRECEDENCE.size() : PRECEDENCE.indexOf(finding.rule());
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.fencing.write.parse;
 
+import dev.fencing.write.Write;
 import dev.fencing.sql.Verbs;
 import dev.fencing.sql.syntax.TokenCursor;
 import java.util.Optional;
@@ -33,7 +34,13 @@ final class MalformedWrites {
             return false;
         }
         Optional<TableNames.Found> table = TableNames.at(code, at).filter(named -> !isType(code, named.end()));
-        table.ifPresent(named -> context.unreadable(verb, end, named, "unrecognised syntax after the table name"));
+        table.ifPresent(named -> context.unreadable(
+                verb,
+                end,
+                named,
+                IncompleteWrites.lacksClause(code, verb, named.end(), end)
+                        ? Write.Unreadable.INCOMPLETE
+                        : "unrecognised syntax after the table name"));
         return table.isPresent();
     }
 

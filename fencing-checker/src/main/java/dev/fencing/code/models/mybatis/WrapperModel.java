@@ -51,6 +51,10 @@ public record WrapperModel(MethodState body, Evaluator evaluator, QueryBuilderMo
 
     /** Evaluates the creation of a wrapper. */
     Optional<Value> begun(Expression.Call call, List<Operation> operations) {
+        // update(entity, wrapper) runs a statement, although an active record also names a table for a new wrapper.
+        if (call.arguments().size() > 1 && operations.stream().anyMatch(Operation.RunsPart.class::isInstance)) {
+            return Optional.empty();
+        }
         Optional<Operation.CreatesWrapper> gathers = operations.stream()
                 .filter(Operation.CreatesWrapper.class::isInstance)
                 .map(Operation.CreatesWrapper.class::cast)
