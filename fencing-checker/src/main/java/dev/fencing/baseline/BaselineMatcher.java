@@ -84,6 +84,16 @@ public final class BaselineMatcher {
                 .toList();
     }
 
+    /** Returns the writes for which {@link #remaining} has kept a finding about call paths. */
+    public List<CallPaths.Write> unsuppressed(Finding finding, CallPaths paths) {
+        return byKey.isEmpty()
+                ? paths.writes()
+                : PathIdentity.of(finding, paths).stream()
+                        .filter(each -> !suppress(each))
+                        .map(PathIdentity::write)
+                        .toList();
+    }
+
     /** Takes the entry for the place at which a finding is shown, and returns whether that settles the finding. */
     private boolean takeOwn(Fingerprint fingerprint) {
         Finding finding = fingerprint.finding();

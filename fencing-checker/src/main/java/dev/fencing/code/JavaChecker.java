@@ -125,7 +125,7 @@ public final class JavaChecker {
         this.module = module;
         this.declarations = declarations;
         this.checker = InternalAccess.engine(checker).withCounters(SharedCounters.in(sources, declarations));
-        this.queries = EntityQueries.of(Entities.of(module), declarations, today);
+        this.queries = EntityQueries.of(Entities.of(module), declarations, this.checker.indirect(), today);
         this.summaries = new MethodSummaries(
                 module,
                 new WriteClassifier(
@@ -133,7 +133,7 @@ public final class JavaChecker {
                         new UpdateCountRules(declarations),
                         new UpdateCountRules(queries.declarations())));
         this.demand = new Demand(module, summaries, answering, declarations);
-        this.orm = new OrmAnalysis(module, declarations, surroundings.otherFiles());
+        this.orm = new OrmAnalysis(module, declarations, this.checker.indirect(), surroundings.otherFiles());
         this.declaredWrites = new DeclaredWrites(orm, surroundings.statements(), queries);
         this.followsPaths = orm.isNeeded()
                 || module.files().stream().anyMatch(file -> file.text().contains("NonJobWriter"));

@@ -1,5 +1,6 @@
 package dev.fencing.code;
 
+import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -29,7 +30,7 @@ public final class MappedQueries {
 
     public MappedQueries(Module sources, Declarations declarations, LocalDate today) {
         ProgramIndex module = sources.index();
-        this.queries = EntityQueries.of(Entities.of(module), declarations, today);
+        this.queries = EntityQueries.of(Entities.of(module), declarations, IndirectWrites.NONE, today);
         this.known = Entities.of(module).all().stream()
                 .map(entity -> TableName.of(entity.name()).name())
                 .collect(Collectors.toUnmodifiableSet());

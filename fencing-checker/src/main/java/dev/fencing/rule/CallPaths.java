@@ -68,11 +68,12 @@ public record CallPaths(List<Entry> entries, List<Write> writes) {
      * @param write the place that identifies the write. In generic code, that is the call that tells the entity.
      * @param sql the hash of its SQL, if the sources have that
      * @param others further places at which a release has reported the same write
+     * @param indirection the foreign keys and triggers through which it reaches the table
      */
     public record Write(
-            String table, Place write, Optional<StatementDigest> sql, List<Place> calls, List<Place> others) {}
+            String table, Place write, Optional<StatementDigest> sql, List<Place> calls, List<Place> others, Optional<Indirection> indirection) {}
 
-    /** Returns the paths of two findings at one position. */
+ /** Returns the paths of two findings at one position. */
     @SuppressWarnings("ReferenceEquality")
     public CallPaths and(CallPaths other) {
         return other == this
@@ -101,7 +102,11 @@ public record CallPaths(List<Entry> entries, List<Write> writes) {
                                     Stream.concat(
                                                     write.others().stream(),
                                                     more.stream().skip(1))
-                                            .toList());
+                                            .toList(),
+                                    write.indirection().or(() -> Indirection.ofAll(more.stream()
+                                            .map(Place::at)
+                                            .filter(each -> each.table().equals(Optional.of(write.table())))
+                                            .map(Finding::indirection))));
                         })
                         .toList());
     }

@@ -1,5 +1,6 @@
 package dev.fencing.rule;
 
+import java.util.stream.Stream;
 import dev.fencing.sql.StatementDigest;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import java.util.regex.Pattern;
  *     appear verbatim in the file
  * @param statement a hash of the SQL, by which a baseline recognises the finding; {@link #equals} ignores it
  * @param paths the entry points and writes of a finding about who runs a write; {@link #equals} ignores them
+ * @param indirection the foreign keys and triggers that it concerns, for internal use; {@link #equals} ignores them
  */
 public record Finding(
         Rule rule,
@@ -30,10 +32,26 @@ public record Finding(
         Optional<String> remedy,
         List<Edit> edits,
         Optional<StatementDigest> statement,
-        Optional<CallPaths> paths) {
+        Optional<CallPaths> paths,
+ Optional<Indirection> indirection) {
 
     public Finding {
         edits = List.copyOf(edits);
+    }
+
+    /** Creates a finding that concerns no foreign key or trigger. */
+    public Finding(
+            Rule rule,
+            String path,
+            int start,
+            int end,
+            Optional<String> table,
+            String message,
+            Optional<String> remedy,
+            List<Edit> edits,
+            Optional<StatementDigest> statement,
+            Optional<CallPaths> paths) {
+        this(rule, path, start, end, table, message, remedy, edits, statement, paths, Optional.empty());
     }
 
     /** Creates a finding that is not about call paths. */
@@ -77,22 +95,22 @@ public record Finding(
 
     /** Returns a copy with another range in the same file. */
     public Finding at(int newStart, int newEnd) {
-        return new Finding(rule, path, newStart, newEnd, table, message, remedy, edits, statement, paths);
+        return new Finding(rule, path, newStart, newEnd, table, message, remedy, edits, statement, paths, indirection);
     }
 
     /** Returns a copy with another rule. */
     public Finding as(Rule other) {
-        return new Finding(other, path, start, end, table, message, remedy, edits, statement, paths);
+        return new Finding(other, path, start, end, table, message, remedy, edits, statement, paths, indirection);
     }
 
     /** Returns a copy for another table. The message and the fix are unchanged. */
     public Finding withTable(String declared) {
-        return new Finding(rule, path, start, end, Optional.of(declared), message, remedy, edits, statement, paths);
+        return new Finding(rule, path, start, end, Optional.of(declared), message, remedy, edits, statement, paths, indirection);
     }
 
     /** Returns a copy whose fix is only shown, and cannot be applied automatically. */
     public Finding withoutEdits() {
-        return new Finding(rule, path, start, end, table, message, remedy, List.of(), statement, paths);
+        return new Finding(rule, path, start, end, table, message, remedy, List.of(), statement, paths, indirection);
     }
 
     /**
@@ -113,8 +131,7 @@ public record Finding(
                 message.replace(" " + named + " ", " " + declared + " "),
                 remedy.map(text -> text.replace("FencedWrite(\"" + named + "\")", "FencedWrite(\"" + declared + "\")")),
                 edits,
-                statement,
-                paths);
+                statement, paths, indirection);
     }
 
     /**
@@ -141,23 +158,27 @@ public record Finding(
                                 edit.end(),
                                 whole.matcher(edit.text()).replaceAll(with)))
                         .toList(),
-                statement,
-                paths);
+                statement, paths, indirection);
     }
 
     /** Returns a copy with another message and fix, and no edits. */
     public Finding saying(String newMessage, String advice) {
-        return new Finding(rule, path, start, end, table, newMessage, Optional.of(advice), List.of(), statement, paths);
+        return new Finding(rule, path, start, end, table, newMessage, Optional.of(advice), List.of(), statement, paths, indirection);
+    }
+
+    /** Returns a copy that concerns these foreign keys and triggers. For internal use. */
+    public Finding through(Optional<Indirection> other) {
+        return new Finding(rule, path, start, end, table, message, remedy, edits, statement, paths, other);
     }
 
     /** Returns a copy with the call paths that it is about. */
     public Finding along(CallPaths found) {
-        return new Finding(rule, path, start, end, table, message, remedy, edits, statement, Optional.of(found));
+        return new Finding(rule, path, start, end, table, message, remedy, edits, statement, Optional.of(found), indirection);
     }
 
     /** Returns a copy with another statement digest, the hash by which a baseline recognises the finding. */
     public Finding about(StatementDigest other) {
-        return new Finding(rule, path, start, end, table, message, remedy, edits, Optional.of(other), paths);
+        return new Finding(rule, path, start, end, table, message, remedy, edits, Optional.of(other), paths, indirection);
     }
 
     /**
@@ -167,7 +188,8 @@ public record Finding(
     public Finding alsoCovering(Finding other) {
         return other.statement
                 .map(theirs -> about(statement.map(own -> own.and(theirs)).orElse(theirs)))
-                .orElse(this);
+                .orElse(this)
+                .through(Indirection.ofAll(Stream.of(indirection, other.indirection)));
     }
 
     /** Findings with the same position and text are equal, even if they come from different variants of a statement. */

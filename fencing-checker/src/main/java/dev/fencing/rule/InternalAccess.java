@@ -11,6 +11,10 @@ public final class InternalAccess {
 
     private InternalAccess() {}
 
+    public static FenceChecker of(SqlChecker engine) {
+        return new FenceChecker(engine);
+    }
+
     public static SqlChecker engine(FenceChecker checker) {
         return checker.engine();
     }

@@ -1,5 +1,7 @@
 package dev.fencing.rule;
 
+import java.util.Optional;
+
 /**
  * A write to a declared table, as listed in the report.
  *
@@ -8,12 +10,18 @@ package dev.fencing.rule;
  * @param path the file
  * @param start the offset in the file, in UTF-16 units from 0
  * @param note the allowance's reason if the write is allowed, the rule's id if it is a violation, otherwise empty
+ * @param indirection the foreign keys and triggers through which it reaches the table, for internal use
  */
-public record WriteSite(String table, String kind, String path, int start, Status status, String note) {
+public record WriteSite(String table, String kind, String path, int start, Status status, String note, Optional<Indirection> indirection) {
+
+    /** Creates a write whose statement names the table. */
+    public WriteSite(String table, String kind, String path, int start, Status status, String note) {
+        this(table, kind, path, start, status, note, Optional.empty());
+    }
 
     /** Returns a copy with the status {@link Status#ALLOWED}, and with {@code reason} as its note. */
     public WriteSite allowed(String reason) {
-        return new WriteSite(table, kind, path, start, Status.ALLOWED, reason);
+        return new WriteSite(table, kind, path, start, Status.ALLOWED, reason, indirection);
     }
 
     /** The status of a write. */

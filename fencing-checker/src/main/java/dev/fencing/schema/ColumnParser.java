@@ -75,16 +75,36 @@ final class ColumnParser {
 
     static Elements elements(TableName table, Tokens inside) {
         Elements found = new Elements(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-        for (Tokens part : DdlCursor.splitAtCommas(inside)) {
+        List<String> key = new ArrayList<>();
+ for (Tokens part : DdlCursor.splitAtCommas(inside)) {
             element(table, part, found);
+            key.addAll(primaryKey(part));
         }
         for (int i = 0; i < found.columns().size(); i++) {
             Column column = found.columns().get(i);
             if (found.notNull().contains(column.name())) {
                 found.columns().set(i, column.nullable(false));
             }
+            if (key.contains(column.name())) {
+                found.columns().set(i, found.columns().get(i).asKey());
+            }
         }
         return found;
+    }
+
+    /** Returns the columns that a column definition or a table constraint makes the primary key. */
+    private static List<String> primaryKey(Tokens part) {
+        DdlCursor cursor = new DdlCursor(part);
+        boolean isConstraint = cursor.seesOneOf("CONSTRAINT", "PRIMARY");
+        Optional<String> column = isConstraint ? Optional.empty() : cursor.takeColumn();
+        while (!cursor.atEnd()) {
+            if (cursor.take("PRIMARY", "KEY")) {
+                cursor.takeOneOf("CLUSTERED", "NONCLUSTERED");
+                return column.map(List::of).or(cursor::takeColumns).orElse(List.of());
+            }
+            cursor.skip();
+        }
+        return List.of();
     }
 
     private static void element(TableName table, Tokens part, Elements into) {
@@ -238,7 +258,7 @@ final class ColumnParser {
             return Optional.empty();
         }
         Optional<TableName> parent = cursor.takeName();
-        cursor.takeParentheses();
+        List<String> referenced = cursor.takeColumns().orElse(List.of());
         ForeignKey.Action onDelete = ForeignKey.Action.REFUSE;
         ForeignKey.Action onUpdate = ForeignKey.Action.REFUSE;
         while (!cursor.atEnd()) {
@@ -258,7 +278,7 @@ final class ColumnParser {
             return Optional.empty();
         }
         String known = name.orElse(child.name() + "_" + String.join("_", columns) + "_fkey");
-        return Optional.of(new ForeignKey(at, known, child, columns, parent.get(), onDelete, onUpdate));
+        return Optional.of(new ForeignKey(at, known, child, columns, parent.get(), referenced, onDelete, onUpdate));
     }
 
     private static ForeignKey.Action action(DdlCursor cursor) {

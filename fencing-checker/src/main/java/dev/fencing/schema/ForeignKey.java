@@ -12,14 +12,14 @@ import java.util.List;
  * @param child the referencing table, whose rows an action such as {@code ON DELETE CASCADE} changes
  * @param columns the referencing columns, in lower case
  * @param parent the referenced table
+ * @param referenced the referenced columns, in lower case; empty for the primary key
  */
 public record ForeignKey(
         Tokens at,
         String name,
         TableName child,
         List<String> columns,
-        TableName parent,
-        Action onDelete,
+        TableName parent, List<String> referenced, Action onDelete,
         Action onUpdate) {
 
     /** What happens to the referencing rows {@code ON DELETE} or {@code ON UPDATE} of the referenced row. */
@@ -44,6 +44,7 @@ public record ForeignKey(
 
     public ForeignKey {
         columns = List.copyOf(columns);
+referenced = List.copyOf(referenced);
     }
 
     /** Returns whether deleting or updating a parent row writes child rows. */
@@ -52,10 +53,10 @@ public record ForeignKey(
     }
 
     ForeignKey named(String other) {
-        return new ForeignKey(at, other, child, columns, parent, onDelete, onUpdate);
+        return new ForeignKey(at, other, child, columns, parent, referenced, onDelete, onUpdate);
     }
 
     ForeignKey on(TableName otherChild) {
-        return new ForeignKey(at, name, otherChild, columns, parent, onDelete, onUpdate);
+        return new ForeignKey(at, name, otherChild, columns, parent, referenced, onDelete, onUpdate);
     }
 }

@@ -1,5 +1,7 @@
 package dev.fencing.schema;
 
+import java.util.IdentityHashMap;
+import java.util.Objects;
 import dev.fencing.sql.Limit;
 import dev.fencing.table.TableName;
 import java.util.ArrayDeque;
@@ -32,6 +34,9 @@ public final class Schema {
 
     /** Maps the unqualified name of a function to the triggers that call it. */
     final Map<String, List<Definition>> callers = new HashMap<>();
+
+    /** The statement that made each definition. */
+    final IdentityHashMap<Definition, SchemaChange.Define> statements = new IdentityHashMap<>();
 
     /** A view. One that is defined by a writable UNION ALL has one entry per SELECT. */
     record View(TableName name, ViewQuery query) {}
@@ -90,6 +95,11 @@ public final class Schema {
                 .flatMap(same -> same.values().stream())
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    /** Returns the statement that made one of the {@link #definitions()}. */
+    public SchemaChange.Define statement(Definition definition) {
+        return Objects.requireNonNull(statements.get(definition));
     }
 
     /** Returns whether this definition is still current: neither dropped nor replaced. */

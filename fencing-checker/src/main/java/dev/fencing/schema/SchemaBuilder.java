@@ -38,7 +38,7 @@ public final class SchemaBuilder {
         start.referring.forEach((name, ids) -> builder.schema.referring.put(name, new LinkedHashSet<>(ids)));
         start.views.forEach((name, views) -> builder.schema.views.put(name, new ArrayList<>(views)));
         start.synonyms.forEach((name, synonyms) -> builder.schema.synonyms.put(name, new ArrayList<>(synonyms)));
-        start.definitions().forEach(builder::define);
+        start.definitions().forEach(each -> builder.define(start.statement(each)));
         return builder;
     }
 
@@ -97,7 +97,7 @@ public final class SchemaBuilder {
         } else if (change instanceof SchemaChange.DropSynonym drop) {
             dropSynonym(drop.synonym());
         } else if (change instanceof SchemaChange.Define define) {
-            define(define.definition());
+            define(define);
         } else if (change instanceof SchemaChange.Undefine drop) {
             undefine(drop);
         } else if (!(change instanceof SchemaChange.ReplaceValues || change instanceof SchemaChange.SwitchTrigger)) {
@@ -107,7 +107,9 @@ public final class SchemaBuilder {
         }
     }
 
-    private void define(Definition newer) {
+    private void define(SchemaChange.Define statement) {
+        Definition newer = statement.definition();
+        schema.statements.put(newer, statement);
         List<Definition> same = schema.definitions
                 .computeIfAbsent(newer.name().name(), n -> new LinkedHashMap<>())
                 .computeIfAbsent(newer.key(), k -> new ArrayList<>(1));

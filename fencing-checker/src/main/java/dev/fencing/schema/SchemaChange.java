@@ -1,5 +1,6 @@
 package dev.fencing.schema;
 
+import dev.fencing.write.Write;
 import dev.fencing.sql.Tokens;
 import dev.fencing.table.TableName;
 import java.util.List;
@@ -117,8 +118,20 @@ public sealed interface SchemaChange {
 
     record DropSynonym(Tokens at, TableName synonym) implements SchemaChange {}
 
-    /** Creates or replaces a routine, trigger or rule. */
-    record Define(Tokens at, Definition definition) implements SchemaChange {}
+    /**
+     * Creates or replaces a routine, trigger or rule.
+     *
+     * @param writes the writes that its statement leaves to a trigger, a trigger function or a rule
+     */
+    record Define(Tokens at, Definition definition, List<Write> writes) implements SchemaChange {
+        public Define {
+            writes = List.copyOf(writes);
+        }
+
+        public Define(Tokens at, Definition definition) {
+            this(at, definition, List.of());
+        }
+    }
 
     /**
      * Drops a routine, trigger or rule.

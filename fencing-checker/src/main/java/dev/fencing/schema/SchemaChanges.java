@@ -103,6 +103,14 @@ public final class SchemaChanges {
     public static List<SchemaChange> in(ParsedStatement statement, Dialect dialect) {
         List<SchemaChange> changes = new ArrayList<>();
         parse(statement.tokens(), statement.nested(), dialect, changes);
+        changes.replaceAll(change -> change instanceof SchemaChange.Define define
+                ? new SchemaChange.Define(
+                        define.at(),
+                        define.definition(),
+                        statement.writes().stream()
+                                .filter(write -> write.writeScope().isTriggered())
+                                .toList())
+                : change);
         return List.copyOf(changes);
     }
 

@@ -50,6 +50,11 @@ public record WriteScope(
         RULE
     }
 
+    /** Whether a change to a table runs the write, through a trigger or a rule. */
+    public boolean isTriggered() {
+        return kind == Kind.TRIGGER || kind == Kind.RULE;
+    }
+
     /** Returns a copy with the given variables. */
     public WriteScope with(Variables known) {
         return new WriteScope(kind, known, firesOn, routine, loops, boundElsewhere);

@@ -73,6 +73,11 @@ public final class BuildRun {
         return reports.containsKey(module) || failures.containsKey(module);
     }
 
+    /** Whether {@link #report} returns for a module. */
+    boolean hasReport(String module) {
+        return reports.containsKey(module) && !failures.containsKey(module);
+    }
+
     /**
      * Returns the report of a checked module.
      *

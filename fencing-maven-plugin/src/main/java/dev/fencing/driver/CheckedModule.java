@@ -1,5 +1,8 @@
 package dev.fencing.driver;
 
+import dev.fencing.rule.Severity;
+import java.util.Map;
+import java.util.HashMap;
 import dev.fencing.report.Report;
 import dev.fencing.report.ReportedFinding;
 import dev.fencing.rule.Finding;
@@ -40,11 +43,20 @@ record CheckedModule(ModuleConfig module, Report report, boolean allPaths, List<
     Report suppressedAs(Report together) {
         Set<Finding> suppressed = new HashSet<>();
         together.baselined().forEach(each -> suppressed.add(each.finding()));
+        Map<Finding, Severity> lowered = new HashMap<>();
+        together.findings().stream()
+                .filter(each -> each.finding().paths().isPresent() || each.finding().indirection().isPresent())
+                .forEach(each -> lowered.put(each.finding(), each.severity()));
         return new Report(
-                report.findings().stream()
+                report.shown().stream()
                         .filter(each -> !suppressed.contains(each.finding()))
+                        .map(each -> new ReportedFinding(
+                                each.finding(),
+                                lowered.getOrDefault(each.finding(), each.severity()),
+                                each.lines(),
+                                each.fingerprint()))
                         .toList(),
-                report.findings().stream()
+                report.shown().stream()
                         .filter(each -> suppressed.contains(each.finding()))
                         .toList(),
                 together.stale(),

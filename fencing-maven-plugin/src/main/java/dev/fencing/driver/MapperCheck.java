@@ -1,5 +1,7 @@
 package dev.fencing.driver;
 
+import dev.fencing.rule.Indirection;
+import dev.fencing.write.Write;
 import dev.fencing.input.mybatis.MapperStatement;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.CallPaths;
@@ -90,6 +92,12 @@ final class MapperCheck {
                 alone.computeIfAbsent(statement.method(), key -> new ArrayList<>())
                         .addAll(found.findings());
                 found = leaveToCallers(statement, variants, method, found, leftToCallers);
+                for (Finding write : allowedAsUnparsable(statement, variants, method, found)) {
+                    alone.computeIfAbsent(statement.method(), key -> new ArrayList<>()).add(write);
+                    write.table()
+                            .flatMap(TableName::parse)
+                            .ifPresent(leftToCallers.computeIfAbsent(statement.method(), key -> new ArrayList<>())::add);
+                }
             }
             results.add(found);
             if (method != null
@@ -149,6 +157,35 @@ final class MapperCheck {
         fenced.forEach(site -> TableName.parse(site.table())
                 .ifPresent(leftToCallers.computeIfAbsent(statement.method(), key -> new ArrayList<>())::add));
         return jobStatements.without(inJob, fenced);
+    }
+
+    /**
+     * Releases up to 0.4.0 asked for an allowance on a statement with a variant that cannot be parsed, which hid its
+     * callers. Returns its writes, whose paths become warnings.
+     */
+    private List<Finding> allowedAsUnparsable(
+            MapperStatement statement, List<ParsedSql> variants, JavaPlace method, CheckResult found) {
+        if (!method.context().nonJobTables().isEmpty()
+                || variants.stream().flatMap(each -> each.writes().stream()).noneMatch(Write.Unreadable.class::isInstance)) {
+            return List.of();
+        }
+        Indirection how = new Indirection(
+                Indirection.Role.WRITE,
+                Set.of(),
+                "The allowance on its statement in " + statement.path() + " is no longer needed: remove it.");
+        return found.sites().stream()
+                .filter(site -> site.status() == WriteSite.Status.ALLOWED && jobStatements.hasNoEpoch(site.table()))
+                .map(site -> new Finding(
+                                Rule.UnfencedWrite,
+                                site.path(),
+                                site.start(),
+                                site.start(),
+                                Optional.of(site.table()),
+                                "",
+                                Optional.empty())
+                        .through(Optional.of(how)))
+                .distinct()
+                .toList();
     }
 
     private static String namespace(MapperStatement statement) {

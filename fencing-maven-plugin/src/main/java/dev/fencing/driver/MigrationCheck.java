@@ -1,5 +1,6 @@
 package dev.fencing.driver;
 
+import dev.fencing.rule.Indirection;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.file.Step;
 import dev.fencing.rule.CheckResult;
@@ -113,7 +114,7 @@ final class MigrationCheck {
                         .find());
         return new CheckResult(
                 java.findings().stream()
-                        .filter(finding -> !OF_WRITES.contains(finding.rule())
+                        .filter(finding -> !(OF_WRITES.contains(finding.rule()) || finding.indirection().filter(Indirection::isWrite).isPresent())
                                 || counts(
                                         protectedIn.get(finding.path()),
                                         finding.table().filter(table -> finding.rule() != Rule.UnverifiableWrite)))

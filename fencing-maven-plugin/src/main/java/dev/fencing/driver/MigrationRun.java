@@ -116,6 +116,9 @@ public final class MigrationRun {
         run.files.forEach(MigrationRun::create);
         run.messages.addAll(effects);
         run.brokenFiles.forEach(each -> run.steps.addAll(each.get()));
+        if (!run.files.isEmpty()) {
+            run.steps.addAll(IndirectWriters.in(modules.stream().map(BuildModule::module).toList(), run.modules));
+        }
         return new Result(
                 List.copyOf(run.files.keySet()),
                 run.messages,

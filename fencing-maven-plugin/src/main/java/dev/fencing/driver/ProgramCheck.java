@@ -67,7 +67,8 @@ final class ProgramCheck {
             schemas.put(module, new MigrationCheck(module.inputs(), checker).schema());
         }
         Schema shared = sharedSchema(checker);
-        return checker.acrossStatements(each -> check(each, shared));
+        IndirectCheck indirect = IndirectCheck.of(program.read(), declarations, checker, shared);
+        return checker.acrossStatements(each -> check(each, shared, indirect));
     }
 
     /** A module's migrations may change the counter that another module's claims use. */
@@ -99,7 +100,7 @@ final class ProgramCheck {
         return schema;
     }
 
-    private Map<LoadedModule, Found> check(FenceChecker checker, Schema shared) {
+    private Map<LoadedModule, Found> check(FenceChecker checker, Schema shared, IndirectCheck indirect) {
         Map<String, JavaPlace> methods =
                 group.stream().allMatch(each -> each.inputs().statements().isEmpty())
                         ? Map.of()
@@ -107,15 +108,16 @@ final class ProgramCheck {
         Map<LoadedModule, List<CheckResult>> results = new LinkedHashMap<>();
         List<MapperCheck.Result> mappers = new ArrayList<>();
         for (LoadedModule module : program.checked()) {
-            FenceChecker afterwards = checker.knowing(schema(module));
+            FenceChecker afterwards = indirect.inform(checker.knowing(schema(module)));
             MapperCheck.Result own = new MapperCheck(afterwards, declarations, methods, sources.checkedTypes())
                     .check(module.inputs().statements(), List.of());
             mappers.add(own);
             results.put(module, otherThanJava(module, checker, afterwards, own.found()));
         }
-        mappers.add(new MapperCheck(checker.knowing(shared), declarations, methods, Set.of())
+        FenceChecker ofCode = indirect.inform(checker.knowing(shared));
+ mappers.add(new MapperCheck(ofCode, declarations, methods, Set.of())
                 .check(List.of(), otherStatements()));
-        JavaSources.Checked java = java(checker.knowing(shared), mappers);
+        JavaSources.Checked java = java(ofCode, mappers);
         CheckResult inJava = MapperCheck.continuePaths(java.result(), mappers, this::text);
         Map<LoadedModule, Found> found = new LinkedHashMap<>();
         results.forEach((module, own) -> {
@@ -126,7 +128,7 @@ final class ProgramCheck {
                     module,
                     new Found(
                             TemplateStatements.resolve(
-                                    ResultMerger.all(own), module.inputs().texts()),
+                                    indirect.apply(ResultMerger.all(own)), module.inputs().texts()),
                             java.entryPoints().stream()
                                     .filter(each -> paths.contains(each.path()))
                                     .toList(),

@@ -100,33 +100,38 @@ public record Report(
                         .toList());
     }
 
+    /** Returns the findings, without those that only decide the severity of others until a baseline is applied. */
+    public List<ReportedFinding> shown() {
+        return findings.stream().filter(each -> !FollowedLinks.isHidden(each)).toList();
+    }
+
     /** Returns the baseline that suppresses all findings. */
     public Baseline toBaseline() {
         Recorder recorder = new Recorder();
-        findings.forEach(each -> recorder.add(each.fingerprint()));
+        shown().forEach(each -> recorder.add(each.fingerprint()));
         return recorder.toBaseline();
     }
 
     /** Returns the part of a baseline that these findings need, with the entries of earlier releases rewritten. */
     public Baseline needed(Baseline baseline) {
         BaselineMatcher matcher = baseline.matcher();
-        matcher.remaining(findings, ReportedFinding::fingerprint);
+        matcher.remaining(FollowedLinks.toMatch(findings), ReportedFinding::fingerprint);
         return matcher.needed();
     }
 
     /** Suppresses the findings of a baseline. All its unmatched entries are stale, whichever files were checked. */
     public Report suppressing(Baseline baseline) {
         BaselineMatcher matcher = baseline.matcher();
-        List<ReportedFinding> remaining = matcher.remaining(findings, ReportedFinding::fingerprint);
+        List<ReportedFinding> remaining = matcher.remaining(FollowedLinks.toMatch(findings), ReportedFinding::fingerprint);
         Set<ReportedFinding> open = new HashSet<>(remaining);
         List<ReportedFinding> suppressed = Stream.concat(
-                        baselined.stream(), findings.stream().filter(each -> !open.contains(each)))
+                        baselined.stream(), shown().stream().filter(each -> !open.contains(each)))
                 .toList();
         List<BaselineEntry> unmatched = baseline.entries().stream()
                 .map(entry -> entry.withCount(matcher.unused(entry)))
                 .filter(entry -> entry.count() > 0)
                 .toList();
-        return new Report(remaining, suppressed, unmatched, sites, coverage, entryPoints);
+        return new Report(FollowedLinks.shown(remaining, matcher), suppressed, unmatched, sites, coverage, entryPoints);
     }
 
     /** Keeps only the stale entries that this check would have matched if their findings still existed. */

@@ -142,7 +142,7 @@ class ConsoleReportTest {
             findings.add(finding.along(new CallPaths(
                     List.of(new CallPaths.Entry(CallPaths.Origin.JOB, "inventory", List.of(call), List.of())),
                     List.of(new CallPaths.Write(
-                            "inventory", write, Optional.empty(), List.of(call, write), List.of())))));
+                            "inventory", write, Optional.empty(), List.of(call, write), List.of(), Optional.empty())))));
         }
 
         List<Message> messages =

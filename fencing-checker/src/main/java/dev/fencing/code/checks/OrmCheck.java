@@ -1,5 +1,9 @@
 package dev.fencing.code.checks;
 
+import dev.fencing.rule.Indirection;
+import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.HashSet;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.OrmRules.Fault;
 import dev.fencing.code.entity.Change;
@@ -43,7 +47,11 @@ import java.util.stream.Stream;
 final class OrmCheck {
 
     /** How a write appears in the report and in a finding. */
-    private record Wording(String kind, Rule rule, String subject) {}
+    private record Wording(String kind, Rule rule, String subject, Optional<Indirection> indirection) {
+        Wording(String kind, Rule rule, String subject) {
+            this(kind, rule, subject, Optional.empty());
+        }
+    }
 
     private final OrmAnalysis orm;
     private final FencedEntities entities;
@@ -120,6 +128,7 @@ final class OrmCheck {
             return false;
         }
         Mention at = place.get();
+        recordIndirect(use, at);
         List<FencedTable> own = entities.fenced(named(use));
         boolean known = ImplicitWrites.table(use).isPresent();
         // The rules are applied at the call that tells the entity, where a remedy exists.
@@ -146,6 +155,46 @@ final class OrmCheck {
             record(at, use.at(), writes.reach(at, table).of(open), wording, Optional.empty());
         }
         return true;
+    }
+
+    /** Records the fenced tables that only foreign keys and triggers write when a library writes another table. */
+    private void recordIndirect(SqlUse use, Mention at) {
+        if (entities.indirect().writes().isEmpty() || use.is(SqlUse.Trait.POSSIBLE)) {
+            return;
+        }
+        String method = use.generated().orElseThrow();
+        Optional<TableName> known = ImplicitWrites.table(use);
+        Map<FencedTable, Indirection> reached = new LinkedHashMap<>();
+        Map<FencedTable, List<Entity>> parents = new LinkedHashMap<>();
+        known.ifPresent(table -> reached.putAll(entities.indirect().ofCall(table, method)));
+        Set<TableName> named = new HashSet<>(named(use));
+        for (Entity entity : Entities.of(orm.graph().module()).all()) {
+            if (Collections.disjoint(entity.rows(), named)) {
+                continue;
+            }
+            entities.indirect().ofCall(entity, method).forEach((table, how) -> {
+                if (!entities.fenced(entity.tables()).contains(table)
+                        && !entities.cascaded(entity, Cascade.of(method)).contains(table)) {
+                    reached.merge(table, how, Indirection::and);
+                    parents.computeIfAbsent(table, key -> new ArrayList<>()).add(entity);
+                } else if (known.isPresent()) {
+                    reached.remove(table);
+                }
+            });
+        }
+        reached.forEach((table, how) -> record(
+                at,
+                use.at(),
+                writes.reach(at, table)
+                        .of(Optional.ofNullable(parents.get(table))
+                                .filter(any -> known.isEmpty())
+                                .map(each -> objects.saved(at.member(), at.at(), each))),
+                new Wording(
+                        method,
+                        Rule.IndirectWrite,
+                        known.isPresent() ? "This call also writes" : "This call may also write",
+                        Optional.of(how)),
+                Optional.empty()));
     }
 
     private void recordCascades(SqlUse use, Mention at, boolean known, boolean deferred) {
@@ -212,6 +261,7 @@ final class OrmCheck {
         for (Map.Entry<FencedTable, List<Entity>> written :
                 orm.changed(member, site).entrySet()) {
             FencedTable table = written.getKey();
+            Optional<Indirection> indirection = orm.indirection(member, site, table, written.getValue());
             for (Entity entity : written.getValue()) {
                 String name = entity.in().type().name();
                 boolean own = entities.fenced(entity.rows()).contains(table);
@@ -236,8 +286,7 @@ final class OrmCheck {
                         new Wording(
                                 "DIRTY CHECK",
                                 Rule.UnfencedWrite,
-                                "This changes a managed " + name + ", so dirty checking writes"),
-                        epoch
+                                "This changes a managed " + name + ", so dirty checking writes", indirection), indirection.isPresent() ? Optional.empty() : epoch
                                 ? Optional.of(new Fault("with an epoch that is set by hand", OrmMessages.KEEP_EPOCH))
                                 : rules.fault(at, table, own && OrmRules.isLocked(site.origin())));
             }
@@ -253,7 +302,7 @@ final class OrmCheck {
                 member.in().file().path(),
                 span.start(),
                 fault.isEmpty() ? WriteSite.Status.FENCED : WriteSite.Status.VIOLATING,
-                fault.isEmpty() ? "" : wording.rule().id());
+                fault.isEmpty() ? "" : wording.rule().id(), wording.indirection());
         if (fault.isEmpty()) {
             writes.add(member, new Write(at.at(), reach, wording.rule(), wording.subject(), Optional.of(site)));
             return;

@@ -1,5 +1,7 @@
 package dev.fencing.code.checks;
 
+import dev.fencing.rule.Indirection;
+import dev.fencing.code.paths.ReachedWrite;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.JobCode;
@@ -50,8 +52,13 @@ record PathEvidence(CallGraph graph, Paths paths) {
                                 place(write.step()),
                                 write.step().own().flatMap(Write::sql),
                                 places(write.path()),
-                                places(write.others())))
+                                places(write.others()), indirection(write)))
                         .toList());
+    }
+
+    private static Optional<Indirection> indirection(ReachedWrite write) {
+        return Indirection.ofAll(Stream.concat(Stream.of(write.path().get(write.path().size() - 1)), write.others().stream())
+                .map(step -> step.own().flatMap(Write::indirection)));
     }
 
     /** Returns a finding at a step, without a message. That of a SQL statement has the statement's range and digest. */

@@ -160,7 +160,7 @@ record SqlCheck(
 
     private static WriteSite withKind(WriteSite site, SqlUse use) {
         return new WriteSite(
-                site.table(), use.kind().orElse(site.kind()), site.path(), site.start(), site.status(), site.note());
+                site.table(), use.kind().orElse(site.kind()), site.path(), site.start(), site.status(), site.note(), site.indirection());
     }
 
     /** Checks SQL with the permissions that apply at its use. */

@@ -77,8 +77,7 @@ record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, FileWrite
                                         Rule.UnfencedWrite,
                                         subject(use, site),
                                         Optional.empty(),
-                                        Optional.empty(),
-                                        digest))));
+                                        Optional.empty(), digest, site.indirection()))));
     }
 
     private void record(SqlUse use, WriteSite site, Optional<Finding> alone, Optional<StatementDigest> digest) {
@@ -92,8 +91,7 @@ record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, FileWrite
                                 alone.map(Finding::rule).filter(Rule.IndirectWrite::equals).orElse(Rule.UnfencedWrite),
                                 subject(use, site),
                                 Optional.of(site),
-                                alone,
-                                digest)));
+                                alone, digest, site.indirection())));
     }
 
     private Optional<StatementDigest> digest(SqlUse use, Alternative text) {

@@ -1,5 +1,8 @@
 package dev.fencing.code.entity;
 
+import dev.fencing.rule.Indirection;
+import dev.fencing.rule.context.IndirectWrites;
+import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.Contexts;
@@ -38,14 +41,14 @@ public final class OrmAnalysis {
     private @Nullable Set<Member> users;
 
     public OrmAnalysis(ProgramIndex module, Declarations declarations) {
-        this(module, declarations, Set.of());
+        this(module, declarations, IndirectWrites.NONE, Set.of());
     }
 
     /** {@code otherFiles} holds the paths of the sources that are known but not checked. */
-    public OrmAnalysis(ProgramIndex module, Declarations declarations, Set<String> otherFiles) {
+    public OrmAnalysis(ProgramIndex module, Declarations declarations, IndirectWrites indirect, Set<String> otherFiles) {
         this.graph = CallGraph.of(module);
         this.declarations = declarations;
-        this.entities = new FencedEntities(module, declarations);
+        this.entities = new FencedEntities(module, declarations, indirect);
         this.scopes = new Contexts(graph, otherFiles);
         this.changes = new EntityChanges(graph, entities, scopes);
         this.children = new NewChildren(graph, entities, changes);
@@ -117,6 +120,14 @@ public final class OrmAnalysis {
         return byTable(
                 changes.affected(change),
                 entity -> entities.changed(entity, change.attribute(), () -> children.mayAdd(member, site)).stream());
+    }
+
+    /** Returns the foreign keys and triggers through which a change reaches a table, unless JPA itself writes that. */
+    public Optional<Indirection> indirection(
+            Member member, EntityChanges.Site site, FencedTable table, List<Entity> writers) {
+        Optional<Attribute> attribute = site.origin().change().attribute();
+        return Indirection.ofAll(writers.stream()
+                .map(entity -> entities.indirection(entity, attribute, () -> children.mayAdd(member, site), table)));
     }
 
     /**

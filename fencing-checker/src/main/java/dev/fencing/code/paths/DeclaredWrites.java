@@ -147,7 +147,8 @@ public record DeclaredWrites(OrmAnalysis orm, Map<String, List<TableName>> state
                     .forEach((table, writers) -> found.add(new Write(
                             site.at(),
                             new Reach(table, true, true)
-                                    .of(objects.changed(member, site, writers).filter(open -> !open.isUnknown())))));
+                                    .of(objects.changed(member, site, writers).filter(open -> !open.isUnknown())))
+                            .through(orm.indirection(member, site, table, writers))));
         }
         for (Expression.Call call : body.syntax().calls()) {
             orm.saved(body, call)

@@ -1,5 +1,7 @@
 package dev.fencing.code.paths;
 
+import dev.fencing.rule.Indirection;
+import java.util.stream.Stream;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
@@ -15,6 +17,7 @@ import java.util.Optional;
  * @param site its entry for the report, unless it has one already
  * @param ofStatement what the SQL engine reports if no job fences the statement
  * @param sql the hash of each string that it may run, which is a part of its identity in a baseline
+ * @param indirection the foreign keys and triggers through which it reaches the table
  */
 public record Write(
         Expression at,
@@ -23,11 +26,12 @@ public record Write(
         String subject,
         Optional<WriteSite> site,
         Optional<Finding> ofStatement,
-        Optional<StatementDigest> sql) {
+        Optional<StatementDigest> sql,
+        Optional<Indirection> indirection) {
 
     /** Creates a write that has no SQL in the sources. */
     public Write(Expression at, Reach reach, Rule rule, String subject, Optional<WriteSite> site) {
-        this(at, reach, rule, subject, site, Optional.empty(), Optional.empty());
+        this(at, reach, rule, subject, site, Optional.empty(), Optional.empty(), site.flatMap(WriteSite::indirection));
     }
 
     /** Creates a write that is not listed in the report here. */
@@ -43,10 +47,14 @@ public record Write(
     /** Returns this write with another value of the same string. */
     public Write or(Write other) {
         Optional<StatementDigest> both = sql.map(own -> other.sql.map(own::and).orElse(own));
-        return new Write(at, reach, rule, subject, site, ofStatement, both);
+        return new Write(at, reach, rule, subject, site, ofStatement, both, Indirection.ofAll(Stream.of(indirection, other.indirection)));
     }
 
     Write with(Reach other) {
-        return new Write(at, other, rule, subject, site, ofStatement, sql);
+        return new Write(at, other, rule, subject, site, ofStatement, sql, indirection);
+    }
+
+    Write through(Optional<Indirection> other) {
+        return new Write(at, reach, rule, subject, site, ofStatement, sql, other);
     }
 }

@@ -44,8 +44,7 @@ record DeclaredWrite(Step step, Write.ToTable write, WrittenTable target, Schema
 
     /** Whether the write is in the body of a trigger or of a PostgreSQL {@code CREATE RULE}. */
     boolean isIndirect() {
-        return write.writeScope().kind() == WriteScope.Kind.TRIGGER
-                || write.writeScope().kind() == WriteScope.Kind.RULE;
+        return write.writeScope().isTriggered();
     }
 
     /** Whether the write is an UPDATE that assigns the epoch column and nothing else. */

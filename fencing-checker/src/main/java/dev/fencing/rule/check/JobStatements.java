@@ -66,7 +66,7 @@ public record JobStatements(Declarations declarations) {
                 inJob.sites().stream().filter(site -> !fenced.contains(site)).toList());
     }
 
-    private boolean hasNoEpoch(String table) {
+    public boolean hasNoEpoch(String table) {
         return TableName.parse(table)
                 .flatMap(declarations::fenced)
                 .filter(each -> !each.hasEpochColumn())

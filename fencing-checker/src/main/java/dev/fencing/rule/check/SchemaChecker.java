@@ -1,5 +1,7 @@
 package dev.fencing.rule.check;
 
+import dev.fencing.rule.Indirection;
+import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.rule.context.DeclaredTable;
 import dev.fencing.rule.context.DeclaredTables;
 import dev.fencing.rule.context.ProtectionTimeline;
@@ -204,8 +206,12 @@ final class SchemaChecker {
             actions.add("ON UPDATE " + key.onUpdate().sql());
         }
         Diagnostic diagnostic = SchemaMessages.cascade(declared.table(), key.parent(), String.join(", ", actions));
-        PendingResult pending = result(step, key.at(), declared, diagnostic);
-        results.add(pending.with(Optional.of(String.join(", ", actions)), pending.diagnostic()));
+        PendingResult pending = result(step, key.at(), declared, diagnostic)
+                .with(Optional.of(String.join(", ", actions)), Optional.of(diagnostic));
+        results.add(
+                declared.hasEpochColumn()
+                        ? pending
+                        : pending.through(Indirection.ofLink(IndirectWrites.link(declared.name(), key))));
     }
 
     private void checkRedefinition(

@@ -1,5 +1,6 @@
 package dev.fencing.rule.check;
 
+import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.rule.context.DeclaredTable;
 import dev.fencing.rule.context.DeclaredTables;
 import dev.fencing.rule.context.EpochCounters;
@@ -35,6 +36,13 @@ final class ScriptChecker {
     private final EpochResetRules resetRules;
     private final CounterRules counterRules;
     private final Schema initial;
+    private final DeclaredTables tables;
+
+    /** What is known to lead to a fenced table before the first statement. */
+    private final IndirectWrites indirectAtStart;
+
+    /** The same now; null after a schema change, until a write needs it. */
+    private @Nullable IndirectWrites indirect;
 
     /** Created at the first schema change, because it copies the whole schema. */
     private @Nullable SchemaBuilder builder;
@@ -49,7 +57,11 @@ final class ScriptChecker {
             SqlOrigin origin,
             WriteChecker writeChecker,
             EpochCounters counters,
-            Schema initial) {
+            Schema initial,
+            IndirectWrites indirect) {
+        this.tables = tables;
+        this.indirectAtStart = indirect;
+        this.indirect = indirect;
         this.timeline = timeline;
         this.origin = origin;
         this.writeChecker = writeChecker;
@@ -101,6 +113,7 @@ final class ScriptChecker {
                 builder = SchemaBuilder.from(initial);
             }
             builder.apply(change);
+ indirect = null;
             schemaChecker.after(change, step, schema());
         }
         Predicate<DeclaredTable> isProtected = table -> timeline.isProtected(table, step);
@@ -156,6 +169,13 @@ final class ScriptChecker {
                 writeResults.add(result.pending(), write.writeScope().boundElsewhere());
             }
         }
+        if (indirect == null) {
+            indirect = indirectAtStart.and(IndirectWrites.in(schema(), tables, timeline.resolver()));
+        }
+        writeChecker
+                .indirect()
+                .check(step, write, schema(), indirect, isProtected)
+                .forEach(pending -> writeResults.add(pending, write.writeScope().boundElsewhere()));
     }
 
     private void endMigration() {

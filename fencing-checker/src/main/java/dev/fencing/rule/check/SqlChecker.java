@@ -1,5 +1,7 @@
 package dev.fencing.rule.check;
 
+import dev.fencing.rule.context.IndirectWrites;
+import java.util.stream.Stream;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.Migration;
@@ -34,7 +36,6 @@ import dev.fencing.table.Wording;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,7 @@ public final class SqlChecker {
     private final EpochCounters counters;
     private final Set<String> relevantNames;
     private final TableNamePrefilter prefilter;
+    private final IndirectWrites indirect;
 
     /** Shared by the statements that do not change the schema, because a timeline copies it. */
     private final ProtectionTimeline unchanged;
@@ -73,24 +75,25 @@ public final class SqlChecker {
 
     /** Creates a checker that uses {@code today} to expire allowances. */
     public SqlChecker(Declarations declarations, LocalDate today) {
-        this(new DeclaredTables(declarations), today, Schema.unknown(), EpochCounters.DEFAULT, Optional.empty());
+        this(new DeclaredTables(declarations), today, Schema.unknown(), EpochCounters.DEFAULT, IndirectWrites.NONE, Optional.empty());
     }
 
     private SqlChecker(
             DeclaredTables tables,
             LocalDate today,
             Schema schema,
-            EpochCounters counters,
+            EpochCounters counters, IndirectWrites elsewhere,
             Optional<ClaimTableEvidence> evidence) {
         this.tables = tables;
         this.today = today;
         this.schema = schema;
         this.evidence = evidence;
         this.counters = counters;
-        this.relevantNames = new HashSet<>(TableResolver.relevantNames(tables, schema));
-        relevantNames.addAll(counters.names());
-        this.prefilter = TableNamePrefilter.forNames(relevantNames);
         this.unchanged = ProtectionTimeline.forSchema(tables, schema);
+        this.indirect = elsewhere.and(IndirectWrites.in(schema, tables, unchanged.resolver()));
+        this.relevantNames = Stream.of(TableResolver.relevantNames(tables, schema), counters.names(), indirect.names()).flatMap(Set::stream)
+                .collect(Collectors.toSet());
+        this.prefilter = TableNamePrefilter.forNames(relevantNames);
     }
 
     private SqlChecker(SqlChecker other, ClaimTableEvidence evidence) {
@@ -101,6 +104,7 @@ public final class SqlChecker {
         this.counters = other.counters;
         this.relevantNames = other.relevantNames;
         this.prefilter = other.prefilter;
+this.indirect = other.indirect;
         this.unchanged = other.unchanged;
     }
 
@@ -119,13 +123,23 @@ public final class SqlChecker {
     }
 
     public SqlChecker withSchema(Schema other) {
-        return new SqlChecker(tables, today, other, counters, evidence);
+        return new SqlChecker(tables, today, other, counters, IndirectWrites.NONE, evidence);
     }
 
     /** Returns a checker that also knows these counters. */
     public SqlChecker withCounters(EpochCounters more) {
         EpochCounters all = counters.and(more.names().stream());
-        return all.equals(counters) ? this : new SqlChecker(tables, today, schema, all, evidence);
+        return all.equals(counters) ? this : new SqlChecker(tables, today, schema, all, indirect, evidence);
+    }
+
+    /** Returns a copy that also knows foreign keys and triggers that are not in its schema. */
+    public SqlChecker knowing(IndirectWrites more) {
+        return new SqlChecker(tables, today, schema, counters, more, evidence);
+    }
+
+    /** Returns the tables that lead to a fenced one through foreign keys and triggers. */
+    public IndirectWrites indirect() {
+        return indirect;
     }
 
     /** Checks a script or a shell command, in which every declared table is protected. */
@@ -249,7 +263,7 @@ public final class SqlChecker {
 
     private ScriptChecker scriptChecker(ProtectionTimeline timeline, SqlOrigin origin, EpochBindings bindings) {
         WriteChecker writes = new WriteChecker(tables, timeline.resolver(), origin, bindings, evidence.orElseThrow());
-        return new ScriptChecker(tables, timeline, origin, writes, counters, schema);
+        return new ScriptChecker(tables, timeline, origin, writes, counters, schema, indirect);
     }
 
     /** Applies each script's allowance comments to its results, and turns the remaining violations into findings. */

@@ -1,5 +1,7 @@
 package dev.fencing.rule.check;
 
+import dev.fencing.rule.Indirection;
+import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.proof.ProofRules;
 import dev.fencing.rule.classify.SqlStringClassifier;
 import dev.fencing.rule.context.ClaimTableEvidence;
@@ -99,8 +101,12 @@ final class WriteChecker {
             ProofRules rules = proofRules(step, write)
                     .withWording(origin.wording(target.declared().name()));
             WriteOutcome outcome = check(new DeclaredWrite(step, write, target, schema, rules));
+            TableName table = target.declared().name();
+            PendingResult pending = PendingResult.ofWrite(step, write, List.of(table), outcome.diagnostic());
             Result result = new Result(
-                    PendingResult.ofWrite(step, write, List.of(target.declared().name()), outcome.diagnostic()),
+                    write.writeScope().isTriggered() && !target.declared().hasEpochColumn()
+                            ? pending.through(Indirection.ofLink(IndirectWrites.link(table, write)))
+                            : pending,
                     outcome.isReset() ? Optional.of(target.declared()) : Optional.empty());
             if (outcome.isRejected()) {
                 return List.of(result);
@@ -169,7 +175,11 @@ final class WriteChecker {
                         && table.name().matches(known.table()));
     }
 
-    private ProofRules proofRules(Step step, Write write) {
+    IndirectWriteRules indirect() {
+        return new IndirectWriteRules(origin, this, claimCheckRules);
+    }
+
+    ProofRules proofRules(Step step, Write write) {
         ProofRules rules = write.writeScope().kind() == WriteScope.Kind.SCRIPT ? origin.rules() : ProofRules.ROUTINE;
         return rules.withWritesTakingTurns(step.script().dialect().writesTakeTurns())
                 .withClaimTables(tables.claimTableNames());

@@ -14,10 +14,12 @@ public final class SchemaMessages {
         return Diagnostic.of(
                 Rule.IndirectWrite,
                 "A foreign key to " + parent + " (" + actions + ") writes " + table.name() + " without a fence.",
-                "Remove the referential action, and write " + table.name()
-                        + (table.hasEpochColumn()
-                                ? " with the epoch predicate first."
-                                : " in a fenced transaction first."));
+                table.hasEpochColumn()
+                        ? "Remove the referential action, and write " + table.name() + " with the epoch predicate first."
+                        : "Check this SQL together with the Java sources, with a build plugin or the command line. The"
+                                + " key can then stay, and the code that changes " + parent + " needs @FencedJob or"
+                                + " @NonJobWriter(tables = \"" + table.name() + "\", reason = \"…\"). Or remove the"
+                                + " referential action.");
     }
 
     public static Diagnostic columnChanged(TableName table, String column, String change, String advice) {

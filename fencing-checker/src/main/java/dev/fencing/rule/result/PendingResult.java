@@ -1,5 +1,6 @@
 package dev.fencing.rule.result;
 
+import dev.fencing.rule.Indirection;
 import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.message.WriteKindNames;
 import dev.fencing.rule.parse.ParsedScript;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  * @param tables the declared tables that it may affect; empty if the target is unknown
  * @param kind the statement kind, if it is a write
  * @param diagnostic the violation; empty if the write is correct
+ * @param indirection the foreign keys and triggers that it concerns
  */
 public record PendingResult(
         ParsedScript script,
@@ -30,7 +32,8 @@ public record PendingResult(
         List<Extent> extents,
         List<TableName> tables,
         Optional<String> kind,
-        Optional<Diagnostic> diagnostic) {
+        Optional<Diagnostic> diagnostic,
+        Optional<Indirection> indirection) {
 
     public PendingResult {
         extents = List.copyOf(extents);
@@ -45,10 +48,10 @@ public record PendingResult(
             List<TableName> tables,
             Optional<String> kind,
             Optional<Diagnostic> diagnostic) {
-        this(step.script(), step.index(), start, end, List.of(Extent.of(extent)), tables, kind, diagnostic);
-    }
+        this(step.script(), step.index(), start, end, List.of(Extent.of(extent)), tables, kind, diagnostic, Optional.empty());
+ }
 
-    /** Creates the result for a write. Its range runs from the verb to the end of the table name. */
+ /** Creates the result for a write. Its range runs from the verb to the end of the table name. */
     public static PendingResult ofWrite(
             ParsedScript.Step step, Write write, List<TableName> tables, Optional<Diagnostic> diagnostic) {
         Tokens last = write.at().part(0, Math.min(1, write.at().size()));
@@ -65,7 +68,11 @@ public record PendingResult(
     }
 
     public PendingResult with(Optional<String> newKind, Optional<Diagnostic> newDiagnostic) {
-        return new PendingResult(script, statement, start, end, extents, tables, newKind, newDiagnostic);
+        return new PendingResult(script, statement, start, end, extents, tables, newKind, newDiagnostic, indirection);
+    }
+
+    public PendingResult through(Indirection other) {
+        return new PendingResult(script, statement, start, end, extents, tables, kind, diagnostic, Optional.of(other));
     }
 
     /**
@@ -83,10 +90,7 @@ public record PendingResult(
                 end,
                 Stream.concat(extents.stream(), other.extents.stream())
                         .distinct()
-                        .toList(),
-                tables,
-                kind,
-                diagnostic);
+                        .toList(), tables, kind, diagnostic, Indirection.ofAll(Stream.of(indirection, other.indirection)));
     }
 
     /** Compares by identity, because two separate writes may have the same result. */

@@ -85,15 +85,16 @@ public final class ResultMerger {
 
     private static Finding forSomeVariants(Finding finding, Notation notation) {
         return new Finding(
-                finding.rule(),
-                finding.path(),
-                finding.start(),
-                finding.end(),
-                finding.table(),
-                finding.message() + " " + Messages.onlySomeVariants(notation),
-                finding.remedy(),
-                List.of(),
-                finding.statement());
+                        finding.rule(),
+                        finding.path(),
+                        finding.start(),
+                        finding.end(),
+                        finding.table(),
+                        finding.message() + " " + Messages.onlySomeVariants(notation),
+                        finding.remedy(),
+                        List.of(),
+                        finding.statement())
+                .through(finding.indirection());
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.fencing.code.models.mapping;
 
+import dev.fencing.rule.Indirection;
+import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -39,6 +41,7 @@ public final class FencedEntities {
     private final Declarations declarations;
     private final Entities entities;
     private final XmlProperties xml;
+ private final IndirectEntities indirect;
     private final Set<String> parts = new HashSet<>();
     private final Map<String, List<Attribute>> attributes = new HashMap<>();
 
@@ -48,6 +51,11 @@ public final class FencedEntities {
     private int known;
 
     public FencedEntities(ProgramIndex module, Declarations declarations) {
+        this(module, declarations, IndirectWrites.NONE);
+    }
+
+    public FencedEntities(ProgramIndex module, Declarations declarations, IndirectWrites indirect) {
+        this.indirect = new IndirectEntities(this, indirect);
         this.module = module;
         this.declarations = declarations;
         this.entities = Entities.of(module);
@@ -190,6 +198,23 @@ public final class FencedEntities {
 
     /** The same, given whether the change may put an unsaved entity into the attribute. */
     public Set<FencedTable> changed(Entity entity, Optional<Attribute> changed, BooleanSupplier addsChild) {
+        Set<FencedTable> tables = changedByJpa(entity, changed, addsChild);
+        tables.addAll(indirect.changed(entity, changed, addsChild).keySet());
+        return tables;
+    }
+
+    /** Returns how the database passes a change on to a table, unless JPA itself writes that. */
+    public Optional<Indirection> indirection(
+            Entity entity, Optional<Attribute> changed, BooleanSupplier addsChild, FencedTable table) {
+        return Optional.ofNullable(indirect.changed(entity, changed, addsChild).get(table))
+                .filter(any -> !changedByJpa(entity, changed, addsChild).contains(table));
+    }
+
+    public IndirectEntities indirect() {
+        return indirect;
+    }
+
+    private Set<FencedTable> changedByJpa(Entity entity, Optional<Attribute> changed, BooleanSupplier addsChild) {
         Set<FencedTable> tables = new LinkedHashSet<>();
         if (changed.filter(attribute -> !xml.maps(entity, attribute)).isPresent()) {
             return tables;
@@ -302,7 +327,7 @@ public final class FencedEntities {
     }
 
     /** Returns the persistent attributes, including inherited and embedded ones. */
-    private List<Attribute> attributes(Entity entity) {
+    List<Attribute> attributes(Entity entity) {
         return attributes.computeIfAbsent(name(entity), key -> {
             List<Attribute> all = new ArrayList<>();
             Set<String> visited = new HashSet<>();

@@ -1,5 +1,6 @@
 package dev.fencing.code.models.orm;
 
+import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.rule.CheckResult;
@@ -69,7 +70,11 @@ public final class EntityQueries {
     private final EntityTables forUpdates;
     private final EntityTables forDeletes;
 
-    private EntityQueries(EntityTables forUpdates, EntityTables forDeletes) {
+    /** Checks the queries on entities whose tables lead to a fenced one through foreign keys and triggers. */
+    private final Optional<SqlChecker> ofParents;
+
+    private EntityQueries(EntityTables forUpdates, EntityTables forDeletes, Optional<SqlChecker> ofParents) {
+        this.ofParents = ofParents;
         this.forUpdates = forUpdates;
         this.forDeletes = forDeletes;
     }
@@ -78,15 +83,18 @@ public final class EntityQueries {
      * Creates a checker for queries on these entities. A JPQL DELETE also writes the tables of an entity's subclasses
      * and collections, whereas an UPDATE does not, so each has its own list of tables.
      */
-    public static EntityQueries of(Entities entities, Declarations declared, LocalDate today) {
+    public static EntityQueries of(Entities entities, Declarations declared, IndirectWrites indirect, LocalDate today) {
+        IndirectWrites parents = indirect.calling(table -> entities.all().stream()
+                .filter(entity -> entity.tables().stream().anyMatch(each -> each.name().equals(table)))
+                .map(entity -> TableName.of(entity.name()).name()));
         return new EntityQueries(
                 entityTables(entities, Entity::rows, declared, today),
                 entityTables(
                         entities,
                         each -> Stream.concat(each.tables().stream(), entities.ofSubclasses(each).stream())
                                 .toList(),
-                        declared,
-                        today));
+                        declared, today),
+                parents.isEmpty() ? Optional.empty() : Optional.of(new SqlChecker(declared, today).knowing(parents)));
     }
 
     private static EntityTables entityTables(
@@ -188,7 +196,17 @@ public final class EntityQueries {
                 found.findings().stream()
                         .map(each -> withTableName(each, mapping))
                         .toList(),
-                found.sites().stream().map(each -> withTableName(each, mapping)).toList());
+                found.sites().stream().map(each -> withTableName(each, mapping)).toList())
+                .and(indirect(path, plain, place));
+    }
+
+    private CheckResult indirect(String path, ParsedSql query, JavaPlace place) {
+        CheckResult all = ofParents
+                .map(checker -> checker.java(path, query, place, Notation.ENTITIES))
+                .orElse(CheckResult.empty());
+        return new CheckResult(
+                all.findings().stream().filter(each -> each.indirection().isPresent()).toList(),
+                all.sites().stream().filter(each -> each.indirection().isPresent()).toList());
     }
 
     /**
@@ -198,7 +216,7 @@ public final class EntityQueries {
      */
     public CheckResult inEither(String path, ParsedSql query, JavaPlace place, CheckResult asSql) {
         boolean isCorrectSql = asSql.isAccepted() && !asSql.sites().isEmpty();
-        if (isCorrectSql || declarations().isEmpty()) {
+        if (isCorrectSql || (declarations().isEmpty() && ofParents.isEmpty())) {
             return asSql;
         }
         CheckResult asQuery = check(path, query, place);

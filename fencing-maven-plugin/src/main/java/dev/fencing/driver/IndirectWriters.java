@@ -1,0 +1,68 @@
+package dev.fencing.driver;
+
+import dev.fencing.driver.MigrationTargets.Loaded;
+import dev.fencing.report.Report;
+import dev.fencing.report.ReportedFinding;
+import dev.fencing.rule.CallPaths;
+import dev.fencing.rule.FenceChecker;
+import dev.fencing.rule.Indirection;
+import dev.fencing.schema.Schema;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Names the code that new guards will refuse although its statements do not name a guarded table. */
+final class IndirectWriters {
+
+    private IndirectWriters() {}
+
+    /** Returns a step for the user, unless all such code is in a fenced job or a non-job writer. */
+    static List<String> in(List<ModuleConfig> build, List<Loaded> checked) {
+        List<LoadedModule> all = checked.stream().map(Loaded::module).toList();
+        // The whole check takes time, and few schemas need it here.
+        if (checked.stream().noneMatch(module -> hasParents(module, all))) {
+            return List.of();
+        }
+        BuildRun run = BuildRun.of(build, line -> {});
+        List<String> lines = build.stream()
+                .map(ModuleConfig::name)
+                .filter(run::hasReport)
+                .map(run::report)
+                .flatMap(IndirectWriters::findings)
+                .flatMap(each -> describe(each).stream())
+                .distinct()
+                .toList();
+        return lines.isEmpty()
+                ? List.of()
+                : List.of("This code writes a guarded table through a foreign key or a trigger, so enforcing guards can"
+                        + " refuse it. Annotate it as the check says:\n" + String.join("\n", lines));
+    }
+
+    private static boolean hasParents(Loaded module, List<LoadedModule> all) {
+        FenceChecker checker = new FenceChecker(module.declarations());
+        Schema schema = new MigrationCheck(module.inputs(), checker).schema();
+        return !IndirectCheck.of(all, module.declarations(), checker, schema)
+                .writes()
+                .isEmpty();
+    }
+
+    private static Stream<ReportedFinding> findings(Report report) {
+        return Stream.concat(report.findings().stream(), report.baselined().stream());
+    }
+
+    private static Optional<String> describe(ReportedFinding reported) {
+        Optional<CallPaths> paths = reported.finding().paths();
+        String entryPoints = paths.stream()
+                .flatMap(each -> each.entries().stream())
+                .map(entry -> " " + entry.first().member())
+                .distinct()
+                .collect(Collectors.joining(","));
+        return paths.map(each -> each.writes().stream().flatMap(write -> write.indirection().stream()))
+                .orElseGet(() -> reported.finding().indirection().stream())
+                .filter(how -> how.isWrite() && !how.links().isEmpty())
+                .map(Indirection::explanation)
+                .findFirst()
+                .map(how -> reported.place() + entryPoints + ": " + how);
+    }
+}

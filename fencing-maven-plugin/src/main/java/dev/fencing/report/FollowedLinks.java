@@ -1,0 +1,82 @@
+package dev.fencing.report;
+
+import dev.fencing.baseline.BaselineMatcher;
+import dev.fencing.rule.CallPaths;
+import dev.fencing.rule.Indirection;
+import dev.fencing.rule.Severity;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Keeps a build green that has accepted a foreign key or a trigger, in any way. The writes that set it off are then
+ * warnings.
+ */
+final class FollowedLinks {
+
+    private FollowedLinks() {}
+
+    /** Whether a finding is not shown, because the writes behind it are. */
+    static boolean isHidden(ReportedFinding reported) {
+        return reported.finding()
+                .indirection()
+                .filter(each -> each.role() == Indirection.Role.FOLLOWED_LINK)
+                .isPresent();
+    }
+
+    /**
+     * Returns the findings that a baseline is matched against. The entry of a foreign key is needed only as long as a
+     * write through it is reported.
+     */
+    static List<ReportedFinding> toMatch(List<ReportedFinding> findings) {
+        Set<String> used = findings.stream()
+                .flatMap(each -> writes(each).flatMap(Optional::stream))
+                .flatMap(each -> each.links().stream())
+                .collect(Collectors.toSet());
+        return findings.stream()
+                .filter(each -> !isHidden(each)
+                        || !Collections.disjoint(
+                                each.finding().indirection().orElseThrow().links(), used))
+                .toList();
+    }
+
+    /** Returns the findings to show, given those that the matcher has left. */
+    static List<ReportedFinding> shown(List<ReportedFinding> remaining, BaselineMatcher matcher) {
+        Set<String> failing = remaining.stream()
+                .filter(each -> each.severity() == Severity.ERROR)
+                .flatMap(each -> each.finding().indirection().stream())
+                .filter(each -> !each.isWrite())
+                .flatMap(each -> each.links().stream())
+                .collect(Collectors.toSet());
+        return remaining.stream()
+                .filter(each -> !isHidden(each))
+                .map(each -> isAccepted(each, failing, matcher)
+                        ? new ReportedFinding(each.finding(), Severity.WARNING, each.lines(), each.fingerprint())
+                        : each)
+                .toList();
+    }
+
+    private static boolean isAccepted(ReportedFinding reported, Set<String> failing, BaselineMatcher matcher) {
+        if (writes(reported).noneMatch(Optional::isPresent)) {
+            return false;
+        }
+        return Indirection.ofAll(reported.finding()
+                        .paths()
+                        .map(paths -> matcher.unsuppressed(reported.finding(), paths).stream()
+                                .map(CallPaths.Write::indirection))
+                        .orElseGet(() -> writes(reported)))
+                .filter(each -> Collections.disjoint(each.links(), failing))
+                .isPresent();
+    }
+
+    /** Returns how each write of a finding reaches its table, which is empty for a direct one. */
+    private static Stream<Optional<Indirection>> writes(ReportedFinding reported) {
+        return reported.finding()
+                .paths()
+                .map(paths -> paths.writes().stream().map(CallPaths.Write::indirection))
+                .orElseGet(() -> Stream.of(reported.finding().indirection().filter(Indirection::isWrite)));
+    }
+}
