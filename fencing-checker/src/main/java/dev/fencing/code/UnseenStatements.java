@@ -1,5 +1,6 @@
 package dev.fencing.code;
 
+import dev.fencing.rule.message.SwitchedOff;
 import dev.fencing.code.checks.Suppressions;
 import dev.fencing.code.models.mybatis.MapperInterfaces;
 import dev.fencing.code.resolve.Names;
@@ -59,6 +60,6 @@ public final class UnseenStatements {
                 "No mapper file was found for " + type.name() + "." + method.name()
                         + ", so it may write a fenced table.",
                 "Add the folder of the mapper file to the checked files (in Maven, -Dfencing.mappers). If "
-                        + type.name() + " writes no fenced table, add @SuppressWarnings(\"UnverifiableSql\").");
+                        + type.name() + " writes no fenced table, add @SuppressWarnings(\"UnverifiableSql\"). " + SwitchedOff.EVERY_CALLER);
     }
 }

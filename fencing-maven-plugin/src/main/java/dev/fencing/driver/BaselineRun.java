@@ -1,5 +1,6 @@
 package dev.fencing.driver;
 
+import dev.fencing.report.AcceptedFindings;
 import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.baseline.BaselineFile;
@@ -26,18 +27,18 @@ public final class BaselineRun {
 
     private BaselineRun() {}
 
-    /** Replaces the entries of the checked files with their current findings, and returns a sentence for the log. */
+    /** Replaces the entries of the checked files with their current findings. Returns a sentence for the log, and a line for each finding that was not accepted before. */
     public static String write(CheckConfig config, Consumer<String> progress) {
         return write(List.of(ModuleConfig.alone(config)), progress);
     }
 
-    /** The same for the checked modules of a build, with a sentence for each baseline file. */
-    public static String write(List<ModuleConfig> modules, Consumer<String> progress) {
+    /** The same for the checked modules of a build, with such a text for each baseline file. */
+ public static String write(List<ModuleConfig> modules, Consumer<String> progress) {
         Map<Path, List<CheckedModule>> byFile = byFile(check(modules, progress), Baselines::target);
         synchronized (WRITING) {
             return byFile.entrySet().stream()
                     .map(each -> write(each.getKey(), each.getValue()))
-                    .collect(Collectors.joining(" "));
+                    .collect(Collectors.joining("\n"));
         }
     }
 
@@ -45,11 +46,11 @@ public final class BaselineRun {
         Report together = CheckedModule.together(modules);
         Baseline found = together.toBaseline();
         List<BaselineScope> scopes = scopes(modules, together.suppressing(found));
-        Baseline all =
-                Baselines.read(file).replaced(entry -> scopes.stream().anyMatch(each -> each.owns(entry)), found);
+        Baseline before = Baselines.read(file);
+        Baseline all = before.replaced(entry -> scopes.stream().anyMatch(each -> each.owns(entry)), found);
         Outputs.write(file, BaselineFile.write(all));
         return "Recorded " + Counted.of(found.size(), "finding") + " in " + file
-                + (all.size() == found.size() ? "." : ", which now holds " + all.size() + ".");
+                + (all.size() == found.size() ? "." : ", which now holds " + all.size() + ".") + AcceptedFindings.of(together.suppressing(before).findings());
     }
 
     /**

@@ -20,9 +20,8 @@ final class BaselineMojo extends AbstractFencingMojo {
     @Override
     void run(List<AbstractFencingMojo> goals) {
         List<ModuleConfig> modules = build(goals);
-        getLog().info(
-                        prune
-                                ? BaselineRun.pruneBuild(modules, getLog()::info)
-                                : BaselineRun.write(modules, getLog()::info));
+        String outcome =
+                prune ? BaselineRun.pruneBuild(modules, getLog()::info) : BaselineRun.write(modules, getLog()::info);
+        outcome.lines().forEach(getLog()::info);
     }
 }

@@ -1,5 +1,7 @@
 package dev.fencing.report;
 
+import dev.fencing.rule.Severity;
+import java.util.regex.Pattern;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
@@ -12,9 +14,12 @@ import java.util.Set;
  * their chains of calls, or else their whole message and fix.
  *
  * @param writer the last method of the chain, if the message has one
- * @param text the message, the fix and, for a wrong statement, its file; empty if there is a chain
+ * @param text the message, the fix and, for a wrong statement, its file; only the kind of fix if there is a chain
  */
-record Cause(Rule rule, Optional<String> table, Optional<String> writer, List<String> text) {
+record Cause(Rule rule, Severity severity, Optional<String> table, Optional<String> writer, List<String> text) {
+
+    /** Matches what differs between fixes of one kind: the names of methods, and the strings in annotations. */
+    private static final Pattern NAMES = Pattern.compile("\"[^\"]*+\"|(?<![\\w$.])[\\w$]++\\.[a-z][\\w$]*+");
 
     /** These say that something is unknown, which is usually one helper or one missing input for all its uses. */
     private static final Set<Rule> OF_UNKNOWN =
@@ -25,18 +30,25 @@ record Cause(Rule rule, Optional<String> table, Optional<String> writer, List<St
         List<CallPaths.Place> chain = finding.paths().map(CallPaths::chain).orElse(List.of());
         if (chain.size() > 1) {
             return new Cause(
-                    finding.rule(),
+                    finding.rule(), reported.severity(),
                     finding.table(),
-                    Optional.of(chain.get(chain.size() - 1).member()),
-                    List.of());
+                    Optional.of(chain.get(chain.size() - 1).member()), List.of(kindOfFix(finding)));
         }
         // A statement that is wrong is a cause of its own, however many others are wrong in the same way.
         boolean ownCause = finding.statement().isPresent() && !OF_UNKNOWN.contains(finding.rule());
         return new Cause(
-                finding.rule(),
+                finding.rule(), reported.severity(),
                 finding.table(),
                 Optional.empty(),
                 List.of(finding.message(), finding.remedy().orElse(""), ownCause ? finding.path() : ""));
+    }
+
+    /** Returns a text that two findings share if the fix of one shows how to fix the other. */
+    static String kindOfFix(Finding finding) {
+        // Each corrected statement is different, but the message says what was added to it.
+        return finding.edits().isEmpty()
+                ? NAMES.matcher(finding.remedy().orElse("")).replaceAll("")
+                : finding.message();
     }
 
     /** Completes "12 more findings …". */

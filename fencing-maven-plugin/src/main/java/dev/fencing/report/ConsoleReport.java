@@ -17,11 +17,14 @@ public final class ConsoleReport {
 
     private static final int MAX_LISTED = 10;
 
-    /** From this many findings with one file, table and rule, only the first is printed in full. */
+    /** From this many findings with one file, table, rule and kind of fix, only the first is printed in full. */
     private static final int GROUP_SIZE = 3;
 
     /** From this many findings with one {@link Cause} in three or more files, only the first is printed in full. */
     private static final int CAUSE_SIZE = 5;
+
+    private static final String FOLDED = "A finding under \"also\" needs the same kind of fix as the one above it."
+            + " The HTML and SARIF reports have each in full; on the command line, add --html FILE.";
 
     private ConsoleReport() {}
 
@@ -43,6 +46,9 @@ public final class ConsoleReport {
     /** Returns the messages. {@code pruneCommand} is how the user removes fixed findings from the baseline. */
     public static List<Message> of(Report report, String pruneCommand) {
         List<Message> messages = findings(report.findings());
+        if (messages.size() < report.findings().size()) {
+            messages.add(new Message(Level.INFO, FOLDED));
+        }
         if (!report.stale().isEmpty()) {
             messages.add(new Message(
                     Level.WARNING,
@@ -127,7 +133,7 @@ public final class ConsoleReport {
     }
 
     private static List<Object> groupKey(ReportedFinding reported) {
-        return List.of(reported.finding().path(), reported.finding().table(), reported.rule());
+        return List.of(reported.finding().path(), reported.finding().table(), reported.rule(), reported.severity(), Cause.kindOfFix(reported.finding()));
     }
 
     private static String repeats(List<ReportedFinding> others) {

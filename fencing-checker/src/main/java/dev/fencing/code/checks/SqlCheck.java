@@ -1,5 +1,6 @@
 package dev.fencing.code.checks;
 
+import dev.fencing.rule.message.SwitchedOff;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.library.Library;
 import dev.fencing.code.models.builders.BuilderAdvice;
@@ -272,7 +273,7 @@ record SqlCheck(
                         "The fenced table " + finding.table().orElse("") + " is passed to " + call
                                 + ", which may write it in a way that cannot be checked.",
                         "Use an explicit statement in a @FencedWrite method. If the call writes nothing, add"
-                                + " @SuppressWarnings(\"UnverifiableWrite\").");
+                                + " @SuppressWarnings(\"UnverifiableWrite\"). " + SwitchedOff.EVERY_CALLER);
     }
 
     private Finding generated(Finding finding, String by, WriteContext context) {

@@ -1,5 +1,6 @@
 package dev.fencing.code.checks;
 
+import dev.fencing.rule.message.SwitchedOff;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.HandOffs;
@@ -34,6 +35,11 @@ final class WriterAdvice {
                 + (background ? ", background = true)" : ")");
     }
 
+    /** Returns what the annotation switches off, as a sentence after a space. No job may ignore an epoch column. */
+    static String effect(Reach reach, boolean background) {
+        return background && !reach.table().hasEpochColumn() ? " " + SwitchedOff.LEASE : "";
+    }
+
     /** Whether the annotation may be suggested for a method. */
     boolean fits(Member member) {
         return beans.mayIntercept(member) && !new HandOffs(graph).startsWork(member);
@@ -59,8 +65,7 @@ final class WriterAdvice {
                 .toList();
         return candidates.isEmpty()
                 ? "move the write to a public method of another bean, and annotate that with "
-                        + annotation(reach, background) + "."
-                : on(candidates.get(0), reach, background);
+                        + annotation(reach, background) + "." + effect(reach, background) : on(candidates.get(0), reach, background);
     }
 
     /** Returns the advice for one method, without its capital letter. */
@@ -74,8 +79,8 @@ final class WriterAdvice {
                 && JobCode.of(graph.module()).of(member).isEmpty()
                 && Member.of(member.in()).stream().noneMatch(new HandOffs(graph)::startsWork);
         return "annotate " + PathMessages.name(member) + (orClass ? " or its class" : "") + " with "
-                + annotation(reach, background) + ".";
-    }
+                + annotation(reach, background) + "." + effect(reach, background);
+ }
 
     /** A call that an object makes on itself passes no proxy. */
     private boolean isEntered(List<Step> chain, int position) {

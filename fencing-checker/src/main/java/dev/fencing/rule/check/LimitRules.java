@@ -1,5 +1,6 @@
 package dev.fencing.rule.check;
 
+import dev.fencing.rule.message.SwitchedOff;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.context.DeclaredTable;
 import dev.fencing.rule.context.DeclaredTables;
@@ -30,7 +31,7 @@ import java.util.function.Predicate;
  */
 final class LimitRules {
 
-    private static final String ADVICE = "Split or simplify the statement, or allow it: " + AllowanceSyntax.FORM;
+    private static final String ADVICE = "Split or simplify the statement, or allow it: " + AllowanceSyntax.FORM + "\n" + SwitchedOff.EVERY_CALLER;
 
     private final DeclaredTables declaredTables;
     private final TableResolver resolver;

@@ -1,5 +1,6 @@
 package dev.fencing.rule.check;
 
+import dev.fencing.rule.message.SwitchedOff;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
@@ -181,7 +182,10 @@ public final class UnreadPartCheck {
                 part.end(),
                 table.map(TableName::toString),
                 part.reason() + consequence,
-                Optional.of(part.remedy()));
+                Optional.of(
+                        part.remedy().contains("fencing:allow") || part.remedy().contains("baseline")
+                                ? part.remedy() + "\n" + SwitchedOff.EVERY_CALLER
+                                : part.remedy()));
         // A baseline entry must stop matching when the unanalysed content changes. By default a baseline hashes only
         // the finding's range, which may be just a reference to a file. If the content is longer than that range,
         // attach a hash of the content.

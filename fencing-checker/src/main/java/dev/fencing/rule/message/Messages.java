@@ -25,7 +25,7 @@ public final class Messages {
         return Diagnostic.of(
                 Rule.UnparsableSql,
                 "This " + kind + " may write " + wording.table(table) + " and cannot be parsed: " + reason + ".",
-                "Correct the statement, or allow it: " + AllowanceSyntax.forTables(wording.table(table)));
+                "Correct the statement, or allow it: " + AllowanceSyntax.forTables(wording.table(table)) + "\n" + SwitchedOff.EVERY_CALLER);
     }
 
     /** Whether a finding of {@link #unparsable} is about a statement that every database rejects. */
@@ -52,7 +52,7 @@ public final class Messages {
                         + ". If the name can never be a protected table, add: "
                         + (inJava
                                 ? "@SuppressWarnings(\"" + Rule.UnverifiableWrite + "\")"
-                                : AllowanceSyntax.forTables(few ? names : "<table>, …")));
+                                : AllowanceSyntax.forTables(few ? names : "<table>, …")) + "\n" + SwitchedOff.EVERY_CALLER);
     }
 
     public static Diagnostic unknownSql() {
@@ -256,8 +256,7 @@ public final class Messages {
                 + table
                 + " while it runs, and add this comment " + AllowanceSyntax.withPosition(origin.commentStyle(), table)
                 + (migration
-                        ? " (if the migration is already applied, leave it unchanged and add the finding to the baseline)"
-                        : ""));
+                        ? " (if the migration is already applied, leave it unchanged and add the finding to the baseline)" : "\n" + SwitchedOff.EVERY_CALLER));
     }
 
     /**

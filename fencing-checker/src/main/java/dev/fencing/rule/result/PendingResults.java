@@ -1,5 +1,6 @@
 package dev.fencing.rule.result;
 
+import dev.fencing.rule.message.SwitchedOff;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.parse.ParsedScript;
@@ -96,6 +97,6 @@ public final class PendingResults {
                                 Diagnostic.summary(
                                         diagnostic.rule(),
                                         SUMMARY,
-                                        "Correct the inserts, or allow the file: -- fencing:allow-file <table> because <reason>"))));
+                                        "Correct the inserts, or allow the file: -- fencing:allow-file <table> because <reason>\n" + SwitchedOff.EVERY_CALLER))));
     }
 }
