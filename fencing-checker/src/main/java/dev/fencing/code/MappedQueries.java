@@ -1,6 +1,5 @@
 package dev.fencing.code;
 
-import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -8,6 +7,7 @@ import dev.fencing.rule.Bindings;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.JavaPlace.Permission;
+import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;

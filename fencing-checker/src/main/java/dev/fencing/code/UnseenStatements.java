@@ -1,6 +1,5 @@
 package dev.fencing.code;
 
-import dev.fencing.rule.message.SwitchedOff;
 import dev.fencing.code.checks.Suppressions;
 import dev.fencing.code.models.mybatis.MapperInterfaces;
 import dev.fencing.code.resolve.Names;
@@ -13,6 +12,7 @@ import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.message.SwitchedOff;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -60,6 +60,7 @@ public final class UnseenStatements {
                 "No mapper file was found for " + type.name() + "." + method.name()
                         + ", so it may write a fenced table.",
                 "Add the folder of the mapper file to the checked files (in Maven, -Dfencing.mappers). If "
-                        + type.name() + " writes no fenced table, add @SuppressWarnings(\"UnverifiableSql\"). " + SwitchedOff.EVERY_CALLER);
+                        + type.name() + " writes no fenced table, add @SuppressWarnings(\"UnverifiableSql\"). "
+                        + SwitchedOff.EVERY_CALLER);
     }
 }

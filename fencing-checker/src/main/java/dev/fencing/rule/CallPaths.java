@@ -71,9 +71,14 @@ public record CallPaths(List<Entry> entries, List<Write> writes) {
      * @param indirection the foreign keys and triggers through which it reaches the table
      */
     public record Write(
-            String table, Place write, Optional<StatementDigest> sql, List<Place> calls, List<Place> others, Optional<Indirection> indirection) {}
+            String table,
+            Place write,
+            Optional<StatementDigest> sql,
+            List<Place> calls,
+            List<Place> others,
+            Optional<Indirection> indirection) {}
 
- /** Returns the paths of two findings at one position. */
+    /** Returns the paths of two findings at one position. */
     @SuppressWarnings("ReferenceEquality")
     public CallPaths and(CallPaths other) {
         return other == this
@@ -103,10 +108,11 @@ public record CallPaths(List<Entry> entries, List<Write> writes) {
                                                     write.others().stream(),
                                                     more.stream().skip(1))
                                             .toList(),
-                                    write.indirection().or(() -> Indirection.ofAll(more.stream()
-                                            .map(Place::at)
-                                            .filter(each -> each.table().equals(Optional.of(write.table())))
-                                            .map(Finding::indirection))));
+                                    write.indirection()
+                                            .or(() -> Indirection.ofAll(more.stream()
+                                                    .map(Place::at)
+                                                    .filter(each -> each.table().equals(Optional.of(write.table())))
+                                                    .map(Finding::indirection))));
                         })
                         .toList());
     }

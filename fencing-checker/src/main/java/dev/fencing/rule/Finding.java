@@ -1,11 +1,11 @@
 package dev.fencing.rule;
 
-import java.util.stream.Stream;
 import dev.fencing.sql.StatementDigest;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A rule violation and its suggested fix.
@@ -33,7 +33,7 @@ public record Finding(
         List<Edit> edits,
         Optional<StatementDigest> statement,
         Optional<CallPaths> paths,
- Optional<Indirection> indirection) {
+        Optional<Indirection> indirection) {
 
     public Finding {
         edits = List.copyOf(edits);
@@ -105,7 +105,8 @@ public record Finding(
 
     /** Returns a copy for another table. The message and the fix are unchanged. */
     public Finding withTable(String declared) {
-        return new Finding(rule, path, start, end, Optional.of(declared), message, remedy, edits, statement, paths, indirection);
+        return new Finding(
+                rule, path, start, end, Optional.of(declared), message, remedy, edits, statement, paths, indirection);
     }
 
     /** Returns a copy whose fix is only shown, and cannot be applied automatically. */
@@ -131,7 +132,9 @@ public record Finding(
                 message.replace(" " + named + " ", " " + declared + " "),
                 remedy.map(text -> text.replace("FencedWrite(\"" + named + "\")", "FencedWrite(\"" + declared + "\")")),
                 edits,
-                statement, paths, indirection);
+                statement,
+                paths,
+                indirection);
     }
 
     /**
@@ -158,12 +161,25 @@ public record Finding(
                                 edit.end(),
                                 whole.matcher(edit.text()).replaceAll(with)))
                         .toList(),
-                statement, paths, indirection);
+                statement,
+                paths,
+                indirection);
     }
 
     /** Returns a copy with another message and fix, and no edits. */
     public Finding saying(String newMessage, String advice) {
-        return new Finding(rule, path, start, end, table, newMessage, Optional.of(advice), List.of(), statement, paths, indirection);
+        return new Finding(
+                rule,
+                path,
+                start,
+                end,
+                table,
+                newMessage,
+                Optional.of(advice),
+                List.of(),
+                statement,
+                paths,
+                indirection);
     }
 
     /** Returns a copy that concerns these foreign keys and triggers. For internal use. */
@@ -173,12 +189,14 @@ public record Finding(
 
     /** Returns a copy with the call paths that it is about. */
     public Finding along(CallPaths found) {
-        return new Finding(rule, path, start, end, table, message, remedy, edits, statement, Optional.of(found), indirection);
+        return new Finding(
+                rule, path, start, end, table, message, remedy, edits, statement, Optional.of(found), indirection);
     }
 
     /** Returns a copy with another statement digest, the hash by which a baseline recognises the finding. */
     public Finding about(StatementDigest other) {
-        return new Finding(rule, path, start, end, table, message, remedy, edits, Optional.of(other), paths, indirection);
+        return new Finding(
+                rule, path, start, end, table, message, remedy, edits, Optional.of(other), paths, indirection);
     }
 
     /**

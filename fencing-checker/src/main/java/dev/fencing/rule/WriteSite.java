@@ -12,7 +12,14 @@ import java.util.Optional;
  * @param note the allowance's reason if the write is allowed, the rule's id if it is a violation, otherwise empty
  * @param indirection the foreign keys and triggers through which it reaches the table, for internal use
  */
-public record WriteSite(String table, String kind, String path, int start, Status status, String note, Optional<Indirection> indirection) {
+public record WriteSite(
+        String table,
+        String kind,
+        String path,
+        int start,
+        Status status,
+        String note,
+        Optional<Indirection> indirection) {
 
     /** Creates a write whose statement names the table. */
     public WriteSite(String table, String kind, String path, int start, Status status, String note) {

@@ -76,7 +76,7 @@ final class ColumnParser {
     static Elements elements(TableName table, Tokens inside) {
         Elements found = new Elements(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         List<String> key = new ArrayList<>();
- for (Tokens part : DdlCursor.splitAtCommas(inside)) {
+        for (Tokens part : DdlCursor.splitAtCommas(inside)) {
             element(table, part, found);
             key.addAll(primaryKey(part));
         }

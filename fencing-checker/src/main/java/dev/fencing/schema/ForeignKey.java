@@ -19,7 +19,9 @@ public record ForeignKey(
         String name,
         TableName child,
         List<String> columns,
-        TableName parent, List<String> referenced, Action onDelete,
+        TableName parent,
+        List<String> referenced,
+        Action onDelete,
         Action onUpdate) {
 
     /** What happens to the referencing rows {@code ON DELETE} or {@code ON UPDATE} of the referenced row. */
@@ -44,7 +46,7 @@ public record ForeignKey(
 
     public ForeignKey {
         columns = List.copyOf(columns);
-referenced = List.copyOf(referenced);
+        referenced = List.copyOf(referenced);
     }
 
     /** Returns whether deleting or updating a parent row writes child rows. */

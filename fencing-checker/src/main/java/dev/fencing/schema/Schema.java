@@ -1,7 +1,5 @@
 package dev.fencing.schema;
 
-import java.util.IdentityHashMap;
-import java.util.Objects;
 import dev.fencing.sql.Limit;
 import dev.fencing.table.TableName;
 import java.util.ArrayDeque;
@@ -11,9 +9,11 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;

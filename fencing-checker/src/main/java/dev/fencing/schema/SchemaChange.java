@@ -1,8 +1,8 @@
 package dev.fencing.schema;
 
-import dev.fencing.write.Write;
 import dev.fencing.sql.Tokens;
 import dev.fencing.table.TableName;
+import dev.fencing.write.Write;
 import java.util.List;
 import java.util.Optional;
 

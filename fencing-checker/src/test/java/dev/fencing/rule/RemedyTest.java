@@ -2,6 +2,7 @@ package dev.fencing.rule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.rule.message.SwitchedOff;
 import org.junit.jupiter.api.Test;
 
 /** A fix shows the corrected statement in the author's formatting. */
@@ -165,7 +166,7 @@ final class RemedyTest {
         assertThat(finding.remedy().orElseThrow())
                 .isEqualTo("A script has no fencing token. Stop the workers that write inventory while it runs,"
                         + " and add this comment directly before the statement:"
-                        + " -- fencing:allow inventory because <reason>");
+                        + " -- fencing:allow inventory because <reason>\n" + SwitchedOff.EVERY_CALLER);
         assertThat(finding.edits()).isEmpty();
         assertThat(fix(postgresql, "TRUNCATE inventory;")).startsWith("A script has no fencing token.");
         assertThat(fix(postgresql, "DELETE FROM jobs WHERE id = 7;")).contains("-- fencing:allow jobs because");

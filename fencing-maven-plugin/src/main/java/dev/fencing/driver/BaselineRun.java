@@ -1,10 +1,10 @@
 package dev.fencing.driver;
 
-import dev.fencing.report.AcceptedFindings;
 import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.baseline.BaselineFile;
 import dev.fencing.driver.FrontEnd.Option;
+import dev.fencing.report.AcceptedFindings;
 import dev.fencing.report.Counted;
 import dev.fencing.report.Coverage;
 import dev.fencing.report.Report;
@@ -27,13 +27,16 @@ public final class BaselineRun {
 
     private BaselineRun() {}
 
-    /** Replaces the entries of the checked files with their current findings. Returns a sentence for the log, and a line for each finding that was not accepted before. */
+    /**
+     * Replaces the entries of the checked files with their current findings. Returns a sentence for the log, and a line
+     * for each finding that was not accepted before.
+     */
     public static String write(CheckConfig config, Consumer<String> progress) {
         return write(List.of(ModuleConfig.alone(config)), progress);
     }
 
     /** The same for the checked modules of a build, with such a text for each baseline file. */
- public static String write(List<ModuleConfig> modules, Consumer<String> progress) {
+    public static String write(List<ModuleConfig> modules, Consumer<String> progress) {
         Map<Path, List<CheckedModule>> byFile = byFile(check(modules, progress), Baselines::target);
         synchronized (WRITING) {
             return byFile.entrySet().stream()
@@ -50,7 +53,8 @@ public final class BaselineRun {
         Baseline all = before.replaced(entry -> scopes.stream().anyMatch(each -> each.owns(entry)), found);
         Outputs.write(file, BaselineFile.write(all));
         return "Recorded " + Counted.of(found.size(), "finding") + " in " + file
-                + (all.size() == found.size() ? "." : ", which now holds " + all.size() + ".") + AcceptedFindings.of(together.suppressing(before).findings());
+                + (all.size() == found.size() ? "." : ", which now holds " + all.size() + ".")
+                + AcceptedFindings.of(together.suppressing(before).findings());
     }
 
     /**

@@ -24,7 +24,11 @@ final class BaselineScope {
 
     /** The rules whose entries may name a write whose finding is in another module. */
     private static final Set<String> OF_PATHS = Stream.of(
-                    Rule.UnfencedWrite, Rule.UnverifiableWrite, Rule.IndirectWrite, Rule.MutableFencedEntity, Rule.UnknownEntryPoint)
+                    Rule.UnfencedWrite,
+                    Rule.UnverifiableWrite,
+                    Rule.IndirectWrite,
+                    Rule.MutableFencedEntity,
+                    Rule.UnknownEntryPoint)
             .map(Rule::id)
             .collect(Collectors.toSet());
 

@@ -1,14 +1,14 @@
 package dev.fencing.driver;
 
-import dev.fencing.rule.Severity;
-import java.util.Map;
-import java.util.HashMap;
 import dev.fencing.report.Report;
 import dev.fencing.report.ReportedFinding;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Severity;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -45,7 +45,8 @@ record CheckedModule(ModuleConfig module, Report report, boolean allPaths, List<
         together.baselined().forEach(each -> suppressed.add(each.finding()));
         Map<Finding, Severity> lowered = new HashMap<>();
         together.findings().stream()
-                .filter(each -> each.finding().paths().isPresent() || each.finding().indirection().isPresent())
+                .filter(each -> each.finding().paths().isPresent()
+                        || each.finding().indirection().isPresent())
                 .forEach(each -> lowered.put(each.finding(), each.severity()));
         return new Report(
                 report.shown().stream()

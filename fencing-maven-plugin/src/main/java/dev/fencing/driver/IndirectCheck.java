@@ -61,7 +61,9 @@ record IndirectCheck(IndirectWrites writes) {
     }
 
     private boolean isFollowed(Optional<Indirection> indirection) {
-        return indirection.filter(each -> !each.isWrite() && writes.follows(each)).isPresent();
+        return indirection
+                .filter(each -> !each.isWrite() && writes.follows(each))
+                .isPresent();
     }
 
     private static Finding explained(Finding finding) {

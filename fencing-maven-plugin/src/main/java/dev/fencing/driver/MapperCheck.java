@@ -1,13 +1,12 @@
 package dev.fencing.driver;
 
-import dev.fencing.rule.Indirection;
-import dev.fencing.write.Write;
 import dev.fencing.input.mybatis.MapperStatement;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Indirection;
 import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.Notation;
@@ -24,6 +23,7 @@ import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
 import dev.fencing.table.Wording;
+import dev.fencing.write.Write;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -93,10 +93,12 @@ final class MapperCheck {
                         .addAll(found.findings());
                 found = leaveToCallers(statement, variants, method, found, leftToCallers);
                 for (Finding write : allowedAsUnparsable(statement, variants, method, found)) {
-                    alone.computeIfAbsent(statement.method(), key -> new ArrayList<>()).add(write);
+                    alone.computeIfAbsent(statement.method(), key -> new ArrayList<>())
+                            .add(write);
                     write.table()
                             .flatMap(TableName::parse)
-                            .ifPresent(leftToCallers.computeIfAbsent(statement.method(), key -> new ArrayList<>())::add);
+                            .ifPresent(
+                                    leftToCallers.computeIfAbsent(statement.method(), key -> new ArrayList<>())::add);
                 }
             }
             results.add(found);
@@ -166,7 +168,9 @@ final class MapperCheck {
     private List<Finding> allowedAsUnparsable(
             MapperStatement statement, List<ParsedSql> variants, JavaPlace method, CheckResult found) {
         if (!method.context().nonJobTables().isEmpty()
-                || variants.stream().flatMap(each -> each.writes().stream()).noneMatch(Write.Unreadable.class::isInstance)) {
+                || variants.stream()
+                        .flatMap(each -> each.writes().stream())
+                        .noneMatch(Write.Unreadable.class::isInstance)) {
             return List.of();
         }
         Indirection how = new Indirection(

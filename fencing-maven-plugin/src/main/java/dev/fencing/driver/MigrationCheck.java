@@ -1,11 +1,11 @@
 package dev.fencing.driver;
 
-import dev.fencing.rule.Indirection;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.file.Step;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Migration;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
@@ -114,7 +114,10 @@ final class MigrationCheck {
                         .find());
         return new CheckResult(
                 java.findings().stream()
-                        .filter(finding -> !(OF_WRITES.contains(finding.rule()) || finding.indirection().filter(Indirection::isWrite).isPresent())
+                        .filter(finding -> !(OF_WRITES.contains(finding.rule())
+                                        || finding.indirection()
+                                                .filter(Indirection::isWrite)
+                                                .isPresent())
                                 || counts(
                                         protectedIn.get(finding.path()),
                                         finding.table().filter(table -> finding.rule() != Rule.UnverifiableWrite)))

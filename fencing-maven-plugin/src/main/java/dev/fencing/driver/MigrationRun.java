@@ -117,7 +117,8 @@ public final class MigrationRun {
         run.messages.addAll(effects);
         run.brokenFiles.forEach(each -> run.steps.addAll(each.get()));
         if (!run.files.isEmpty()) {
-            run.steps.addAll(IndirectWriters.in(modules.stream().map(BuildModule::module).toList(), run.modules));
+            run.steps.addAll(
+                    IndirectWriters.in(modules.stream().map(BuildModule::module).toList(), run.modules));
         }
         return new Result(
                 List.copyOf(run.files.keySet()),

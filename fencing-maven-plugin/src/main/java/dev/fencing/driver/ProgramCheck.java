@@ -115,8 +115,7 @@ final class ProgramCheck {
             results.put(module, otherThanJava(module, checker, afterwards, own.found()));
         }
         FenceChecker ofCode = indirect.inform(checker.knowing(shared));
- mappers.add(new MapperCheck(ofCode, declarations, methods, Set.of())
-                .check(List.of(), otherStatements()));
+        mappers.add(new MapperCheck(ofCode, declarations, methods, Set.of()).check(List.of(), otherStatements()));
         JavaSources.Checked java = java(ofCode, mappers);
         CheckResult inJava = MapperCheck.continuePaths(java.result(), mappers, this::text);
         Map<LoadedModule, Found> found = new LinkedHashMap<>();
@@ -128,7 +127,8 @@ final class ProgramCheck {
                     module,
                     new Found(
                             TemplateStatements.resolve(
-                                    indirect.apply(ResultMerger.all(own)), module.inputs().texts()),
+                                    indirect.apply(ResultMerger.all(own)),
+                                    module.inputs().texts()),
                             java.entryPoints().stream()
                                     .filter(each -> paths.contains(each.path()))
                                     .toList(),

@@ -1,13 +1,13 @@
 package dev.fencing.report;
 
-import dev.fencing.rule.Severity;
-import java.util.regex.Pattern;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.Severity;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * What findings in different files have in common, so that the console can show them once: the method at the end of
@@ -30,14 +30,17 @@ record Cause(Rule rule, Severity severity, Optional<String> table, Optional<Stri
         List<CallPaths.Place> chain = finding.paths().map(CallPaths::chain).orElse(List.of());
         if (chain.size() > 1) {
             return new Cause(
-                    finding.rule(), reported.severity(),
+                    finding.rule(),
+                    reported.severity(),
                     finding.table(),
-                    Optional.of(chain.get(chain.size() - 1).member()), List.of(kindOfFix(finding)));
+                    Optional.of(chain.get(chain.size() - 1).member()),
+                    List.of(kindOfFix(finding)));
         }
         // A statement that is wrong is a cause of its own, however many others are wrong in the same way.
         boolean ownCause = finding.statement().isPresent() && !OF_UNKNOWN.contains(finding.rule());
         return new Cause(
-                finding.rule(), reported.severity(),
+                finding.rule(),
+                reported.severity(),
                 finding.table(),
                 Optional.empty(),
                 List.of(finding.message(), finding.remedy().orElse(""), ownCause ? finding.path() : ""));

@@ -133,7 +133,12 @@ public final class ConsoleReport {
     }
 
     private static List<Object> groupKey(ReportedFinding reported) {
-        return List.of(reported.finding().path(), reported.finding().table(), reported.rule(), reported.severity(), Cause.kindOfFix(reported.finding()));
+        return List.of(
+                reported.finding().path(),
+                reported.finding().table(),
+                reported.rule(),
+                reported.severity(),
+                Cause.kindOfFix(reported.finding()));
     }
 
     private static String repeats(List<ReportedFinding> others) {

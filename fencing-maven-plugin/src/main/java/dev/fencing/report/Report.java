@@ -122,7 +122,8 @@ public record Report(
     /** Suppresses the findings of a baseline. All its unmatched entries are stale, whichever files were checked. */
     public Report suppressing(Baseline baseline) {
         BaselineMatcher matcher = baseline.matcher();
-        List<ReportedFinding> remaining = matcher.remaining(FollowedLinks.toMatch(findings), ReportedFinding::fingerprint);
+        List<ReportedFinding> remaining =
+                matcher.remaining(FollowedLinks.toMatch(findings), ReportedFinding::fingerprint);
         Set<ReportedFinding> open = new HashSet<>(remaining);
         List<ReportedFinding> suppressed = Stream.concat(
                         baselined.stream(), shown().stream().filter(each -> !open.contains(each)))

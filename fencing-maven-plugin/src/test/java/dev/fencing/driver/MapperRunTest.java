@@ -222,11 +222,11 @@ class MapperRunTest extends CheckedFolder {
 
         assertThat(report.findings())
                 .extracting(f -> f.rule().id())
-                .containsExactly("UnparsableSql", "MissingEpochPredicate", "MissingEpochPredicate");
+                .containsExactly("MissingEpochPredicate", "MissingEpochPredicate");
         assertThat(report.findings())
                 .extracting(f -> f.finding().message().contains("must not depend on an <if>"))
-                .containsExactly(true, true, false);
-        assertThat(report.writes()).isEqualTo(Map.of(WriteStatus.UNVERIFIED, 1L, WriteStatus.VIOLATING, 2L));
+                .containsExactly(true, false);
+        assertThat(report.writes()).isEqualTo(Map.of(WriteStatus.FENCED, 1L, WriteStatus.VIOLATING, 2L));
     }
 
     @Test

@@ -219,7 +219,7 @@ class OtherFilesTest {
         assertThat(CheckRun.of(config()).findings())
                 .singleElement()
                 .satisfies(found -> assertThat(found.finding().remedy().orElse(""))
-                        .endsWith("add this comment in the line above: # fencing:allow inventory because <reason>"));
+                        .contains("add this comment in the line above: # fencing:allow inventory because <reason>\n"));
     }
 
     @Test

@@ -113,7 +113,7 @@ class ConsoleReportTest {
         List<Message> messages =
                 ConsoleReport.of(Report.of(new CheckResult(unknown, List.of()), files, Reports.coverage()));
 
-        assertThat(messages).hasSize(2);
+        assertThat(messages).hasSize(3);
         assertThat(messages.get(0).text())
                 .startsWith("a.sql:1:1: error")
                 .contains("""
@@ -122,10 +122,11 @@ class ConsoleReportTest {
                                 b10.sql:1
                         """)
                 .endsWith("b18.sql:1\n        and 2 more files");
-        assertThat(messages.get(1).text()).endsWith("14 errors.");
+        assertThat(messages.get(1).text()).contains("same kind of fix", "--html FILE");
+        assertThat(messages.get(2).text()).endsWith("14 errors.");
         assertThat(ConsoleReport.of(statements))
                 .as("wrong statements stay apart")
-                .hasSize(13);
+                .hasSize(14);
     }
 
     @Test
@@ -142,13 +143,18 @@ class ConsoleReportTest {
             findings.add(finding.along(new CallPaths(
                     List.of(new CallPaths.Entry(CallPaths.Origin.JOB, "inventory", List.of(call), List.of())),
                     List.of(new CallPaths.Write(
-                            "inventory", write, Optional.empty(), List.of(call, write), List.of(), Optional.empty())))));
+                            "inventory",
+                            write,
+                            Optional.empty(),
+                            List.of(call, write),
+                            List.of(),
+                            Optional.empty())))));
         }
 
         List<Message> messages =
                 ConsoleReport.of(Report.of(new CheckResult(findings, List.of()), files, Reports.coverage()));
 
-        assertThat(messages).hasSize(3);
+        assertThat(messages).hasSize(4);
         assertThat(messages.get(0).text())
                 .contains("also: 4 more UnfencedWrite findings that lead to Dao.close, in 4 files:");
         assertThat(messages.get(1).text()).startsWith("F.java").doesNotContain("also:");
@@ -159,11 +165,30 @@ class ConsoleReportTest {
         List<Message> messages = ConsoleReport.of(
                 Reports.of(Map.of("data.sql", "UPDATE a;\n".repeat(26), "fix.sql", "UPDATE a;\nUPDATE b;")));
 
-        assertThat(messages).hasSize(4);
+        assertThat(messages).hasSize(5);
         assertThat(messages.get(0).text())
                 .startsWith("data.sql:1:1: error")
                 .endsWith(
                         "also: 25 more MissingEpochPredicate findings for inventory in this file, on lines 2, 3, 4, 5, 6, 7, 8, 9, 10, 11 and 15 more");
-        assertThat(messages.get(3).text()).endsWith("28 errors.");
+        assertThat(messages.get(4).text()).endsWith("28 errors.");
+    }
+
+    @Test
+    void findingsThatNeedAnotherFixAreNotFolded() {
+        List<String> fixes = List.of(
+                "Annotate Desk.a with @NonJobWriter(tables = \"inventory\").",
+                "Annotate Desk.b with @FencedJob(\"desk-b\").",
+                "Annotate Desk.c with @NonJobWriter(tables = \"inventory\").",
+                "Annotate Desk.d with @NonJobWriter(tables = \"inventory\").");
+        List<Finding> findings = IntStream.range(0, fixes.size())
+                .mapToObj(i -> Reports.finding(Rule.UnfencedWrite, "Desk.java", i * 7, "")
+                        .saying("This call writes inventory.", fixes.get(i)))
+                .toList();
+
+        List<Message> messages = ConsoleReport.of(Report.of(
+                new CheckResult(findings, List.of()), Map.of("Desk.java", "UPDATE\n".repeat(4)), Reports.coverage()));
+
+        assertThat(messages.get(0).text()).contains("Desk.a").endsWith("in this file, on lines 3, 4");
+        assertThat(messages.get(1).text()).contains("@FencedJob").doesNotContain("also:");
     }
 }

@@ -1,7 +1,5 @@
 package dev.fencing.code.checks;
 
-import dev.fencing.rule.message.Messages;
-import dev.fencing.rule.result.ResultMerger;
 import dev.fencing.code.dataflow.Invocations;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.library.FencingRuntime;
@@ -34,6 +32,8 @@ import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.classify.Sentences;
 import dev.fencing.rule.classify.SqlShapes;
+import dev.fencing.rule.message.Messages;
+import dev.fencing.rule.result.ResultMerger;
 import dev.fencing.rule.result.UnprovedWrites;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
@@ -236,7 +236,8 @@ public final class MemberChecker {
                                         .check(body, use, each, MapperScripts.notation(each, use.language()), false)
                                         .findings()
                                         .stream()
-                                        .anyMatch(found -> found.rule().defaultSeverity() == Severity.ERROR && !Messages.isIncomplete(found)));
+                                        .anyMatch(found -> found.rule().defaultSeverity() == Severity.ERROR
+                                                && !Messages.isIncomplete(found)));
         Expansion.Values values = violated ? new Expansion.Values(sample, true) : Expansion.all(use.text());
         if (!values.complete()) {
             use.mark(SqlUse.Trait.INCOMPLETE);

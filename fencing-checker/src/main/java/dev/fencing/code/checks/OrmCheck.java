@@ -1,9 +1,5 @@
 package dev.fencing.code.checks;
 
-import dev.fencing.rule.Indirection;
-import java.util.LinkedHashMap;
-import java.util.ArrayList;
-import java.util.HashSet;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.OrmRules.Fault;
 import dev.fencing.code.entity.Change;
@@ -32,11 +28,15 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -286,9 +286,14 @@ final class OrmCheck {
                         new Wording(
                                 "DIRTY CHECK",
                                 Rule.UnfencedWrite,
-                                "This changes a managed " + name + ", so dirty checking writes", indirection), indirection.isPresent() ? Optional.empty() : epoch
-                                ? Optional.of(new Fault("with an epoch that is set by hand", OrmMessages.KEEP_EPOCH))
-                                : rules.fault(at, table, own && OrmRules.isLocked(site.origin())));
+                                "This changes a managed " + name + ", so dirty checking writes",
+                                indirection),
+                        indirection.isPresent()
+                                ? Optional.empty()
+                                : epoch
+                                        ? Optional.of(
+                                                new Fault("with an epoch that is set by hand", OrmMessages.KEEP_EPOCH))
+                                        : rules.fault(at, table, own && OrmRules.isLocked(site.origin())));
             }
         }
     }
@@ -302,7 +307,8 @@ final class OrmCheck {
                 member.in().file().path(),
                 span.start(),
                 fault.isEmpty() ? WriteSite.Status.FENCED : WriteSite.Status.VIOLATING,
-                fault.isEmpty() ? "" : wording.rule().id(), wording.indirection());
+                fault.isEmpty() ? "" : wording.rule().id(),
+                wording.indirection());
         if (fault.isEmpty()) {
             writes.add(member, new Write(at.at(), reach, wording.rule(), wording.subject(), Optional.of(site)));
             return;

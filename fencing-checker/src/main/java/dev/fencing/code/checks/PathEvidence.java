@@ -1,7 +1,5 @@
 package dev.fencing.code.checks;
 
-import dev.fencing.rule.Indirection;
-import dev.fencing.code.paths.ReachedWrite;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.JobCode;
@@ -9,6 +7,7 @@ import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Start;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.paths.Reach;
+import dev.fencing.code.paths.ReachedWrite;
 import dev.fencing.code.paths.Route;
 import dev.fencing.code.paths.Step;
 import dev.fencing.code.paths.Write;
@@ -19,6 +18,7 @@ import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CallPaths.Origin;
 import dev.fencing.rule.CallPaths.Place;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -52,12 +52,14 @@ record PathEvidence(CallGraph graph, Paths paths) {
                                 place(write.step()),
                                 write.step().own().flatMap(Write::sql),
                                 places(write.path()),
-                                places(write.others()), indirection(write)))
+                                places(write.others()),
+                                indirection(write)))
                         .toList());
     }
 
     private static Optional<Indirection> indirection(ReachedWrite write) {
-        return Indirection.ofAll(Stream.concat(Stream.of(write.path().get(write.path().size() - 1)), write.others().stream())
+        return Indirection.ofAll(Stream.concat(
+                        Stream.of(write.path().get(write.path().size() - 1)), write.others().stream())
                 .map(step -> step.own().flatMap(Write::indirection)));
     }
 

@@ -1,11 +1,8 @@
 package dev.fencing.code.checks;
 
-import dev.fencing.rule.message.SwitchedOff;
-import java.util.Optional;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.execution.Components;
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.Contexts;
 import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.HandOffs;
@@ -18,7 +15,10 @@ import dev.fencing.code.paths.Route;
 import dev.fencing.code.paths.Step;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.rule.message.SwitchedOff;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -71,7 +71,9 @@ final class PathFixes {
                 + (reach.open().isPresent() && route.verdict() == Reach.Verdict.REJECTED
                         ? " If the object is never one of this table, declare its class where it is passed, or add"
                                 + " @SuppressWarnings(\"" + route.step().rule().id() + "\") to "
-                                + PathMessages.name(route.step().member()) + ". " + SwitchedOff.EVERY_CALLER : "") + (unseen ? PARTIAL_VIEW : "");
+                                + PathMessages.name(route.step().member()) + ". " + SwitchedOff.EVERY_CALLER
+                        : "")
+                + (unseen ? PARTIAL_VIEW : "");
     }
 
     private String remedy(List<Route> routes, List<Step> chain) {
@@ -96,7 +98,8 @@ final class PathFixes {
             case NON_JOB, REQUEST, EVENT -> capitalize(declare(route, chain, false));
             case UNCALLED ->
                 startJob(route) + " If only code outside this " + (seesBuild ? "build" : "module")
-                        + " calls it, add @SuppressWarnings(\"UnknownEntryPoint\") instead. " + SwitchedOff.UNKNOWN_CALLERS;
+                        + " calls it, add @SuppressWarnings(\"UnknownEntryPoint\") instead. "
+                        + SwitchedOff.UNKNOWN_CALLERS;
             case UNKNOWN ->
                 (route.isMoved() ? "If " + PathMessages.name(route.first().member()) : "If it") + " is a job, "
                         + uncapitalize(startJob(route)) + " If it is not, "
@@ -112,10 +115,11 @@ final class PathFixes {
         WriterAdvice writers = new WriterAdvice(graph);
         return writers.fits(step.member())
                 ? writers.on(step.member(), step.reach(), false)
-                : "add @SuppressWarnings(\"UnknownEntryPoint\") to " + PathMessages.name(step.member()) + ". " + SwitchedOff.UNKNOWN_CALLERS;
- }
+                : "add @SuppressWarnings(\"UnknownEntryPoint\") to " + PathMessages.name(step.member()) + ". "
+                        + SwitchedOff.UNKNOWN_CALLERS;
+    }
 
- /** Many entry points share the finding, but each needs an annotation of its own. */
+    /** Many entry points share the finding, but each needs an annotation of its own. */
     private String forEach(List<Route> routes) {
         List<String> names = routes.stream()
                 .map(each -> PathMessages.name(each.first().member()))
@@ -132,7 +136,7 @@ final class PathFixes {
                         ? ""
                         : " If none is a job, add @SuppressWarnings(\"UnknownEntryPoint\") to "
                                 + PathMessages.name(route.step().member()) + ". " + SwitchedOff.UNKNOWN_CALLERS);
- }
+    }
 
     private String escaped(Route route, List<Step> chain) {
         Step first = route.first();
@@ -159,8 +163,8 @@ final class PathFixes {
 
     /** Returns how to settle a task whoever starts it. */
     private String ownLease(Step step) {
-        String harmless =
-                HARMLESS + "annotate that method with " + WriterAdvice.annotation(step.reach(), true) + " instead." + WriterAdvice.effect(step.reach(), true);
+        String harmless = HARMLESS + "annotate that method with " + WriterAdvice.annotation(step.reach(), true)
+                + " instead." + WriterAdvice.effect(step.reach(), true);
         return (messages.isAsynchronous(step.member())
                         ? "Give the asynchronous " + PathMessages.name(step.member()) + " a lease of its own with "
                                 + jobs.annotation(step.member()) + "." + jobs.changeResult(step.member())
@@ -243,7 +247,8 @@ final class PathFixes {
                         && body.targets(call).contains(callee)
                         && methods.canBeProxied(callee)
                         && Components.of(graph).mayIntercept(callee)
-                        && methods.withoutProxy(first.member(), body.receiver(call)).isEmpty());
+                        && methods.withoutProxy(first.member(), body.receiver(call))
+                                .isEmpty());
     }
 
     /** Whether the job is a loop or a callback within its method, or begins in a constructor. */
@@ -265,7 +270,8 @@ final class PathFixes {
         return HARMLESS
                 + (!isPart(route) && new WriterAdvice(graph).fits(first.member())
                         ? "annotate " + PathMessages.name(first.member()) + " itself with " + annotation + "."
-                        : "move the work to a method of another bean with " + annotation + ".") + WriterAdvice.effect(first.reach(), true);
+                        : "move the work to a method of another bean with " + annotation + ".")
+                + WriterAdvice.effect(first.reach(), true);
     }
 
     private static String capitalize(String sentence) {

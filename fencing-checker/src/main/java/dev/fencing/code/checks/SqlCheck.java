@@ -1,6 +1,5 @@
 package dev.fencing.code.checks;
 
-import dev.fencing.rule.message.SwitchedOff;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.library.Library;
 import dev.fencing.code.models.builders.BuilderAdvice;
@@ -25,6 +24,7 @@ import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.check.JobStatements;
 import dev.fencing.rule.check.SqlChecker;
+import dev.fencing.rule.message.SwitchedOff;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.rule.result.UnprovedWrites;
@@ -161,7 +161,13 @@ record SqlCheck(
 
     private static WriteSite withKind(WriteSite site, SqlUse use) {
         return new WriteSite(
-                site.table(), use.kind().orElse(site.kind()), site.path(), site.start(), site.status(), site.note(), site.indirection());
+                site.table(),
+                use.kind().orElse(site.kind()),
+                site.path(),
+                site.start(),
+                site.status(),
+                site.note(),
+                site.indirection());
     }
 
     /** Checks SQL with the permissions that apply at its use. */

@@ -77,7 +77,9 @@ record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, FileWrite
                                         Rule.UnfencedWrite,
                                         subject(use, site),
                                         Optional.empty(),
-                                        Optional.empty(), digest, site.indirection()))));
+                                        Optional.empty(),
+                                        digest,
+                                        site.indirection()))));
     }
 
     private void record(SqlUse use, WriteSite site, Optional<Finding> alone, Optional<StatementDigest> digest) {
@@ -88,10 +90,14 @@ record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, FileWrite
                         new Write(
                                 at.at(),
                                 writes.reach(at, table),
-                                alone.map(Finding::rule).filter(Rule.IndirectWrite::equals).orElse(Rule.UnfencedWrite),
+                                alone.map(Finding::rule)
+                                        .filter(Rule.IndirectWrite::equals)
+                                        .orElse(Rule.UnfencedWrite),
                                 subject(use, site),
                                 Optional.of(site),
-                                alone, digest, site.indirection())));
+                                alone,
+                                digest,
+                                site.indirection())));
     }
 
     private Optional<StatementDigest> digest(SqlUse use, Alternative text) {

@@ -1,6 +1,5 @@
 package dev.fencing.code.checks;
 
-import dev.fencing.rule.message.SwitchedOff;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.HandOffs;
@@ -12,6 +11,7 @@ import dev.fencing.code.paths.Step;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.message.SwitchedOff;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -65,7 +65,8 @@ final class WriterAdvice {
                 .toList();
         return candidates.isEmpty()
                 ? "move the write to a public method of another bean, and annotate that with "
-                        + annotation(reach, background) + "." + effect(reach, background) : on(candidates.get(0), reach, background);
+                        + annotation(reach, background) + "." + effect(reach, background)
+                : on(candidates.get(0), reach, background);
     }
 
     /** Returns the advice for one method, without its capital letter. */
@@ -80,7 +81,7 @@ final class WriterAdvice {
                 && Member.of(member.in()).stream().noneMatch(new HandOffs(graph)::startsWork);
         return "annotate " + PathMessages.name(member) + (orClass ? " or its class" : "") + " with "
                 + annotation(reach, background) + "." + effect(reach, background);
- }
+    }
 
     /** A call that an object makes on itself passes no proxy. */
     private boolean isEntered(List<Step> chain, int position) {

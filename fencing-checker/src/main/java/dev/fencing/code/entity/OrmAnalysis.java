@@ -1,13 +1,11 @@
 package dev.fencing.code.entity;
 
-import dev.fencing.rule.Indirection;
-import dev.fencing.rule.context.IndirectWrites;
-import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.Contexts;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Cascade;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
@@ -16,6 +14,8 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.rule.Indirection;
+import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import java.util.ArrayList;
@@ -45,7 +45,8 @@ public final class OrmAnalysis {
     }
 
     /** {@code otherFiles} holds the paths of the sources that are known but not checked. */
-    public OrmAnalysis(ProgramIndex module, Declarations declarations, IndirectWrites indirect, Set<String> otherFiles) {
+    public OrmAnalysis(
+            ProgramIndex module, Declarations declarations, IndirectWrites indirect, Set<String> otherFiles) {
         this.graph = CallGraph.of(module);
         this.declarations = declarations;
         this.entities = new FencedEntities(module, declarations, indirect);

@@ -79,7 +79,7 @@ public final class ThreadTransactions {
                 || RUNS_IN_PLACE.matcher(method).matches()
                 || (type.startsWith("dev.fencing.runtime.") && method.endsWith("nTransaction"))
                 || type.endsWith(".RetryTemplate")
- || type.equals(MyBatisDynamicSql.UTILITIES)
+                || type.equals(MyBatisDynamicSql.UTILITIES)
                 || (type.startsWith("io.github.resilience4j.retry.") && method.startsWith("execute"))
                 || (type.matches(
                                 "(?:com\\.github\\.benmanes\\.caffeine|com\\.google\\.common|org\\.springframework)\\.cache\\.(?:Loading)?Cache")

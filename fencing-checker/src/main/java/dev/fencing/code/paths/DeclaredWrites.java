@@ -145,9 +145,10 @@ public record DeclaredWrites(OrmAnalysis orm, Map<String, List<TableName>> state
         for (EntityChanges.Site site : inEntity ? List.<EntityChanges.Site>of() : orm.changesIn(member)) {
             orm.changed(member, site)
                     .forEach((table, writers) -> found.add(new Write(
-                            site.at(),
-                            new Reach(table, true, true)
-                                    .of(objects.changed(member, site, writers).filter(open -> !open.isUnknown())))
+                                    site.at(),
+                                    new Reach(table, true, true)
+                                            .of(objects.changed(member, site, writers)
+                                                    .filter(open -> !open.isUnknown())))
                             .through(orm.indirection(member, site, table, writers))));
         }
         for (Expression.Call call : body.syntax().calls()) {

@@ -1,13 +1,13 @@
 package dev.fencing.code.paths;
 
-import dev.fencing.rule.Indirection;
-import java.util.stream.Stream;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.sql.StatementDigest;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A write that does not fence itself, and is therefore judged by the paths that lead to it.
@@ -47,7 +47,15 @@ public record Write(
     /** Returns this write with another value of the same string. */
     public Write or(Write other) {
         Optional<StatementDigest> both = sql.map(own -> other.sql.map(own::and).orElse(own));
-        return new Write(at, reach, rule, subject, site, ofStatement, both, Indirection.ofAll(Stream.of(indirection, other.indirection)));
+        return new Write(
+                at,
+                reach,
+                rule,
+                subject,
+                site,
+                ofStatement,
+                both,
+                Indirection.ofAll(Stream.of(indirection, other.indirection)));
     }
 
     Write with(Reach other) {

@@ -41,7 +41,8 @@ record IndirectWriteRules(SqlOrigin origin, WriteChecker writes, ClaimCheckRules
             DeclaredTable declared = new DeclaredTable.Fenced(table);
             if (isProtected.test(declared)) {
                 WrittenTable written = new WrittenTable(declared, table.name(), Optional.empty());
-                DeclaredWrite asChild = new DeclaredWrite(step, toTable, written, schema, writes.proofRules(step, write));
+                DeclaredWrite asChild =
+                        new DeclaredWrite(step, toTable, written, schema, writes.proofRules(step, write));
                 results.add(PendingResult.ofWrite(step, write, List.of(table.name()), check(asChild, table, how))
                         .through(how));
             }
@@ -55,7 +56,7 @@ record IndirectWriteRules(SqlOrigin origin, WriteChecker writes, ClaimCheckRules
         }
         return claimChecks
                 .transaction(write, table)
-                .map(each -> Diagnostic.of(
-                        Rule.IndirectWrite, each.message() + " " + how.explanation(), each.advice()));
+                .map(each ->
+                        Diagnostic.of(Rule.IndirectWrite, each.message() + " " + how.explanation(), each.advice()));
     }
 }

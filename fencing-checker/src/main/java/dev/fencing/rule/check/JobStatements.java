@@ -1,17 +1,17 @@
 package dev.fencing.rule.check;
 
-import dev.fencing.rule.message.Messages;
-import java.util.Set;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.message.Messages;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Separates the statements that only lack a fenced job around them from those that are wrong wherever they run. Such a
@@ -24,7 +24,8 @@ public record JobStatements(Declarations declarations) {
     /** Whether a job might remove a finding: it is about an unfenced write to a table without an epoch column. */
     public boolean needsJob(CheckResult alone) {
         return alone.findings().stream()
-                .anyMatch(each -> SETTLED_BY_JOB.contains(each.rule()) && !Messages.isIncomplete(each)
+                .anyMatch(each -> SETTLED_BY_JOB.contains(each.rule())
+                        && !Messages.isIncomplete(each)
                         && each.table().filter(this::hasNoEpoch).isPresent());
     }
 

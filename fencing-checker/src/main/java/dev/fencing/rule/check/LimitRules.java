@@ -1,6 +1,5 @@
 package dev.fencing.rule.check;
 
-import dev.fencing.rule.message.SwitchedOff;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.context.DeclaredTable;
 import dev.fencing.rule.context.DeclaredTables;
@@ -10,6 +9,7 @@ import dev.fencing.rule.context.WriteMentions;
 import dev.fencing.rule.context.WrittenTable;
 import dev.fencing.rule.message.AllowanceSyntax;
 import dev.fencing.rule.message.Diagnostic;
+import dev.fencing.rule.message.SwitchedOff;
 import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.rule.result.PendingResult;
 import dev.fencing.schema.Schema;
@@ -31,7 +31,8 @@ import java.util.function.Predicate;
  */
 final class LimitRules {
 
-    private static final String ADVICE = "Split or simplify the statement, or allow it: " + AllowanceSyntax.FORM + "\n" + SwitchedOff.EVERY_CALLER;
+    private static final String ADVICE =
+            "Split or simplify the statement, or allow it: " + AllowanceSyntax.FORM + "\n" + SwitchedOff.EVERY_CALLER;
 
     private final DeclaredTables declaredTables;
     private final TableResolver resolver;

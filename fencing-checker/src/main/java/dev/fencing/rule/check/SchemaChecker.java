@@ -1,9 +1,9 @@
 package dev.fencing.rule.check;
 
 import dev.fencing.rule.Indirection;
-import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.rule.context.DeclaredTable;
 import dev.fencing.rule.context.DeclaredTables;
+import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.rule.context.ProtectionTimeline;
 import dev.fencing.rule.context.TableResolver;
 import dev.fencing.rule.message.Diagnostic;

@@ -1,9 +1,9 @@
 package dev.fencing.rule.check;
 
-import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.rule.context.DeclaredTable;
 import dev.fencing.rule.context.DeclaredTables;
 import dev.fencing.rule.context.EpochCounters;
+import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.rule.context.ProtectionTimeline;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.parse.ParsedScript;
@@ -113,7 +113,7 @@ final class ScriptChecker {
                 builder = SchemaBuilder.from(initial);
             }
             builder.apply(change);
- indirect = null;
+            indirect = null;
             schemaChecker.after(change, step, schema());
         }
         Predicate<DeclaredTable> isProtected = table -> timeline.isProtected(table, step);

@@ -1,7 +1,5 @@
 package dev.fencing.rule.check;
 
-import dev.fencing.rule.context.IndirectWrites;
-import java.util.stream.Stream;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.Migration;
@@ -16,6 +14,7 @@ import dev.fencing.rule.context.DeclaredTable;
 import dev.fencing.rule.context.DeclaredTables;
 import dev.fencing.rule.context.EpochBindings;
 import dev.fencing.rule.context.EpochCounters;
+import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.rule.context.ProtectionTimeline;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.context.TableResolver;
@@ -45,6 +44,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The engine behind {@code FenceChecker}. For each script or SQL string, it finds the fenced tables and claim tables,
@@ -75,14 +75,21 @@ public final class SqlChecker {
 
     /** Creates a checker that uses {@code today} to expire allowances. */
     public SqlChecker(Declarations declarations, LocalDate today) {
-        this(new DeclaredTables(declarations), today, Schema.unknown(), EpochCounters.DEFAULT, IndirectWrites.NONE, Optional.empty());
+        this(
+                new DeclaredTables(declarations),
+                today,
+                Schema.unknown(),
+                EpochCounters.DEFAULT,
+                IndirectWrites.NONE,
+                Optional.empty());
     }
 
     private SqlChecker(
             DeclaredTables tables,
             LocalDate today,
             Schema schema,
-            EpochCounters counters, IndirectWrites elsewhere,
+            EpochCounters counters,
+            IndirectWrites elsewhere,
             Optional<ClaimTableEvidence> evidence) {
         this.tables = tables;
         this.today = today;
@@ -91,7 +98,8 @@ public final class SqlChecker {
         this.counters = counters;
         this.unchanged = ProtectionTimeline.forSchema(tables, schema);
         this.indirect = elsewhere.and(IndirectWrites.in(schema, tables, unchanged.resolver()));
-        this.relevantNames = Stream.of(TableResolver.relevantNames(tables, schema), counters.names(), indirect.names()).flatMap(Set::stream)
+        this.relevantNames = Stream.of(TableResolver.relevantNames(tables, schema), counters.names(), indirect.names())
+                .flatMap(Set::stream)
                 .collect(Collectors.toSet());
         this.prefilter = TableNamePrefilter.forNames(relevantNames);
     }
@@ -104,7 +112,7 @@ public final class SqlChecker {
         this.counters = other.counters;
         this.relevantNames = other.relevantNames;
         this.prefilter = other.prefilter;
-this.indirect = other.indirect;
+        this.indirect = other.indirect;
         this.unchanged = other.unchanged;
     }
 

@@ -1,6 +1,5 @@
 package dev.fencing.rule.check;
 
-import dev.fencing.rule.message.SwitchedOff;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
@@ -13,6 +12,7 @@ import dev.fencing.rule.context.DeclaredTable;
 import dev.fencing.rule.context.DeclaredTables;
 import dev.fencing.rule.context.WriteMentions;
 import dev.fencing.rule.message.AllowanceSyntax;
+import dev.fencing.rule.message.SwitchedOff;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.StatementDigest;
 import dev.fencing.sql.Verbs;

@@ -1,13 +1,13 @@
 package dev.fencing.rule.check;
 
-import dev.fencing.rule.Indirection;
-import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.proof.ProofRules;
+import dev.fencing.rule.Indirection;
 import dev.fencing.rule.classify.SqlStringClassifier;
 import dev.fencing.rule.context.ClaimTableEvidence;
 import dev.fencing.rule.context.DeclaredTable;
 import dev.fencing.rule.context.DeclaredTables;
 import dev.fencing.rule.context.EpochBindings;
+import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.context.TableResolver;
 import dev.fencing.rule.context.WrittenTable;
@@ -120,7 +120,9 @@ final class WriteChecker {
         DeclaredTable declared = write.target().declared();
         if (write.write() instanceof Write.Unreadable unreadable) {
             // A transaction fences whatever the statement does, so only its target matters.
-            return !declared.hasEpochColumn() && !unreadable.isIncomplete() && !checkParsed(write).isRejected()
+            return !declared.hasEpochColumn()
+                            && !unreadable.isIncomplete()
+                            && !checkParsed(write).isRejected()
                     ? WriteOutcome.of(Optional.empty())
                     : WriteOutcome.violation(
                             Messages.unparsable(write.kind(), declared.name(), unreadable.why(), write.wording()));

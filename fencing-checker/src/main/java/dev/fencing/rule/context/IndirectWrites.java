@@ -61,9 +61,8 @@ public final class IndirectWrites {
                 all.stream().collect(Collectors.groupingBy(each -> each.writes().name()));
         Map<String, Set<String>> otherNames = otherNames(schema);
         Map<String, Set<Reaction>> leading = new HashMap<>();
-        Deque<Reaction> open = all.stream()
-                .filter(each -> !each.fenced().isEmpty())
-                .collect(Collectors.toCollection(ArrayDeque::new));
+        Deque<Reaction> open =
+                all.stream().filter(each -> !each.fenced().isEmpty()).collect(Collectors.toCollection(ArrayDeque::new));
         while (!open.isEmpty()) {
             Reaction next = open.remove();
             // The write of a table that has this fence itself is checked already.
@@ -71,7 +70,8 @@ public final class IndirectWrites {
                     .anyMatch(each -> !each.declared().hasEpochColumn())) {
                 continue;
             }
-            for (String name : otherNames.getOrDefault(next.on().name(), Set.of(next.on().name()))) {
+            for (String name :
+                    otherNames.getOrDefault(next.on().name(), Set.of(next.on().name()))) {
                 if (!leading.containsKey(name)) {
                     open.addAll(byTarget.getOrDefault(name, List.of()));
                 }
@@ -100,8 +100,8 @@ public final class IndirectWrites {
             Reaction next = open.remove();
             if (fired.add(next)) {
                 for (FencedTable table : next.fenced()) {
-                    String explanation = "A change to " + written + " reaches " + table.name() + " through "
-                            + next.name() + ".";
+                    String explanation =
+                            "A change to " + written + " reaches " + table.name() + " through " + next.name() + ".";
                     Set<String> link = Set.of(link(table.name(), next.source()));
                     reached.merge(table, new Indirection(Indirection.Role.WRITE, link, explanation), Indirection::and);
                 }
@@ -148,8 +148,8 @@ public final class IndirectWrites {
     private static Stream<Reaction> caused(
             Map<String, Set<Reaction>> byName, TableName written, Collection<Modification> changes) {
         return byName.getOrDefault(written.name(), Set.of()).stream()
-                .filter(each -> !each.on().name().equals(written.name())
-                        || each.on().matches(written))
+                .filter(each ->
+                        !each.on().name().equals(written.name()) || each.on().matches(written))
                 .filter(each -> changes.stream()
                         .anyMatch(change -> each.causes().stream().anyMatch(change::causes)));
     }

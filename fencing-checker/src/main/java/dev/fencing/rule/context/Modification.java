@@ -91,7 +91,8 @@ public record Modification(Kind kind, Set<String> columns, boolean ofKey) {
     }
 
     private static Modification assigning(List<Assignment> assignments, Write write) {
-        boolean isOpen = write.at().has(TokenKind.HOLE) || write.at().asWritten().contains("${");
+        boolean isOpen =
+                write.at().has(TokenKind.HOLE) || write.at().asWritten().contains("${");
         return isOpen
                 ? ANY_UPDATE
                 : update(assignments.stream().map(Assignment::column).toList(), true);

@@ -49,12 +49,13 @@ record Reactions(DeclaredTables tables, TableResolver resolver, Schema schema) {
                 .filter(each -> each.kind() == Definition.Kind.ROUTINE)
                 .collect(Collectors.groupingBy(each -> each.name().name()));
         for (Definition trigger : schema.definitions()) {
-            trigger.on().ifPresent(on -> Stream.concat(
-                            Stream.of(trigger),
-                            trigger.calls().stream()
-                                    .flatMap(name -> routines.getOrDefault(name.name(), List.of()).stream()))
-                    .flatMap(body -> schema.statement(body).writes().stream())
-                    .forEach(write -> of(trigger, on, write).ifPresent(all::add)));
+            trigger.on()
+                    .ifPresent(on -> Stream.concat(
+                                    Stream.of(trigger),
+                                    trigger.calls().stream()
+                                            .flatMap(name -> routines.getOrDefault(name.name(), List.of()).stream()))
+                            .flatMap(body -> schema.statement(body).writes().stream())
+                            .forEach(write -> of(trigger, on, write).ifPresent(all::add)));
         }
         return all;
     }
@@ -66,7 +67,13 @@ record Reactions(DeclaredTables tables, TableResolver resolver, Schema schema) {
         if (key.onDelete() != ForeignKey.Action.REFUSE) {
             Modification effect = key.onDelete() == ForeignKey.Action.CASCADE ? Modification.DELETE : update;
             into.add(new Reaction(
-                    key.parent(), List.of(Modification.DELETE), child.name(), List.of(effect), fenced, source(key), name));
+                    key.parent(),
+                    List.of(Modification.DELETE),
+                    child.name(),
+                    List.of(effect),
+                    fenced,
+                    source(key),
+                    name));
         }
         if (key.onUpdate() != ForeignKey.Action.REFUSE) {
             Modification cause = Modification.update(referenced(key), true);

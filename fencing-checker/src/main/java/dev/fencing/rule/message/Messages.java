@@ -25,7 +25,8 @@ public final class Messages {
         return Diagnostic.of(
                 Rule.UnparsableSql,
                 "This " + kind + " may write " + wording.table(table) + " and cannot be parsed: " + reason + ".",
-                "Correct the statement, or allow it: " + AllowanceSyntax.forTables(wording.table(table)) + "\n" + SwitchedOff.EVERY_CALLER);
+                "Correct the statement, or allow it: " + AllowanceSyntax.forTables(wording.table(table)) + "\n"
+                        + SwitchedOff.EVERY_CALLER);
     }
 
     /** Whether a finding of {@link #unparsable} is about a statement that every database rejects. */
@@ -52,7 +53,8 @@ public final class Messages {
                         + ". If the name can never be a protected table, add: "
                         + (inJava
                                 ? "@SuppressWarnings(\"" + Rule.UnverifiableWrite + "\")"
-                                : AllowanceSyntax.forTables(few ? names : "<table>, …")) + "\n" + SwitchedOff.EVERY_CALLER);
+                                : AllowanceSyntax.forTables(few ? names : "<table>, …"))
+                        + "\n" + SwitchedOff.EVERY_CALLER);
     }
 
     public static Diagnostic unknownSql() {
@@ -256,7 +258,8 @@ public final class Messages {
                 + table
                 + " while it runs, and add this comment " + AllowanceSyntax.withPosition(origin.commentStyle(), table)
                 + (migration
-                        ? " (if the migration is already applied, leave it unchanged and add the finding to the baseline)" : "\n" + SwitchedOff.EVERY_CALLER));
+                        ? " (if the migration is already applied, leave it unchanged and add the finding to the baseline)"
+                        : "\n" + SwitchedOff.EVERY_CALLER));
     }
 
     /**

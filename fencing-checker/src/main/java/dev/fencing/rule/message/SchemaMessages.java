@@ -15,7 +15,8 @@ public final class SchemaMessages {
                 Rule.IndirectWrite,
                 "A foreign key to " + parent + " (" + actions + ") writes " + table.name() + " without a fence.",
                 table.hasEpochColumn()
-                        ? "Remove the referential action, and write " + table.name() + " with the epoch predicate first."
+                        ? "Remove the referential action, and write " + table.name()
+                                + " with the epoch predicate first."
                         : "Check this SQL together with the Java sources, with a build plugin or the command line. The"
                                 + " key can then stay, and the code that changes " + parent + " needs @FencedJob or"
                                 + " @NonJobWriter(tables = \"" + table.name() + "\", reason = \"…\"). Or remove the"

@@ -10,7 +10,8 @@ public final class WriteKindNames {
 
     /** Whether the write is DDL, which fires no row trigger and commits implicitly on MySQL, Oracle and H2. */
     public static boolean isDdl(Write.ToTable write) {
-        return (write instanceof Write.NeverFenced || write instanceof Write.Unreadable) && Stream.of("TRUNCATE", "ALTER", "CREATE", "FLASHBACK")
+        return (write instanceof Write.NeverFenced || write instanceof Write.Unreadable)
+                && Stream.of("TRUNCATE", "ALTER", "CREATE", "FLASHBACK")
                         .anyMatch(verb -> write.at().is(0, verb));
     }
 

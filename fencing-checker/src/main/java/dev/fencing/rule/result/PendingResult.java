@@ -48,10 +48,19 @@ public record PendingResult(
             List<TableName> tables,
             Optional<String> kind,
             Optional<Diagnostic> diagnostic) {
-        this(step.script(), step.index(), start, end, List.of(Extent.of(extent)), tables, kind, diagnostic, Optional.empty());
- }
+        this(
+                step.script(),
+                step.index(),
+                start,
+                end,
+                List.of(Extent.of(extent)),
+                tables,
+                kind,
+                diagnostic,
+                Optional.empty());
+    }
 
- /** Creates the result for a write. Its range runs from the verb to the end of the table name. */
+    /** Creates the result for a write. Its range runs from the verb to the end of the table name. */
     public static PendingResult ofWrite(
             ParsedScript.Step step, Write write, List<TableName> tables, Optional<Diagnostic> diagnostic) {
         Tokens last = write.at().part(0, Math.min(1, write.at().size()));
@@ -90,7 +99,11 @@ public record PendingResult(
                 end,
                 Stream.concat(extents.stream(), other.extents.stream())
                         .distinct()
-                        .toList(), tables, kind, diagnostic, Indirection.ofAll(Stream.of(indirection, other.indirection)));
+                        .toList(),
+                tables,
+                kind,
+                diagnostic,
+                Indirection.ofAll(Stream.of(indirection, other.indirection)));
     }
 
     /** Compares by identity, because two separate writes may have the same result. */

@@ -1,7 +1,5 @@
 package dev.fencing.rule.result;
 
-import java.util.HashSet;
-import java.util.Set;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Notation;
@@ -10,9 +8,11 @@ import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.message.Messages;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Combines check results. A dynamic mapper statement is checked once for each SQL string (variant) that it can produce,
@@ -66,7 +66,9 @@ public final class ResultMerger {
                 .filter(each -> each.rule() == Rule.UnparsableSql && !Messages.isIncomplete(each))
                 .forEach(each -> incomplete.remove(each.start()));
         return new CheckResult(
-                result.findings().stream().filter(each -> !Messages.isIncomplete(each)).toList(),
+                result.findings().stream()
+                        .filter(each -> !Messages.isIncomplete(each))
+                        .toList(),
                 result.sites().stream()
                         .filter(site ->
                                 !site.note().equals(Rule.UnparsableSql.id()) || !incomplete.contains(site.start()))
@@ -127,8 +129,7 @@ public final class ResultMerger {
             byPosition.merge(
                     finding.start() + finding.table().orElse(""),
                     finding,
-                    (one, other) ->
-                            rank(one) <= rank(other) ? one.alsoCovering(other) : other.alsoCovering(one));
+                    (one, other) -> rank(one) <= rank(other) ? one.alsoCovering(other) : other.alsoCovering(one));
         }
         return List.copyOf(byPosition.values());
     }

@@ -58,8 +58,10 @@ public final class ScriptFindings {
     }
 
     private Finding finding(PendingResult result) {
-        Finding finding =
-                result.diagnostic().orElseThrow().at(script.path(), result.start(), result.end(), result.table()).through(result.indirection());
+        Finding finding = result.diagnostic()
+                .orElseThrow()
+                .at(script.path(), result.start(), result.end(), result.table())
+                .through(result.indirection());
         return result.extents().stream()
                 .map(digests::of)
                 .reduce(StatementDigest::and)
@@ -79,7 +81,8 @@ public final class ScriptFindings {
                 ? List.of("*")
                 : result.tables().stream().map(TableName::toString).toList();
         return tables.stream()
-                .map(table -> new WriteSite(table, kind, script.path(), result.start(), status, note, result.indirection()))
+                .map(table ->
+                        new WriteSite(table, kind, script.path(), result.start(), status, note, result.indirection()))
                 .toList();
     }
 }

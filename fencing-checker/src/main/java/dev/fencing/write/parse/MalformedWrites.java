@@ -1,8 +1,8 @@
 package dev.fencing.write.parse;
 
-import dev.fencing.write.Write;
 import dev.fencing.sql.Verbs;
 import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.write.Write;
 import java.util.Optional;
 
 /**

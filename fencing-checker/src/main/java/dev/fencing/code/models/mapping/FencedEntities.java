@@ -1,12 +1,12 @@
 package dev.fencing.code.models.mapping;
 
-import dev.fencing.rule.Indirection;
-import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.rule.Indirection;
+import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.MappedClass;
@@ -41,7 +41,7 @@ public final class FencedEntities {
     private final Declarations declarations;
     private final Entities entities;
     private final XmlProperties xml;
- private final IndirectEntities indirect;
+    private final IndirectEntities indirect;
     private final Set<String> parts = new HashSet<>();
     private final Map<String, List<Attribute>> attributes = new HashMap<>();
 

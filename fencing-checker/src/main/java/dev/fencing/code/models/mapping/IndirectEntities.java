@@ -41,7 +41,8 @@ public record IndirectEntities(FencedEntities entities, IndirectWrites writes) {
 
     /** Returns the tables that dirty checking leads to after an attribute has changed; any, if none is given. */
     Map<FencedTable, Indirection> changed(Entity entity, Optional<Attribute> changed, BooleanSupplier addsChild) {
-        if (writes.isEmpty() || changed.filter(each -> !entities.maps(entity, each)).isPresent()) {
+        if (writes.isEmpty()
+                || changed.filter(each -> !entities.maps(entity, each)).isPresent()) {
             return Map.of();
         }
         Map<FencedTable, Indirection> reached = new LinkedHashMap<>();
@@ -50,7 +51,9 @@ public record IndirectEntities(FencedEntities entities, IndirectWrites writes) {
         }
         List<Attribute> attributes = changed.map(List::of).orElseGet(() -> entities.attributes(entity));
         addCascades(
-                attributes.stream().filter(each -> each.has("orphanRemoval", "true")).toList(),
+                attributes.stream()
+                        .filter(each -> each.has("orphanRemoval", "true"))
+                        .toList(),
                 Cascade.DELETE,
                 List.of(Modification.DELETE),
                 reached);
@@ -77,7 +80,8 @@ public record IndirectEntities(FencedEntities entities, IndirectWrites writes) {
     }
 
     private void add(List<TableName> tables, List<Modification> changes, Map<FencedTable, Indirection> into) {
-        tables.forEach(each -> writes.of(each, changes).forEach((table, how) -> into.merge(table, how, Indirection::and)));
+        tables.forEach(
+                each -> writes.of(each, changes).forEach((table, how) -> into.merge(table, how, Indirection::and)));
     }
 
     /** Every library names these methods after SQL's verbs, or after JPA's. Any other may insert or update. */

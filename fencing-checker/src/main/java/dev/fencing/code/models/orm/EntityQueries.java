@@ -1,6 +1,5 @@
 package dev.fencing.code.models.orm;
 
-import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.rule.CheckResult;
@@ -11,6 +10,7 @@ import dev.fencing.rule.Notation;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.check.SqlChecker;
+import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.sql.SqlText;
 import dev.fencing.table.Declarations;
@@ -85,7 +85,8 @@ public final class EntityQueries {
      */
     public static EntityQueries of(Entities entities, Declarations declared, IndirectWrites indirect, LocalDate today) {
         IndirectWrites parents = indirect.calling(table -> entities.all().stream()
-                .filter(entity -> entity.tables().stream().anyMatch(each -> each.name().equals(table)))
+                .filter(entity ->
+                        entity.tables().stream().anyMatch(each -> each.name().equals(table)))
                 .map(entity -> TableName.of(entity.name()).name()));
         return new EntityQueries(
                 entityTables(entities, Entity::rows, declared, today),
@@ -93,7 +94,8 @@ public final class EntityQueries {
                         entities,
                         each -> Stream.concat(each.tables().stream(), entities.ofSubclasses(each).stream())
                                 .toList(),
-                        declared, today),
+                        declared,
+                        today),
                 parents.isEmpty() ? Optional.empty() : Optional.of(new SqlChecker(declared, today).knowing(parents)));
     }
 
@@ -193,10 +195,12 @@ public final class EntityQueries {
         ParsedSql plain = query.rewrittenAs(plain(query.text(), mapping));
         CheckResult found = mapping.checker().java(path, plain, inEntities, Notation.ENTITIES, mapping::wording);
         return new CheckResult(
-                found.findings().stream()
-                        .map(each -> withTableName(each, mapping))
-                        .toList(),
-                found.sites().stream().map(each -> withTableName(each, mapping)).toList())
+                        found.findings().stream()
+                                .map(each -> withTableName(each, mapping))
+                                .toList(),
+                        found.sites().stream()
+                                .map(each -> withTableName(each, mapping))
+                                .toList())
                 .and(indirect(path, plain, place));
     }
 
@@ -205,8 +209,12 @@ public final class EntityQueries {
                 .map(checker -> checker.java(path, query, place, Notation.ENTITIES))
                 .orElse(CheckResult.empty());
         return new CheckResult(
-                all.findings().stream().filter(each -> each.indirection().isPresent()).toList(),
-                all.sites().stream().filter(each -> each.indirection().isPresent()).toList());
+                all.findings().stream()
+                        .filter(each -> each.indirection().isPresent())
+                        .toList(),
+                all.sites().stream()
+                        .filter(each -> each.indirection().isPresent())
+                        .toList());
     }
 
     /**
