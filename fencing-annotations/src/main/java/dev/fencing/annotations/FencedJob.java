@@ -32,8 +32,8 @@ public @interface FencedJob {
 
     /**
      * How long after the start of a successful run the name stays taken, by the database's clock. By default, it is
-     * free when the run ends. A run that fails can be repeated at once. A run that {@link IfTaken#STAND_BY} resumes
-     * keeps the start of its first attempt.
+     * free when the run ends. A run that fails can be repeated at once. A resumed run keeps the start of its first
+     * attempt.
      */
     String minInterval() default "";
 
@@ -48,13 +48,37 @@ public @interface FencedJob {
 
     /**
      * How long a call waits or stands by for a name that is taken. The default is twice the lease plus five seconds for
-     * a call that waits, and one day for {@link IfTaken#STAND_BY}. With {@code 0}, it does neither. It is also how long
+     * a call that waits, and one day for a job that is resumed. With {@code 0}, it does neither. It is also how long
      * after its start an unfinished run is resumed.
      */
     String maxWait() default "";
 
+    /** Whether an unfinished run is resumed. */
+    Resume resume() default Resume.DEFAULT;
+
+    /** How often Fencing starts one run of a job that is resumed, including the first time. */
+    int maxAttempts() default 5;
+
     /** Whether the method runs in one transaction or keeps its own. */
     Transactions transactions() default Transactions.ONE;
+
+    /** Which unfinished runs of a job are resumed. */
+    enum Resume {
+        /** None, unless the job has {@link IfTaken#STAND_BY}. */
+        DEFAULT,
+
+        /**
+         * A run whose worker has died, has paused past its lease or was shut down. A run that has thrown is never
+         * repeated. One instance of the same application calls the method again, through its scheduler and the bean's
+         * proxy. That may be any instance on which the method's {@code @Scheduled} timer could fire, or whose own call
+         * was skipped. The job gets the time of the first attempt from the runtime's {@code CurrentJob.firstStart()}.
+         *
+         * <p>A call returns at once if the name is taken, so leave {@link FencedJob#ifTaken} at its default. Only in a
+         * process that is about to exit does it wait for the run. This suits jobs that must not wait for their next
+         * firing.
+         */
+        AFTER_CRASH
+    }
 
     /** The transactions of a job. Either way, each commit checks the lease. */
     enum Transactions {
@@ -97,11 +121,8 @@ public @interface FencedJob {
         WAIT,
 
         /**
-         * Returns at once, as {@link #SKIP} does, and sees to it that the run is finished. If that run dies, pauses
-         * past its lease or throws, one instance calls the method again, through its scheduler and the bean's proxy.
-         * That may be any instance that has the method on a {@code @Scheduled} timer, or whose own call was skipped. A
-         * run gets five attempts, with growing pauses. A call from the application's main thread waits for the run
-         * instead, because the process may exit afterwards. This suits jobs that must not wait for their next firing.
+         * As {@link Resume#AFTER_CRASH}, and also repeats a run that throws, up to {@link #maxAttempts} times in all
+         * and with growing pauses. Whatever the method does before it throws is then done again.
          */
         STAND_BY
     }

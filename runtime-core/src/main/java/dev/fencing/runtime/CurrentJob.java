@@ -2,6 +2,8 @@ package dev.fencing.runtime;
 
 import dev.fencing.runtime.internal.fence.RunningJob;
 import dev.fencing.runtime.internal.fence.ThreadScope;
+import dev.fencing.runtime.internal.job.CurrentRun;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -20,6 +22,31 @@ public final class CurrentJob {
     }
 
     /**
+     * Returns when the current run of a job was first called, by the clock of the instance that called it. Every
+     * attempt at the run gets the same value, in whole milliseconds, so take "today" and idempotency keys from it.
+     * Outside a job with a named lease, as in a unit test, this returns the present time.
+     */
+    public static Instant firstStart() {
+        return CurrentRun.get().run().firstStart();
+    }
+
+    /** Returns 1 unless the current run has been resumed, 2 if it has been resumed once, and so on. */
+    public static int attempt() {
+        return CurrentRun.get().run().attempt();
+    }
+
+    /**
+     * Ends the current run if the application is shutting down. Call it between the steps of a long job. The run does
+     * not count as done, even if the job catches the exception. If the job is one to be resumed, another instance
+     * continues it without waiting for the lease. Outside a job with a named lease, this does nothing.
+     *
+     * @throws java.util.concurrent.CancellationException if the application is shutting down
+     */
+    public static void stopIfShuttingDown() {
+        CurrentRun.get().stopIfShuttingDown();
+    }
+
+    /**
      * Returns a task that runs as part of the current job on any thread, so that its commits are fenced too. It has
      * transactions of its own. The job must wait for it: once the job has ended, the task's writes throw
      * {@link IllegalStateException}. Outside a job, this returns the task itself.
@@ -35,9 +62,12 @@ public final class CurrentJob {
         if (job.isEmpty()) {
             return task;
         }
+        CurrentRun run = CurrentRun.get();
         return () -> {
             ThreadScope scope = ThreadScope.inJob(job.get());
-            try (scope) {
+            CurrentRun.Scope inRun = run.enter();
+            try (scope;
+                    inRun) {
                 task.run();
             }
         };
@@ -51,9 +81,12 @@ public final class CurrentJob {
         if (job.isEmpty()) {
             return task;
         }
+        CurrentRun run = CurrentRun.get();
         return () -> {
             ThreadScope scope = ThreadScope.inJob(job.get());
-            try (scope) {
+            CurrentRun.Scope inRun = run.enter();
+            try (scope;
+                    inRun) {
                 return task.call();
             }
         };

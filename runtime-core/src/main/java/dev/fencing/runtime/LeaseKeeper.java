@@ -3,13 +3,11 @@ package dev.fencing.runtime;
 import dev.fencing.runtime.internal.claim.Cancellation;
 import dev.fencing.runtime.internal.claim.ClaimState;
 import dev.fencing.runtime.internal.claim.NameClaimer;
-import dev.fencing.runtime.internal.claim.SkipLog;
-import dev.fencing.runtime.internal.claim.Waits;
 import dev.fencing.runtime.internal.jdbc.Failures;
+import dev.fencing.runtime.internal.job.JobRunner;
 import dev.fencing.runtime.internal.renewal.CommitCheck;
 import dev.fencing.runtime.internal.renewal.RenewalConnections;
 import dev.fencing.runtime.internal.renewal.Renewals;
-import dev.fencing.runtime.internal.standby.Standbys;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -39,10 +37,8 @@ public final class LeaseKeeper implements AutoCloseable {
 
     private final Arbiter arbiter;
     private final Renewals renewals;
-    private final Waits waits;
     private final NameClaimer names;
-    private final Standbys standbys;
-    private final SkipLog skips;
+    private final JobRunner<Execution> jobs;
     private final AtomicInteger running = new AtomicInteger();
     private volatile boolean isClosed;
 
@@ -50,9 +46,14 @@ public final class LeaseKeeper implements AutoCloseable {
         this.arbiter = arbiter;
         this.renewals = new Renewals(arbiter.acknowledger(), arbiter.takeover(), renewalPool, () -> isClosed);
         this.names = new NameClaimer(arbiter.claimer());
-        this.waits = new Waits(names);
-        this.standbys = new Standbys(names, waits, renewals);
-        this.skips = new SkipLog(names);
+        this.jobs = new JobRunner<>(
+                names,
+                arbiter.acknowledger(),
+                renewals,
+                (claim, maxRunTime, body) -> runWithin(new Claim(claim), maxRunTime, execution -> {
+                    body.run(execution);
+                    return true;
+                }));
     }
 
     /**
@@ -106,7 +107,7 @@ public final class LeaseKeeper implements AutoCloseable {
         return maxRunTime;
     }
 
-    <R> R runWithin(Claim claim, Optional<Duration> maxRunTime, ExecutionHandler<R> handler) throws Exception {
+    private <R> R runWithin(Claim claim, Optional<Duration> maxRunTime, ExecutionHandler<R> handler) throws Exception {
         arbiter.epochs().requireOwn(claim.token());
         running.incrementAndGet();
         try {
@@ -124,11 +125,10 @@ public final class LeaseKeeper implements AutoCloseable {
     /**
      * Ends the calls that {@linkplain NamedLeases#withWait wait} or {@linkplain NamedLeases#withStandby stand by} for a
      * name, and lets no further call do so. Call it when the application begins to shut down, so that no job starts
-     * then. Running jobs continue.
+     * then. Running jobs continue, unless they call {@link CurrentJob#stopIfShuttingDown}.
      */
     public void stopWaiting() {
-        waits.stop();
-        standbys.stop();
+        jobs.stop();
     }
 
     /** Stops the renewals. Handlers that still run are cancelled when their leases lapse. */
@@ -147,16 +147,8 @@ public final class LeaseKeeper implements AutoCloseable {
         return names;
     }
 
-    Waits waits() {
-        return waits;
-    }
-
-    Standbys standbys() {
-        return standbys;
-    }
-
-    SkipLog skips() {
-        return skips;
+    JobRunner<Execution> jobs() {
+        return jobs;
     }
 
     Arbiter arbiter() {

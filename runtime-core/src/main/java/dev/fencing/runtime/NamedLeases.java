@@ -1,16 +1,12 @@
 package dev.fencing.runtime;
 
-import dev.fencing.runtime.internal.claim.ClaimState;
-import dev.fencing.runtime.internal.claim.Lease;
-import dev.fencing.runtime.internal.jdbc.Failures;
-import dev.fencing.runtime.internal.standby.Origin;
-import dev.fencing.runtime.internal.store.ClaimRequest;
+import dev.fencing.runtime.internal.job.JobRunner;
+import dev.fencing.runtime.internal.job.JobSpec;
 import dev.fencing.runtime.internal.store.Purge;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Predicate;
 
 /**
  * Leases for work that recurs, such as a scheduled method or a leader's duties. A name has one holder at a time and can
@@ -27,37 +23,14 @@ import java.util.function.Predicate;
  */
 public final class NamedLeases {
 
-    /**
-     * What a call does if its name is held. With a limit of zero, it only returns.
-     *
-     * @param origin empty if a call that stands by is repeated by running its task on a new thread
-     */
-    private record IfHeld(Duration limit, boolean standsBy, Optional<Origin> origin) {
-
-        IfHeld(Duration limit, boolean standsBy) {
-            this(limit, standsBy && !limit.isZero(), Optional.empty());
-        }
-    }
-
     private final LeaseKeeper keeper;
     private final Arbiter arbiter;
-    private final Optional<Duration> maxRunTime;
-    private final Duration minInterval;
-    private final IfHeld ifHeld;
-    private final Optional<String> declaredJob;
+    private final JobSpec spec;
 
-    private NamedLeases(
-            LeaseKeeper keeper,
-            Optional<Duration> maxRunTime,
-            Duration minInterval,
-            IfHeld ifHeld,
-            Optional<String> declaredJob) {
+    private NamedLeases(LeaseKeeper keeper, JobSpec spec) {
         this.keeper = keeper;
         this.arbiter = keeper.arbiter();
-        this.maxRunTime = maxRunTime;
-        this.minInterval = minInterval;
-        this.ifHeld = ifHeld;
-        this.declaredJob = declaredJob;
+        this.spec = spec;
     }
 
     /**
@@ -66,8 +39,7 @@ public final class NamedLeases {
      */
     public static NamedLeases of(LeaseKeeper keeper) {
         keeper.renewals().watchNames();
-        return new NamedLeases(
-                keeper, Optional.empty(), Duration.ZERO, new IfHeld(Duration.ZERO, false), Optional.empty());
+        return new NamedLeases(keeper, JobSpec.DEFAULTS);
     }
 
     /**
@@ -78,8 +50,7 @@ public final class NamedLeases {
      */
     @CheckReturnValue
     public NamedLeases withMaxRunTime(Duration limit) {
-        return new NamedLeases(
-                keeper, Optional.of(LeaseKeeper.requireRunTime(limit)), minInterval, ifHeld, declaredJob);
+        return new NamedLeases(keeper, spec.withMaxRunTime(LeaseKeeper.requireRunTime(limit)));
     }
 
     /**
@@ -91,7 +62,7 @@ public final class NamedLeases {
      */
     @CheckReturnValue
     public NamedLeases withMinInterval(Duration interval) {
-        return new NamedLeases(keeper, maxRunTime, notNegative("minimum interval", interval), ifHeld, declaredJob);
+        return new NamedLeases(keeper, spec.withMinInterval(interval));
     }
 
     /**
@@ -104,8 +75,7 @@ public final class NamedLeases {
      */
     @CheckReturnValue
     public NamedLeases withWait(Duration limit) {
-        return new NamedLeases(
-                keeper, maxRunTime, minInterval, new IfHeld(notNegative("maximum wait", limit), false), declaredJob);
+        return new NamedLeases(keeper, spec.with(new JobSpec.IfHeld(JobSpec.Mode.WAIT, limit)));
     }
 
     /**
@@ -120,8 +90,7 @@ public final class NamedLeases {
      */
     @CheckReturnValue
     public NamedLeases withStandby(Duration limit) {
-        return new NamedLeases(
-                keeper, maxRunTime, minInterval, new IfHeld(notNegative("maximum wait", limit), true), declaredJob);
+        return new NamedLeases(keeper, spec.with(new JobSpec.IfHeld(JobSpec.Mode.REPEAT_FAILED, limit)));
     }
 
     /**
@@ -131,7 +100,7 @@ public final class NamedLeases {
     @CheckReturnValue
     public NamedLeases declare(String job) {
         arbiter.listener().declared(job);
-        return new NamedLeases(keeper, maxRunTime, minInterval, ifHeld, Optional.of(job));
+        return new NamedLeases(keeper, spec.declaredAs(job, spec.owner()));
     }
 
     /**
@@ -145,7 +114,8 @@ public final class NamedLeases {
     @CheckReturnValue
     public Optional<Claim> tryAcquire(String name, String worker, Duration lease) throws SQLException {
         return keeper.names()
-                .acquire(request(name, worker, lease, Duration.ZERO, false), lease)
+                .acquire(
+                        JobSpec.DEFAULTS.by(worker, lease).request(JobId.of(name), worker, OptionalLong.empty()), lease)
                 .claim()
                 .map(Claim::new);
     }
@@ -158,24 +128,7 @@ public final class NamedLeases {
      * @throws Exception as {@link LeaseKeeper#run}
      */
     public boolean runIfFree(String name, String worker, Duration lease, Task task) throws Exception {
-        String job = declaredJob.orElse(name);
-        Optional<Lease> claim;
-        try {
-            claim = acquire(name, worker, lease, task);
-        } catch (SQLException | RuntimeException e) {
-            arbiter.listener().ran(new JobRun(job, JobRun.Outcome.FAILED, Duration.ZERO));
-            throw e;
-        }
-        if (claim.isEmpty()) {
-            // A repeated call was counted when it was first made, if it was made here at all.
-            if (!(ifHeld.origin().orElse(null) instanceof Origin.Resumed)) {
-                arbiter.listener().ran(new JobRun(job, JobRun.Outcome.SKIPPED, Duration.ZERO));
-                keeper.skips().skipped(job, JobId.of(name));
-            }
-            return false;
-        }
-        run(claim.get(), task);
-        return true;
+        return runner().run(spec.by(worker, lease), name, task::run);
     }
 
     /**
@@ -206,94 +159,16 @@ public final class NamedLeases {
      */
     @CanIgnoreReturnValue
     public long purge(Duration age) throws SQLException {
-        return new Purge(arbiter.dataSource(), arbiter.dialect(), arbiter.schema()).run(notNegative("age", age));
+        return new Purge(arbiter.dataSource(), arbiter.dialect(), arbiter.schema())
+                .run(JobSpec.requireNotNegative("age", age));
     }
 
-    NamedLeases from(Origin origin) {
-        return new NamedLeases(
-                keeper,
-                maxRunTime,
-                minInterval,
-                new IfHeld(ifHeld.limit(), ifHeld.standsBy(), Optional.of(origin)),
-                declaredJob);
+    JobRunner<Execution> runner() {
+        return keeper.jobs();
     }
 
-    void watch(String name, Duration lease, Origin.Schedule schedule) {
-        if (ifHeld.standsBy()) {
-            keeper.standbys().watch(JobId.of(name), schedule, lease, ifHeld.limit());
-        }
-    }
-
-    void watch(Predicate<String> family, Duration lease, Origin.Schedule schedule) {
-        if (ifHeld.standsBy()) {
-            keeper.standbys().watch(family, schedule, lease, ifHeld.limit());
-        }
-    }
-
-    void stopStandingBy() {
-        keeper.standbys().stop();
-    }
-
-    private Optional<Lease> acquire(String name, String worker, Duration lease, Task task) throws SQLException {
-        ClaimRequest request = request(name, worker, lease, minInterval, ifHeld.standsBy());
-        if (ifHeld.standsBy()) {
-            Origin origin = ifHeld.origin()
-                    .orElseGet(() -> new Origin.Repeatable(resumption -> resumption.runOnNewThread(
-                            () -> from(new Origin.Resumed(resumption)).runIfFree(name, worker, lease, task))));
-            return keeper.standbys().acquire(request, lease, ifHeld.limit(), origin);
-        }
-        Optional<Lease> claim = keeper.names().acquire(request, lease).claim();
-        return claim.isPresent() || ifHeld.limit().isZero()
-                ? claim
-                : keeper.waits().await(request, lease, ifHeld.limit());
-    }
-
-    private void run(Lease claim, Task task) throws Exception {
-        FencingToken token = claim.token();
-        String job = declaredJob.orElse(token.jobId().toString());
-        arbiter.listener().started(job);
-        long start = System.nanoTime();
-        JobRun.Outcome outcome = JobRun.Outcome.FAILED;
-        try {
-            keeper.runWithin(new Claim(claim), maxRunTime, execution -> {
-                task.run(execution);
-                return true;
-            });
-            if (ClaimState.of(token).isCompletion()) {
-                outcome = JobRun.Outcome.SUCCEEDED;
-            }
-        } catch (Exception | Error failure) {
-            if (Failures.isOutcomeUnknown(failure)) {
-                outcome = JobRun.Outcome.UNKNOWN;
-            } else if (failure instanceof ExecutionCancelledException) {
-                outcome = JobRun.Outcome.CANCELLED;
-            }
-            try {
-                // The result is ignored: a refusal means that the name is already free or has a new holder.
-                Acknowledgement unused = arbiter.release(token);
-            } catch (SQLException | RuntimeException e) {
-                failure.addSuppressed(e);
-            }
-            throw failure;
-        } finally {
-            arbiter.listener().ran(new JobRun(job, outcome, Duration.ofNanos(Math.max(1, System.nanoTime() - start))));
-        }
-    }
-
-    private static ClaimRequest request(
-            String name, String worker, Duration lease, Duration interval, boolean standsBy) {
-        return ClaimRequest.ofJob(
-                JobId.of(name),
-                worker,
-                ClaimRequest.micros(lease),
-                Optional.of(new ClaimRequest.NameTerms(interval, standsBy, OptionalLong.empty())));
-    }
-
-    private static Duration notNegative(String what, Duration duration) {
-        if (duration.isNegative()) {
-            throw new IllegalArgumentException("The " + what + " must not be negative: " + duration);
-        }
-        return duration;
+    JobSpec spec() {
+        return spec;
     }
 
     /** The work to do under a named lease. */

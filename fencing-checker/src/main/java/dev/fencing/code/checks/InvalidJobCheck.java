@@ -134,9 +134,20 @@ record InvalidJobCheck(CallGraph graph, JobSettings job) {
         String ifTaken = job.ifTaken();
         if (ifTaken.equals("THROW_UNLESS_DONE") && job.isEmpty("minInterval")) {
             return refuse("THROW_UNLESS_DONE has no minInterval", "Set minInterval to how long a run counts as done.");
-        } else if (job.isSet("maxWait") && (ifTaken.equals("SKIP") || ifTaken.equals("THROW"))) {
+        } else if (job.resumesAfterCrash() && !job.skipsAtOnce()) {
             return refuse(
-                    "maxWait has no effect with ifTaken = " + ifTaken, "Remove maxWait, or use WAIT or STAND_BY.");
+                    "a job with ifTaken = " + ifTaken + " is repeated by its caller",
+                    "Remove either resume or ifTaken.");
+        } else if (job.isSet("maxWait")
+                && !job.resumesAfterCrash()
+                && (ifTaken.equals("SKIP") || ifTaken.equals("THROW"))) {
+            return refuse(
+                    "maxWait has no effect with ifTaken = " + ifTaken,
+                    "Remove maxWait, or use WAIT or resume = AFTER_CRASH.");
+        } else if (job.maxAttempts().equals(Optional.of(0))) {
+            return refuse("maxAttempts is 0", "Set it to at least 1.");
+        } else if (job.maxAttempts().isPresent() && !job.resumesAfterCrash() && !ifTaken.equals("STAND_BY")) {
+            return refuse("maxAttempts has no effect on a job that is not resumed", "Set resume = AFTER_CRASH.");
         }
         return new DeclaredTransactions(graph)
                 .of(job.member())

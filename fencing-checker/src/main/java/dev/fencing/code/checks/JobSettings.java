@@ -46,6 +46,18 @@ record JobSettings(ProgramIndex module, Member member, Annotation annotation, Kn
         return Attribute.constants(annotation, "ifTaken").stream().findFirst().orElse("SKIP");
     }
 
+    boolean resumesAfterCrash() {
+        return Attribute.constants(annotation, "resume").contains("AFTER_CRASH");
+    }
+
+    /** Returns nothing if the number is the default, or is not written as a literal. */
+    Optional<Integer> maxAttempts() {
+        return Attribute.constants(annotation, "maxAttempts").stream()
+                .filter(number -> number.matches("\\d{1,9}") && !number.equals("5"))
+                .map(Integer::valueOf)
+                .findFirst();
+    }
+
     boolean keepsTransactions() {
         return Attribute.constants(annotation, "transactions").contains("EACH");
     }

@@ -19,6 +19,7 @@ import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.beans.factory.aot.BeanFactoryInitializationAotContribution;
 import org.springframework.beans.factory.aot.BeanFactoryInitializationAotProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -86,6 +87,7 @@ final class AheadOfTimeHints implements BeanFactoryInitializationAotProcessor {
                         "org.springframework.orm.jpa.AbstractEntityManagerFactoryBean",
                         MemberCategory.DECLARED_FIELDS);
         hints.reflection().registerTypeIfPresent(loader, ScheduledTasks.WRAPPER, MemberCategory.DECLARED_FIELDS);
+        hints.reflection().registerType(ScheduledTask.class, MemberCategory.DECLARED_FIELDS);
         for (Class<?> type : JDBC_TYPES) {
             hints.proxies().registerJdkProxy(type);
             hints.reflection().registerType(type, MemberCategory.INVOKE_PUBLIC_METHODS);

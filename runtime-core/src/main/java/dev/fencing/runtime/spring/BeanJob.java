@@ -1,31 +1,42 @@
 package dev.fencing.runtime.spring;
 
+import dev.fencing.runtime.Execution;
+import dev.fencing.runtime.internal.job.JobRunner;
+import dev.fencing.runtime.internal.job.JobSpec;
+import dev.fencing.runtime.internal.job.OwnRuns;
+import dev.fencing.runtime.internal.store.WorkerColumn;
+import dev.fencing.runtime.internal.store.WorkerColumn.Owner;
 import java.lang.reflect.Method;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.aopalliance.intercept.MethodInvocation;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /** A {@code @FencedJob} method of one bean. Thread-safe. */
 final class BeanJob {
 
-    private static final Pattern MARK = Pattern.compile(" #[0-9a-f]{8}\\b");
-
     private final String beanName;
     private final Object target;
     private final JobMethod method;
-    private final SingletonSupplier<FencedJobs> runner;
+    private final SingletonSupplier<FencedJobs> jobs;
+    private final SingletonSupplier<Owner> owner;
     private final OwnRuns ownRuns;
     private volatile String mark = "";
 
-    BeanJob(String beanName, Object bean, JobMethod method, Supplier<FencedJobs> defaults) {
+    BeanJob(
+            String beanName,
+            Object bean,
+            JobMethod method,
+            Supplier<FencedJobs> defaults,
+            Supplier<String> application) {
         this.beanName = beanName;
         this.target = innermost(bean);
         this.method = method;
-        this.runner = SingletonSupplier.of(() -> method.configure(defaults.get()));
-        this.ownRuns = new OwnRuns(method);
+        this.jobs = SingletonSupplier.of(() -> method.configure(defaults.get()));
+        this.owner = SingletonSupplier.of(() -> JobOwners.of(application.get(), beanName, method.method()));
+        this.ownRuns = new OwnRuns(method.options(), method.name().constant().isPresent());
     }
 
     String beanName() {
@@ -36,27 +47,41 @@ final class BeanJob {
         return method;
     }
 
-    OwnRuns ownRuns() {
-        return ownRuns;
+    OwnRuns.Call open(String name, MethodInvocation invocation) {
+        Class<?>[] types = method.method().getParameterTypes();
+        Object[] data = IntStream.range(0, types.length)
+                .filter(i -> JobWarnings.isData(types[i]))
+                .mapToObj(i -> invocation.getArguments()[i])
+                .toArray();
+        return ownRuns.open(name, data, CallEntry.identity(invocation));
     }
 
     /** The first call tells the listeners about the job. */
-    FencedJobs runner() {
-        return mark.isEmpty() ? runner.obtain() : runner.obtain().withWorkerNote(mark);
+    FencedJobs jobs() {
+        return jobs.obtain();
     }
 
-    /** Makes the lease's row show which method has begun a run. That matters if several share a name. */
+    JobRunner<Execution> runner() {
+        return jobs().runner();
+    }
+
+    JobSpec spec() {
+        JobSpec spec = method.options().applyTo(jobs().spec());
+        if (method.options().standsBy()) {
+            return spec.declaredAs(method.name().template(), owner.obtain());
+        }
+        return mark.isEmpty()
+                ? spec
+                : spec.by(WorkerColumn.parse(spec.worker() + mark).text(WorkerColumn.USUAL_WIDTH), spec.lease());
+    }
+
+    boolean sharesNameWith(BeanJob other) {
+        return method.name().template().equals(other.method.name().template());
+    }
+
+    /** A worker of release 0.4.0 takes a row without the method's mark for a run of the scheduled method. */
     void markRuns() {
-        mark = " #"
-                + HexFormat.of().toHexDigits((beanName + "." + method.method().getName()).hashCode());
-    }
-
-    boolean hasMarked(String worker) {
-        return !mark.isEmpty() && worker.contains(mark);
-    }
-
-    static boolean isMarked(String worker) {
-        return MARK.matcher(worker).find();
+        mark = owner.obtain().methodMark();
     }
 
     /** Whether the object is this job's bean or a proxy of it. */

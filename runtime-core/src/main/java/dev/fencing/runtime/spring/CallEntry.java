@@ -1,6 +1,7 @@
 package dev.fencing.runtime.spring;
 
-import dev.fencing.runtime.internal.standby.Resumption;
+import dev.fencing.runtime.internal.job.Resumption;
+import java.time.Instant;
 import java.util.Optional;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
@@ -24,6 +25,7 @@ final class CallEntry implements MethodInterceptor {
     @SuppressWarnings("ArrayRecordComponent") // It is never compared.
     private record Note(
             Object identity,
+            Instant time,
             @Nullable Object[] arguments,
             @Nullable Repetition repetition) {}
 
@@ -33,7 +35,12 @@ final class CallEntry implements MethodInterceptor {
     public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
         ((ProxyMethodInvocation) invocation)
                 .setUserAttribute(
-                        KEY, new Note(new Object(), invocation.getArguments().clone(), REPETITION.get()));
+                        KEY,
+                        new Note(
+                                new Object(),
+                                Instant.now(),
+                                invocation.getArguments().clone(),
+                                REPETITION.get()));
         return invocation.proceed();
     }
 
@@ -59,6 +66,11 @@ final class CallEntry implements MethodInterceptor {
     /** Returns the arguments as the caller has passed them. */
     static @Nullable Object[] arguments(MethodInvocation invocation) {
         return note(invocation).map(Note::arguments).orElseGet(invocation::getArguments);
+    }
+
+    /** Returns when the proxy was called, which is the same for each of an aspect's retries. */
+    static Instant time(MethodInvocation invocation) {
+        return note(invocation).map(Note::time).orElseGet(Instant::now);
     }
 
     /** Returns the same object each time that an aspect proceeds with one call of the proxy. */

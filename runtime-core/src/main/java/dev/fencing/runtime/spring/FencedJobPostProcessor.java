@@ -39,6 +39,7 @@ public final class FencedJobPostProcessor
     private final ConfigurableApplicationContext context;
     private final ConfigurableListableBeanFactory beans;
     private final SingletonSupplier<FencedJobs> jobs;
+    private final SingletonSupplier<String> application;
     private final EarlyProxies earlyProxies;
     private final JobRecovery recovery;
 
@@ -50,6 +51,7 @@ public final class FencedJobPostProcessor
         this.context = context;
         this.beans = context.getBeanFactory();
         this.jobs = SingletonSupplier.of(jobs::getObject);
+        this.application = SingletonSupplier.of(() -> JobOwners.application(context));
         this.earlyProxies = new EarlyProxies(beans);
         this.recovery = new JobRecovery(context);
     }
@@ -107,7 +109,7 @@ public final class FencedJobPostProcessor
             }
         }
         // Tell the listeners about the jobs before their first run, so that a job that never runs has metrics too.
-        declared.forEach(BeanJob::runner);
+        declared.forEach(BeanJob::jobs);
         recovery.start(List.copyOf(declared), allowsFixtures());
         if (!declared.isEmpty() && !jobs.obtain().transactions().isWrapped()) {
             new LogAccessor(getClass())
@@ -146,10 +148,10 @@ public final class FencedJobPostProcessor
                 }
             }
             if (checked.add(method)) {
-                NameWarnings.log(job);
+                JobWarnings.log(job);
                 ManualAcknowledgement.warnOf(job);
             }
-            methods.put(method, new BeanJob(name, bean, job, jobs::obtain));
+            methods.put(method, new BeanJob(name, bean, job, jobs::obtain, application::obtain));
         }
         proxy.add(new JobInterceptor(type, methods, beans, recovery, this::joinsTestTransaction));
         return proxy.bean();

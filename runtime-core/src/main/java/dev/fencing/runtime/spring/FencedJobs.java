@@ -5,15 +5,15 @@ import dev.fencing.runtime.Execution;
 import dev.fencing.runtime.ExecutionCancelledException;
 import dev.fencing.runtime.FencedTransaction;
 import dev.fencing.runtime.FencingDataSource;
+import dev.fencing.runtime.JobAccess;
 import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.NamedLeases;
-import dev.fencing.runtime.StandbyAccess;
-import dev.fencing.runtime.internal.standby.Origin;
-import dev.fencing.runtime.internal.store.LastRun;
+import dev.fencing.runtime.internal.job.CurrentRun;
+import dev.fencing.runtime.internal.job.JobRunner;
+import dev.fencing.runtime.internal.job.JobSpec;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.springframework.transaction.annotation.Isolation;
 
 /**
@@ -94,32 +94,16 @@ public final class FencedJobs {
         return new FencedJobs(leases.declare(job), transactions, worker, lease);
     }
 
-    Duration lease() {
-        return lease;
+    JobRunner<Execution> runner() {
+        return JobAccess.runner(leases);
+    }
+
+    JobSpec spec() {
+        return JobAccess.spec(leases).by(worker, lease);
     }
 
     boolean isRunningHere(String name) {
         return leases.isRunningHere(name);
-    }
-
-    FencedJobs from(Origin origin) {
-        return new FencedJobs(StandbyAccess.from(leases, origin), transactions, worker, lease);
-    }
-
-    void watch(String name, Origin.Schedule schedule) {
-        StandbyAccess.watch(leases, name, lease, schedule);
-    }
-
-    void watch(Predicate<String> family, Origin.Schedule schedule) {
-        StandbyAccess.watch(leases, family, lease, schedule);
-    }
-
-    void stopStandingBy() {
-        StandbyAccess.stop(leases);
-    }
-
-    FencedJobs withWorkerNote(String note) {
-        return new FencedJobs(leases, transactions, LastRun.worker(worker, note), lease);
     }
 
     FencedJobs withTimeout(int seconds) {
@@ -134,15 +118,7 @@ public final class FencedJobs {
      * @see FencedTransactions#inTransaction
      */
     public <X extends Exception> boolean runIfFree(String name, FencedTransaction.Action<X> action) throws X {
-        FencedTransactions.requireNoTransaction();
-        return this.<X>underLease(
-                name,
-                execution -> transactions.<X>runInTransaction(execution, transaction -> {
-                    // Free the name in the same commit as the work. If that took a second transaction, a takeover in
-                    // between would make committed work look fenced out.
-                    transaction.completeOnCommit();
-                    action.run(transaction);
-                }));
+        return this.<X>underLease(name, inOneTransaction(action));
     }
 
     /**
@@ -155,13 +131,7 @@ public final class FencedJobs {
      * @throws IllegalStateException if a transaction is open, or the pool is not a {@link FencingDataSource}
      */
     public <X extends Exception> boolean executeFencedIfFree(String name, Task<X> task) throws X {
-        if (!transactions.isWrapped()) {
-            throw new IllegalStateException(
-                    "The commits of the job " + JobId.of(name).printable() + " cannot be fenced, because its pool is"
-                            + " not wrapped. " + SpringFailures.WRAP_THE_POOL);
-        }
-        FencedTransactions.requireNoTransaction();
-        return this.<X>underLease(name, execution -> transactions.<X>fenceEach(execution, () -> task.run(execution)));
+        return this.<X>underLease(name, fencingEach(name, task));
     }
 
     /**
@@ -189,15 +159,27 @@ public final class FencedJobs {
         });
     }
 
-    /**
-     * Runs the task in the open transaction of a {@code @Transactional} test. That transaction outlasts the run, so the
-     * claim is checked on another connection. The test will roll the work back, so the minimum interval is not applied.
-     */
-    <X extends Exception> boolean joinTestTransaction(String name, Task<X> task) throws X {
-        return withMinInterval(Duration.ZERO)
-                .withWait(Duration.ZERO)
-                .<X>underLease(
-                        name, execution -> transactions.<X>joinTestTransaction(execution, () -> task.run(execution)));
+    /** Returns the body of a job with one transaction. It throws now if that could not begin, before any claim. */
+    <X extends Exception> Task<X> inOneTransaction(FencedTransaction.Action<X> action) {
+        FencedTransactions.requireNoTransaction();
+        return execution -> transactions.<X>runInTransaction(execution, transaction -> {
+            // Free the name in the same commit as the work. If that took a second transaction, a takeover in between
+            // would make committed work look fenced out.
+            transaction.completeOnCommit();
+            action.run(transaction);
+            CurrentRun.get().throwIfStopped();
+        });
+    }
+
+    /** As {@link #inOneTransaction}, for a job that keeps its own transactions. */
+    <X extends Exception> Task<X> fencingEach(String name, Task<X> task) {
+        if (!transactions.isWrapped()) {
+            throw new IllegalStateException(
+                    "The commits of the job " + JobId.of(name).printable() + " cannot be fenced, because its pool is"
+                            + " not wrapped. " + SpringFailures.WRAP_THE_POOL);
+        }
+        FencedTransactions.requireNoTransaction();
+        return execution -> transactions.<X>fenceEach(execution, () -> task.run(execution));
     }
 
     FencedTransactions transactions() {
@@ -214,7 +196,7 @@ public final class FencedJobs {
 
     private <X extends Exception> boolean underLease(String name, Task<X> task) throws X {
         try {
-            return leases.runIfFree(name, worker, lease, task::run);
+            return runner().run(spec(), name, task::run);
         } catch (SQLException e) {
             throw SpringFailures.translate(e);
         } catch (RuntimeException e) {

@@ -1,6 +1,8 @@
 package dev.fencing.runtime.spring;
 
-import dev.fencing.runtime.internal.standby.Origin;
+import dev.fencing.runtime.internal.job.JobSpec;
+import dev.fencing.runtime.internal.job.Origin;
+import dev.fencing.runtime.internal.job.OwnRuns;
 import java.lang.reflect.Method;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.sql.SQLException;
@@ -46,34 +48,24 @@ final class JobInterceptor implements MethodInterceptor {
         }
         JobMethod job = declared.method();
         String name = job.name().evaluate(invocation.getArguments(), beans);
-        FencedJobs jobs = declared.runner();
-        Origin origin = job.standsBy() ? recovery.originOf(declared, name, invocation) : null;
-        if (origin != null) {
-            jobs = jobs.from(origin);
-        } else if (job.throwsAtOnce(jobs, name)) {
-            jobs = jobs.withWait(Duration.ZERO);
-        }
-        try (OwnRuns.Call own = declared.ownRuns().open(name, invocation)) {
+        FencedJobs jobs = declared.jobs();
+        Origin origin = recovery.originOf(declared, name, invocation);
+        try (OwnRuns.Call own = declared.open(name, invocation)) {
             Call call = new Call(invocation, own);
-            if (run(job, jobs, name, call)) {
+            if (job.suspendsCaller() && TransactionSynchronizationManager.isActualTransactionActive()
+                    ? jobs.transactions()
+                            .<Boolean, Exception>outsideTransaction(() -> run(declared, name, origin, call))
+                    : run(declared, name, origin, call)) {
                 own.succeed();
                 return call.result;
             }
-            boolean skips = switch (job.ifTaken()) {
-                case SKIP -> true;
-                case STAND_BY -> !(origin instanceof Origin.MainThread) || jobs.isDone(name);
-                case THROW -> false;
-                case THROW_UNLESS_DONE, WAIT -> job.minInterval().isPresent() && jobs.isDone(name);
-            };
-            if (!skips) {
+            if (!job.options().skips(origin, () -> jobs.isDone(name))) {
                 throw new LeaseTakenException(name);
             }
             if (!(origin instanceof Origin.Resumed)) {
                 own.skip();
+                recovery.skipped(declared, name);
             }
-        }
-        if (job.ifTaken() == JobMethod.IfTaken.SKIP) {
-            recovery.warnIfLastCall(declared, name);
         }
         return job.skippedResult();
     }
@@ -82,20 +74,30 @@ final class JobInterceptor implements MethodInterceptor {
         return methods.values();
     }
 
-    private boolean run(JobMethod job, FencedJobs jobs, String name, Call call) throws Exception {
-        JobThread.Body<Boolean, Exception> run = () -> job.keepsTransactions()
-                ? jobs.<Exception>executeFencedIfFree(name, execution -> call.run())
-                : jobs.<Exception>runIfFree(name, transaction -> call.run());
+    private boolean run(BeanJob job, String name, Origin origin, Call call) throws Exception {
+        FencedJobs jobs = job.jobs();
+        JobSpec spec = job.spec();
+        if (job.method().options().throwsAtOnce(spec, () -> jobs.isRunningHere(name))) {
+            spec = spec.with(JobSpec.DEFAULTS.ifHeld());
+        }
+        FencedJobs.Task<Exception> body;
+        if (joinsTestTransaction.getAsBoolean()) {
+            // The transaction of a @Transactional test outlasts the run, so the claim is checked on another connection.
+            // The test will roll the work back, so the minimum interval is not applied.
+            spec = spec.withMinInterval(Duration.ZERO).with(JobSpec.DEFAULTS.ifHeld());
+            body = execution -> jobs.transactions().<Exception>joinTestTransaction(execution, call::run);
+        } else if (job.method().keepsTransactions()) {
+            body = jobs.<Exception>fencingEach(name, execution -> call.run());
+        } else {
+            body = jobs.<Exception>inOneTransaction(transaction -> call.run());
+        }
         try {
-            if (job.suspendsCaller() && TransactionSynchronizationManager.isActualTransactionActive()) {
-                return jobs.transactions().outsideTransaction(run);
-            }
-            return joinsTestTransaction.getAsBoolean()
-                    ? jobs.<Exception>joinTestTransaction(name, execution -> call.run())
-                    : run.run();
-        } catch (DataAccessException translated) {
+            return job.runner().run(spec, name, origin, body::run);
+        } catch (SQLException | DataAccessException e) {
             // If the job's method threw an SQLException, its callers expect that exception, not Spring's translation.
-            throw call.sqlFailure != null ? call.sqlFailure : translated;
+            RuntimeException translated =
+                    e instanceof SQLException own ? SpringFailures.translate(own) : (DataAccessException) e;
+            throw call.sqlFailure != null && translated instanceof DataAccessException ? call.sqlFailure : translated;
         }
     }
 

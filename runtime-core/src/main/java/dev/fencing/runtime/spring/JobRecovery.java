@@ -3,34 +3,44 @@ package dev.fencing.runtime.spring;
 import dev.fencing.runtime.CurrentJob;
 import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.internal.events.LogLimit;
-import dev.fencing.runtime.internal.standby.Origin;
-import dev.fencing.runtime.internal.standby.Resumption;
+import dev.fencing.runtime.internal.job.DeclaredJobs;
+import dev.fencing.runtime.internal.job.JobOptions;
+import dev.fencing.runtime.internal.job.Origin;
+import dev.fencing.runtime.internal.job.Resumption;
+import dev.fencing.runtime.internal.job.Standbys;
+import dev.fencing.runtime.internal.job.Timer;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.event.ApplicationContextEvent;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.core.Ordered;
 import org.springframework.scheduling.SchedulingAwareRunnable;
 import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Calls a job with {@code STAND_BY} again when the runtime has found its run unfinished. The call is an ordinary one:
- * it goes through the application's scheduler and the bean's whole proxy, so it has the same aspects, error handler,
- * observation and shutdown as any other.
+ * Tells the job core which jobs this application resumes, when their timers could fire, and how to call them again.
+ * Such a call is an ordinary one: it goes through the application's scheduler and the bean's whole proxy, so it has the
+ * same aspects, error handler, observation and shutdown as any other.
  */
 final class JobRecovery {
 
@@ -38,137 +48,109 @@ final class JobRecovery {
 
     private final ConfigurableApplicationContext context;
     private final ConfigurableListableBeanFactory beans;
-    private final MainThread mainThread = new MainThread();
+    private final ApplicationState application;
     private final ScheduledTasks tasks;
     private final LogLimit exitWarnings = new LogLimit();
+
+    /** The jobs that have had a timer here. Spring forgets a task when its bean is unscheduled. */
+    private final Set<BeanJob> scheduled = ConcurrentHashMap.newKeySet();
+
+    /** The jobs that the application itself has started. A runner may never return, while the timers fire. */
+    private final Set<BeanJob> called = ConcurrentHashMap.newKeySet();
+
+    /** The names that the main thread of a service has skipped. That thread may yet close the application. */
+    private final Map<JobId, Standbys> skippedByMain = new ConcurrentHashMap<>();
 
     JobRecovery(ConfigurableApplicationContext context) {
         this.context = context;
         this.beans = context.getBeanFactory();
+        this.application = new ApplicationState(context);
         this.tasks = new ScheduledTasks(beans);
     }
 
     /**
-     * Starts when the singletons exist. It registers itself only now, so that no condition of the application sees it.
+     * Starts when the singletons exist. It registers itself only now, so that no condition of the application sees it,
+     * and so that its listener comes after those of the application.
      *
      * @param isTest whether only skipped calls stand by, so that a job which a test lets fail does not run again
      */
     void start(List<BeanJob> jobs, boolean isTest) {
-        List<BeanJob> standingBy =
-                jobs.stream().filter(job -> job.method().standsBy()).toList();
-        if (standingBy.isEmpty()) {
-            return;
+        List<BeanJob> resumed =
+                jobs.stream().filter(job -> job.method().options().standsBy()).toList();
+        if (!resumed.isEmpty()) {
+            beans.registerSingleton(ScheduledTasks.class.getName(), tasks);
         }
-        beans.registerSingleton(ScheduledTasks.class.getName(), tasks);
-        Map<String, List<BeanJob>> byName = jobs.stream()
-                .filter(job -> job.method().name().constant().isPresent())
-                .collect(Collectors.groupingBy(job -> job.method().name().template()));
-        byName.values().removeIf(sharing -> sharing.stream().noneMatch(standingBy::contains));
-        byName.values().stream()
-                .filter(sharing -> sharing.size() > 1)
-                .forEach(sharing -> sharing.forEach(BeanJob::markRuns));
-        context.addApplicationListener(new ApplicationListener<ApplicationContextEvent>() {
-            @Override
-            public void onApplicationEvent(ApplicationContextEvent event) {
-                if (!event.getApplicationContext().equals(context)) {
-                    return;
-                }
-                if (event instanceof ContextRefreshedEvent && !isTest) {
-                    byName.forEach(JobRecovery.this::watch);
-                    standingBy.stream()
-                            .filter(job -> job.method().name().constant().isEmpty())
-                            .forEach(job -> watchFamily(job, jobs));
-                } else if (event instanceof ContextClosedEvent) {
-                    standingBy.get(0).runner().stopStandingBy();
-                }
+        jobs.stream()
+                .filter(job -> !resumed.contains(job) && resumed.stream().anyMatch(job::sharesNameWith))
+                .forEach(BeanJob::markRuns);
+        Optional<Standbys> standbys =
+                resumed.stream().findFirst().map(job -> job.runner().standbys());
+        context.addApplicationListener(new Listener(Ordered.LOWEST_PRECEDENCE, event -> {
+            application.after(event);
+            if (event instanceof ContextRefreshedEvent && context.equals(event.getSource()) && !isTest) {
+                standbys.ifPresent(watch ->
+                        watch.declare(resumed.stream().map(this::declare).toList()));
             }
-
-            @Override
-            public boolean supportsAsyncExecution() {
-                return false;
+        }));
+        // This comes first, because the scheduler takes no more tasks once it has seen the event.
+        context.addApplicationListener(new Listener(Ordered.HIGHEST_PRECEDENCE, event -> {
+            if (event instanceof ContextClosedEvent && context.equals(event.getSource())) {
+                if (application.isInMain()) {
+                    skippedByMain.forEach((name, watch) -> watch.awaitCall(name));
+                }
+                standbys.ifPresent(Standbys::stop);
             }
-        });
+        }));
     }
 
-    /** Says what a call of a job with {@code STAND_BY} is to do if its name is held. */
+    /** Says what a call of a job is to do if its name is held. */
     Origin originOf(BeanJob job, String name, MethodInvocation invocation) {
+        Instant time = CallEntry.time(invocation);
         Optional<Resumption> resumption = CallEntry.resumption(job, invocation);
         if (resumption.isPresent()) {
-            return new Origin.Resumed(resumption.get());
+            return new Origin.Resumed(time, resumption.get());
         }
-        // A job or a main method that has started the other run itself could otherwise wait for its own next step.
-        if (CurrentJob.execution().isEmpty()
-                && (mainThread.isInRunner()
-                        || (mainThread.isInMain() && !job.runner().isRunningHere(name)))) {
-            return new Origin.MainThread();
+        if (job.method().options().standsBy()) {
+            if (!application.isInStartupOrMain()) {
+                called.add(job);
+            } else if (CurrentJob.execution().isEmpty()
+                    && !job.jobs().isRunningHere(name)
+                    && !application.isService()) {
+                // A job or a main method that has started the other run itself would wait for its own next step.
+                return new Origin.BeforeExit(time);
+            }
         }
         Object proxy = ((ProxyMethodInvocation) invocation).getProxy();
         Method method = invocation.getMethod();
         @Nullable Object[] arguments = CallEntry.arguments(invocation);
-        return new Origin.Repeatable(again ->
-                callAgain(job, again, tasks.of(job).orElse(() -> callProxy(job, proxy, method, arguments))));
+        return new Origin.Ordinary(time, new JobTimer(job, () -> callProxy(job, proxy, method, arguments)));
     }
 
-    /** Warns if a call with {@code SKIP} may have been the only purpose of this process. */
-    void warnIfLastCall(BeanJob job, String name) {
-        boolean isServer = beans.getRegisteredScope("request") != null;
-        if (!isServer
-                && (mainThread.isInMain() || mainThread.isInRunner())
+    /** A skipped call of the main thread may have been the only purpose of this process. */
+    void skipped(BeanJob job, String name) {
+        JobOptions options = job.method().options();
+        if (options.standsBy() && application.isInMain() && !job.jobs().isRunningHere(name)) {
+            skippedByMain.put(JobId.of(name), job.runner().standbys());
+        } else if (options.ifTaken() == JobOptions.IfTaken.SKIP
+                && application.isInStartupOrMain()
+                && !application.isService()
                 && exitWarnings.admit(job.method().name().template()).isPresent()
-                && !job.runner().isDone(name)) {
+                && !job.jobs().isDone(name)) {
             LOGGER.log(
                     Level.WARNING,
                     "The main thread has skipped the job " + JobId.of(name).printable() + ", whose run has not"
-                            + " finished and may have died. If this process exits now, nobody finishes that run. With ifTaken"
-                            + " = STAND_BY, this call would wait for the run, and take over if necessary.");
+                            + " finished and may have died. If this process exits now, nobody finishes that run. With"
+                            + " resume = AFTER_CRASH, this call would wait for the run, and take over if necessary.");
         }
     }
 
-    private void watch(String name, List<BeanJob> sharing) {
-        BeanJob first = sharing.stream()
-                .filter(job -> job.method().standsBy())
-                .findFirst()
-                .orElseThrow();
-        first.runner().watch(name, worker -> callerOf(sharing, worker));
-    }
-
-    /** Leaves out a name that another job could have too, since the row does not show whose run it is. */
-    private void watchFamily(BeanJob job, List<BeanJob> all) {
-        JobName template = job.method().name();
-        List<JobName> others = all.stream()
-                .filter(other -> !other.method().standsBy()
-                        || other.method().name().constant().isPresent())
-                .map(other -> other.method().name())
-                .toList();
-        job.runner()
-                .watch(
-                        name -> template.mayBe(name) && others.stream().noneMatch(other -> other.mayBe(name)),
-                        worker -> callerOf(List.of(job), worker));
-    }
-
-    /** If the row does not say which of several methods has begun the run, only a single scheduled one is certain. */
-    private Optional<Origin.Caller> callerOf(List<BeanJob> sharing, String worker) {
-        List<BeanJob> scheduled = sharing.stream()
-                .filter(job -> sharing.size() == 1 || !BeanJob.isMarked(worker) || job.hasMarked(worker))
-                .filter(job -> tasks.of(job).isPresent())
-                .toList();
-        if (scheduled.size() != 1 || !scheduled.get(0).method().standsBy()) {
-            return Optional.empty();
+    private DeclaredJobs.Job declare(BeanJob job) {
+        if (!tasks.of(job).isEmpty()) {
+            scheduled.add(job);
         }
-        BeanJob job = scheduled.get(0);
-        return tasks.of(job).map(task -> again -> callAgain(job, again, task));
-    }
-
-    private void callAgain(BeanJob job, Resumption resumption, Runnable call) {
-        Optional<TaskScheduler> scheduler = tasks.scheduler();
-        Runnable repetition = new Repetition(job, resumption, call);
-        if (scheduler.isPresent()) {
-            var unused = scheduler
-                    .get()
-                    .schedule(repetition, scheduler.get().getClock().instant());
-        } else {
-            resumption.runOnNewThread(Executors.callable(repetition));
-        }
+        JobName name = job.method().name();
+        return new DeclaredJobs.Job(
+                job.spec(), new JobTimer(job, () -> {}), name.constant().map(JobId::of), name::mayBe);
     }
 
     /** Prefers the bean as others inject it, which may be a further proxy around the one that has the job's advice. */
@@ -183,6 +165,53 @@ final class JobRecovery {
         }
     }
 
+    private final class JobTimer implements Timer {
+
+        private final BeanJob job;
+
+        /** What to call if the job has no task. */
+        private final Runnable untimed;
+
+        JobTimer(BeanJob job, Runnable untimed) {
+            this.job = job;
+            this.untimed = untimed;
+        }
+
+        @Override
+        public State state() {
+            List<ScheduledTask> all = tasks.of(job);
+            if (all.isEmpty() && !scheduled.contains(job)) {
+                return application.isReady() || called.contains(job) ? State.ABSENT : State.NOT_YET;
+            }
+            return all.stream()
+                    .filter(task -> !ScheduledTasks.isCancelled(task))
+                    .map(ScheduledTasks::initialDelay)
+                    .min(Duration::compareTo)
+                    .map(delay -> (application.isReady() || called.contains(job)) && application.hasTimersSince(delay)
+                            ? State.ACTIVE
+                            : State.NOT_YET)
+                    .orElse(State.CANCELLED);
+        }
+
+        @Override
+        public void callAgain(Resumption resumption) {
+            Runnable call = tasks.of(job).stream()
+                    .filter(task -> !ScheduledTasks.isCancelled(task))
+                    .findFirst()
+                    .map(task -> task.getTask().getRunnable())
+                    .orElse(untimed);
+            Optional<TaskScheduler> scheduler = tasks.scheduler();
+            Runnable repetition = new Repetition(job, resumption, call);
+            if (scheduler.isPresent()) {
+                var unused = scheduler
+                        .get()
+                        .schedule(repetition, scheduler.get().getClock().instant());
+            } else {
+                resumption.runOnNewThread(Executors.callable(repetition));
+            }
+        }
+    }
+
     private record Repetition(BeanJob job, Resumption resumption, Runnable call) implements SchedulingAwareRunnable {
 
         @Override
@@ -194,6 +223,20 @@ final class JobRecovery {
         @Override
         public @Nullable String getQualifier() {
             return call instanceof SchedulingAwareRunnable task ? task.getQualifier() : null;
+        }
+    }
+
+    private record Listener(int getOrder, Consumer<ApplicationEvent> action)
+            implements ApplicationListener<ApplicationEvent>, Ordered {
+
+        @Override
+        public void onApplicationEvent(ApplicationEvent event) {
+            action.accept(event);
+        }
+
+        @Override
+        public boolean supportsAsyncExecution() {
+            return false;
         }
     }
 }

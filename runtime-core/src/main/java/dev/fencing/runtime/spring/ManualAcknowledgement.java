@@ -41,7 +41,7 @@ final class ManualAcknowledgement {
                 .anyMatch(type -> HANDLE.matcher(type.getName()).matches());
         if (!job.keepsTransactions() && (takesHandle || acknowledges(method))) {
             warn(method, "before its transaction commits, so a crash in between loses the message.");
-        } else if (takesHandle && job.maySkip()) {
+        } else if (takesHandle && job.options().maySkip()) {
             warn(method, "and a skipped call does not, so a duplicate can stall the consumer.");
         }
     }

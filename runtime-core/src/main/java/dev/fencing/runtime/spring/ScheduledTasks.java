@@ -1,11 +1,18 @@
 package dev.fencing.runtime.spring;
 
 import java.lang.reflect.Field;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledFuture;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
+import org.springframework.scheduling.config.DelayedTask;
+import org.springframework.scheduling.config.IntervalTask;
+import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
@@ -37,24 +44,37 @@ final class ScheduledTasks implements SchedulingConfigurer {
                         beans.getBeanProvider(TaskScheduler.class).getIfUnique()));
     }
 
-    /** Returns nothing if the method has no schedule here, as with a cron of "-" or without scheduling. */
-    Optional<Runnable> of(BeanJob job) {
+    /** Returns none if the method has no schedule here, as with a cron of "-" or without scheduling. */
+    List<ScheduledTask> of(BeanJob job) {
         return beans.getBeansOfType(ScheduledTaskHolder.class, false, false).values().stream()
                 .flatMap(holder -> holder.getScheduledTasks().stream())
-                .map(scheduled -> scheduled.getTask().getRunnable())
-                .filter(task -> unwrap(task) instanceof ScheduledMethodRunnable call
+                .filter(task -> unwrap(task.getTask().getRunnable()) instanceof ScheduledMethodRunnable call
                         && job.isCalledBy(call.getTarget(), call.getMethod()))
-                .findFirst();
+                .toList();
+    }
+
+    /** Spring does not expose a task's future. */
+    static boolean isCancelled(ScheduledTask task) {
+        return field(task, ScheduledFuture.class) instanceof Future<?> future && future.isCancelled();
+    }
+
+    static Duration initialDelay(ScheduledTask scheduled) {
+        if (scheduled.getTask() instanceof IntervalTask task) {
+            return task.getInitialDelayDuration();
+        }
+        return scheduled.getTask() instanceof DelayedTask task ? task.getInitialDelayDuration() : Duration.ZERO;
     }
 
     private static @Nullable Object unwrap(Runnable task) {
-        Field inner = task.getClass().getName().equals(WRAPPER)
-                ? ReflectionUtils.findField(task.getClass(), null, Runnable.class)
-                : null;
-        if (inner == null) {
-            return task;
+        return task.getClass().getName().equals(WRAPPER) ? field(task, Runnable.class) : task;
+    }
+
+    private static @Nullable Object field(Object holder, Class<?> type) {
+        Field field = ReflectionUtils.findField(holder.getClass(), null, type);
+        if (field == null) {
+            return null;
         }
-        ReflectionUtils.makeAccessible(inner);
-        return ReflectionUtils.getField(inner, task);
+        ReflectionUtils.makeAccessible(field);
+        return ReflectionUtils.getField(field, holder);
     }
 }

@@ -63,7 +63,7 @@ class WaitingTest {
             service.execute("UPDATE fencing_lease SET worker = 'dead (attempt 3)', run_at = " + longAgo
                     + ", lease_expires_at = " + longAgo);
             String ended = "SELECT COUNT(*) FROM fencing_lease WHERE status = 'pending' AND run_at = " + longAgo
-                    + " AND lease_expires_at > run_at AND worker = 'w (attempt %d)'";
+                    + " AND lease_expires_at > run_at AND worker LIKE 'w %% (attempt %d)'";
             for (int attempt = 4; attempt <= 5; attempt++) {
                 String query = ended.formatted(attempt);
                 Instance.await(() -> service.number(query) == 1);

@@ -3,19 +3,19 @@ package dev.fencing.runtime.internal.claim;
 import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.internal.jdbc.Failures;
 import dev.fencing.runtime.internal.jdbc.JobSchema;
+import dev.fencing.runtime.internal.jdbc.NetworkTimeout;
 import dev.fencing.runtime.internal.jdbc.OwnWork;
 import dev.fencing.runtime.internal.jdbc.Route;
 import dev.fencing.runtime.internal.store.ClaimRequest;
-import dev.fencing.runtime.internal.store.LastRun;
+import dev.fencing.runtime.internal.store.LeaseRow;
 import dev.fencing.runtime.internal.store.NameRows;
+import dev.fencing.runtime.internal.store.WorkerColumn;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
 import java.time.Duration;
-import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,8 +23,13 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Acquires the names of one lease table. A free name takes one write, also on first use. Thread-safe. */
 public final class NameClaimer {
 
-    /** A claim, or the reason why there is none. */
-    public record Attempt(Optional<Lease> claim, NameRows.State state) {}
+    /** A claim, or the reason why there is none. The row is empty if another worker was quicker after it was read. */
+    public record Attempt(Optional<Lease> claim, Optional<LeaseRow> row) {
+
+        public boolean isRefusedAs(LeaseRow.State state) {
+            return claim.isEmpty() && row.map(LeaseRow::state).orElse(LeaseRow.State.HELD) == state;
+        }
+    }
 
     private static final Logger LOGGER = System.getLogger("dev.fencing.runtime.NamedLeases");
     private static final String VALUE_TOO_LONG = "22001";
@@ -43,6 +48,7 @@ public final class NameClaimer {
     private final Set<JobId> known = ConcurrentHashMap.newKeySet();
 
     private volatile int maxLength;
+    private volatile int workerWidth;
 
     public NameClaimer(Claimer claimer) {
         this.claimer = claimer;
@@ -63,7 +69,7 @@ public final class NameClaimer {
         } catch (SQLTransactionRollbackException conflict) {
             claim = Optional.empty();
         }
-        return claim.isPresent() ? new Attempt(claim, NameRows.State.HELD) : acquireAgain(request, lease);
+        return claim.isPresent() ? new Attempt(claim, Optional.empty()) : acquireAgain(request, lease);
     }
 
     /** As {@link #acquire}, for a name that is probably still taken. It then needs only one read. */
@@ -79,10 +85,32 @@ public final class NameClaimer {
         }
     }
 
-    public LastRun lastRun(JobId name) throws SQLException {
-        return Objects.requireNonNull(
-                OwnWork.inOwnStatement(claimer.dataSource(), connection -> rows.lastRuns(connection, List.of(name)))
-                        .get(name));
+    public LeaseRow read(JobId name) throws SQLException {
+        return OwnWork.inOwnStatement(claimer.dataSource(), connection -> rows.read(connection, name));
+    }
+
+    /** Returns the text that a claim stores in the worker column. */
+    public String fit(WorkerColumn worker) throws SQLException {
+        if (workerWidth == 0) {
+            workerWidth = OwnWork.inOwnStatement(
+                    claimer.dataSource(), connection -> rows.width(connection, jobs.workerColumn()));
+        }
+        return worker.text(workerWidth);
+    }
+
+    /**
+     * Records that an unfinished run is being reported. Returns false if another instance has been quicker, or the row
+     * has changed. If the row cannot be written, every instance reports the run.
+     */
+    public boolean markReported(JobId name, LeaseRow row) {
+        try {
+            String text = fit(row.worker().reported());
+            return OwnWork.inOwnStatement(
+                    claimer.dataSource(), connection -> rows.setWorker(connection, name, row.epoch(), text, 1));
+        } catch (SQLException e) {
+            LOGGER.log(Level.DEBUG, "Marking an unfinished run as reported failed.", e);
+            return true;
+        }
     }
 
     public NameRows rows() {
@@ -94,18 +122,25 @@ public final class NameClaimer {
         return Route.of(claimer.dataSource());
     }
 
-    private Attempt readThenClaim(ClaimRequest request, Duration lease) throws SQLException {
-        JobId name = request.job().orElseThrow();
-        NameRows.State state = OwnWork.inOwnStatement(claimer.dataSource(), connection -> rows.state(connection, name));
-        if (request.isResuming() && (state == NameRows.State.SUCCEEDED || state == NameRows.State.ABSENT)) {
-            return new Attempt(Optional.empty(), state);
+    private Attempt readThenClaim(ClaimRequest wanted, Duration lease) throws SQLException {
+        JobId name = wanted.job().orElseThrow();
+        LeaseRow row = read(name);
+        boolean isFree = row.state() == LeaseRow.State.ABSENT || row.state() == LeaseRow.State.SUCCEEDED;
+        if (!row.isUnfinished() && (!isFree || wanted.isResuming())) {
+            return new Attempt(Optional.empty(), Optional.of(row));
         }
-        return switch (state) {
-            case HELD, IN_INTERVAL, POSTPONED -> new Attempt(Optional.empty(), state);
-            case ABSENT -> new Attempt(create(request, lease), NameRows.State.HELD);
-            case UNFINISHED, SUCCEEDED -> new Attempt(claimFree(request, lease), NameRows.State.HELD);
-            case EXPIRED -> new Attempt(takeOver(request, lease), NameRows.State.HELD);
-        };
+        if (isFree) {
+            return new Attempt(
+                    row.state() == LeaseRow.State.ABSENT ? create(wanted, lease) : claimFree(wanted, lease),
+                    Optional.empty());
+        }
+        ReplacedRun replaced = new ReplacedRun(name, row, WorkerColumn.parse(wanted.worker()));
+        ClaimRequest request =
+                wanted.replacingWorker(replaced.next().run().isPresent() ? fit(replaced.column()) : wanted.worker());
+        Optional<Lease> claim =
+                row.state() == LeaseRow.State.EXPIRED ? takeOver(row, request, lease) : claimFree(request, lease);
+        claim.ifPresent(made -> replaced.report(made.token(), request.isResuming()));
+        return new Attempt(claim, Optional.empty());
     }
 
     /** The row of a free name can still be locked, by a purge or by a late write of its last run. */
@@ -114,14 +149,23 @@ public final class NameClaimer {
         return claim.isEmpty() && !request.isResuming() ? create(request, lease) : claim;
     }
 
-    private Optional<Lease> takeOver(ClaimRequest request, Duration lease) throws SQLException {
-        Optional<Lease> claim = claimer.takeover().makeClaimable(request.job().orElseThrow())
-                ? claimer.claimAtOnce(request.takingOver(), lease)
+    /**
+     * A takeover leaves its claim unused if a session of the old worker cannot be ended. The row must then still show
+     * the lost run and its attempt, so the new worker is written only once the claim can be used.
+     */
+    private Optional<Lease> takeOver(LeaseRow row, ClaimRequest request, Duration lease) throws SQLException {
+        JobId name = request.job().orElseThrow();
+        boolean keepsWorker = request.isResuming() || row.worker().run().isPresent();
+        ClaimRequest first = keepsWorker ? request.replacingWorker(fit(row.worker())) : request;
+        Optional<Lease> claim = claimer.takeover().makeClaimable(name)
+                ? claimer.claimAtOnce(first.takingOver(), lease)
                 : Optional.empty();
-        if (claim.isPresent() && !request.isResuming()) {
-            LOGGER.log(
-                    Level.INFO,
-                    "Running " + claim.get().token() + ". The run before it did not end, and its lease has expired.");
+        if (claim.isPresent() && keepsWorker) {
+            long epoch = claim.get().token().epoch();
+            OwnWork.inOwnStatement(
+                    claimer.dataSource(),
+                    connection ->
+                            rows.setWorker(connection, name, epoch, request.worker(), NetworkTimeout.seconds(lease)));
         }
         return claim;
     }
@@ -149,7 +193,8 @@ public final class NameClaimer {
         }
         int length = name.codePointCount(0, name.length());
         if (length > maxLength) {
-            maxLength = OwnWork.inOwnStatement(claimer.dataSource(), rows::maxLength);
+            maxLength =
+                    OwnWork.inOwnStatement(claimer.dataSource(), connection -> rows.width(connection, jobs.idColumn()));
         }
         if (length > maxLength) {
             throw new SQLDataException(

@@ -2,7 +2,8 @@ package dev.fencing.runtime.internal.claim;
 
 import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.internal.events.LogLimit;
-import dev.fencing.runtime.internal.store.LastRun;
+import dev.fencing.runtime.internal.store.LeaseRow;
+import dev.fencing.runtime.internal.store.WorkerColumn;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
@@ -20,35 +21,41 @@ public final class SkipLog {
         this.names = names;
     }
 
-    /** Reads the name's row only if the message is written. */
-    public void skipped(String job, JobId name) {
-        if (LOGGER.isLoggable(Level.INFO)) {
-            limit.admit(job)
-                    .ifPresent(others -> LOGGER.log(
-                            Level.INFO,
-                            "Skipped a call of the job " + name.printable() + ", because " + reason(name) + "."
-                                    + others));
+    /** Reads the name's row only if a message may be written. */
+    public void skipped(String job, JobId name, WorkerColumn.Owner owner) {
+        if (LOGGER.isLoggable(owner.equals(WorkerColumn.Owner.NONE) ? Level.INFO : Level.WARNING)) {
+            limit.admit(job).ifPresent(others -> log(name, owner, others));
         }
     }
 
-    private String reason(JobId name) {
-        LastRun run;
+    private void log(JobId name, WorkerColumn.Owner owner, String others) {
+        Level level = Level.INFO;
+        String reason = "its name is taken";
         try {
-            run = names.lastRun(name);
+            LeaseRow row = names.read(name);
+            reason = reason(row);
+            if (row.worker().isForeignTo(owner)) {
+                level = Level.WARNING;
+                reason += ". That worker belongs to another application. If the two jobs do different work, give them"
+                        + " different names, as in ${spring.application.name}-" + name.printable();
+            }
         } catch (SQLException | RuntimeException e) {
             LOGGER.log(Level.DEBUG, "Reading the lease of a job failed.", e);
-            return "its name is taken";
         }
-        String worker = run.printableWorker();
-        return switch (run.state()) {
-            case HELD, EXPIRED -> worker + " holds its lease, for a run that began " + readable(run.age()) + " ago";
+        LOGGER.log(level, "Skipped a call of the job " + name.printable() + ", because " + reason + "." + others);
+    }
+
+    private static String reason(LeaseRow row) {
+        String worker = row.worker().printableName();
+        return switch (row.state()) {
+            case HELD, EXPIRED -> worker + " holds its lease, for a run that began " + readable(row.age()) + " ago";
             case IN_INTERVAL ->
                 worker + " has run it, and its minimum interval ends in "
-                        + readable(run.sinceDue().negated());
+                        + readable(row.sinceDue().negated());
             case POSTPONED ->
                 worker + " has postponed it for another "
-                        + readable(run.sinceDue().negated());
-            case ABSENT, SUCCEEDED, UNFINISHED -> "another run had its name until a moment ago";
+                        + readable(row.sinceDue().negated());
+            case ABSENT, SUCCEEDED, RELEASED, FAILED -> "another run had its name until a moment ago";
         };
     }
 

@@ -2,8 +2,7 @@ package dev.fencing.runtime.internal.claim;
 
 import dev.fencing.runtime.internal.jdbc.Deadline;
 import dev.fencing.runtime.internal.store.ClaimRequest;
-import dev.fencing.runtime.internal.store.LastRun;
-import dev.fencing.runtime.internal.store.NameRows;
+import dev.fencing.runtime.internal.store.LeaseRow;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
@@ -33,33 +32,15 @@ public final class Waits {
         for (int round = 0; !end.hasPassed() && pause(round); round++) {
             NameClaimer.Attempt attempt = names.acquireAgain(request, lease);
             if (attempt.claim().isPresent()
-                    || (attempt.state() == NameRows.State.IN_INTERVAL && request.hasInterval())) {
+                    || (attempt.isRefusedAs(LeaseRow.State.IN_INTERVAL) && request.hasInterval())) {
                 return attempt.claim();
             }
         }
         return Optional.empty();
     }
 
-    /** Waits for the run that holds the name, and returns a claim to continue it unless it succeeds or is postponed. */
-    public Optional<Lease> awaitOutcome(ClaimRequest request, Duration lease, Duration limit) throws SQLException {
-        Deadline end = Deadline.after(limit);
-        for (int round = 0; !end.hasPassed() && pause(round); round++) {
-            LastRun run = names.lastRun(request.job().orElseThrow());
-            if (run.isUnfinished()) {
-                Optional<Lease> claim = names.acquireAgain(request.resuming(run, run.attempt() + 1), lease)
-                        .claim();
-                if (claim.isPresent()) {
-                    return claim;
-                }
-            } else if (run.state() != NameRows.State.HELD) {
-                break;
-            }
-        }
-        return Optional.empty();
-    }
-
     /** Returns false if waiting has been stopped, or the thread is interrupted. */
-    private boolean pause(int round) {
+    public boolean pause(int round) {
         long millis = Math.min(FIRST_PAUSE.toMillis() << Math.min(round, 10), LONGEST_PAUSE.toMillis());
         try {
             return !stopped.await(millis, TimeUnit.MILLISECONDS);

@@ -36,8 +36,10 @@ public record ClaimRequest(
      * @param minInterval how long after this claim a success keeps the name taken
      * @param recordsEnd whether a run that does not succeed leaves the time of its end in the row
      * @param resumes the epoch of the unfinished run that this claim continues; no other row is claimed then
+     * @param hasReadRow if false, the claim leaves an unfinished run alone that was to be resumed, so that its record
+     *     is not replaced unread
      */
-    public record NameTerms(Duration minInterval, boolean recordsEnd, OptionalLong resumes) {}
+    public record NameTerms(Duration minInterval, boolean recordsEnd, OptionalLong resumes, boolean hasReadRow) {}
 
     public static ClaimRequest ofJob(JobId job, String worker, long leaseMicros, Optional<NameTerms> name) {
         return new ClaimRequest(
@@ -80,17 +82,14 @@ public record ClaimRequest(
         return new ClaimRequest(job, limit, worker, leaseMicros, scanStart, done, filter, true, name);
     }
 
-    /** Returns a copy of this request for a name, on other terms. */
-    public ClaimRequest on(NameTerms terms, String newWorker) {
-        return ofJob(job.orElseThrow(), newWorker, leaseMicros, Optional.of(terms));
-    }
-
-    /** Returns a copy that claims the name only to continue this run, as the given attempt. */
-    public ClaimRequest resuming(LastRun run, int attempt) {
+    /** Returns a copy of this request for a name, which writes this worker column over the row that has been read. */
+    public ClaimRequest replacingWorker(String column) {
         NameTerms terms = name.orElseThrow();
-        return on(
-                new NameTerms(terms.minInterval(), terms.recordsEnd(), OptionalLong.of(run.epoch())),
-                LastRun.worker(worker, attempt));
+        return ofJob(
+                job.orElseThrow(),
+                column,
+                leaseMicros,
+                Optional.of(new NameTerms(terms.minInterval(), terms.recordsEnd(), terms.resumes(), true)));
     }
 
     public boolean isResuming() {
@@ -114,13 +113,15 @@ public record ClaimRequest(
         String unclaimed = isResuming() ? "IN ({pending}, {failed})" : "IN ({pending}, {done}, {failed})";
         return statement
                 .replace("{unclaimed}", isNamedLease() ? unclaimed : "= {pending}")
-                .replace(
-                        " {if resumed}",
-                        isResuming()
-                                ? " AND {epoch} = "
-                                        + name.orElseThrow().resumes().getAsLong()
-                                : "")
+                .replace(" {if resumed}", name.map(ClaimRequest::condition).orElse(""))
                 .replace("{start}", isNamedLease() ? ", {run_at} = " + start() : "");
+    }
+
+    private static String condition(NameTerms terms) {
+        if (terms.resumes().isPresent()) {
+            return " AND {epoch} = " + terms.resumes().getAsLong();
+        }
+        return terms.hasReadRow() ? "" : " AND (CONCAT({status}, '') = {done} OR NOT " + WorkerColumn.HAS_RUN + ")";
     }
 
     /**

@@ -48,6 +48,9 @@ public final class JobStatements {
     /** As {@link #RELEASE}, and keeps the time of the end. */
     public static final String RELEASE_NOW = "UPDATE {jobs} SET {status} = {pending}, {lease} = {now}" + HELD;
 
+    /** Lets the lease end now, so that the run counts as lost. */
+    public static final String EXPIRE = "UPDATE {jobs} SET {lease} = {now}" + HELD;
+
     /** Changes the row as little as possible; see {@link Dialect#clusterStep}. */
     private static final String TOUCH = "UPDATE {jobs} SET {run_at} = {after}({run_at}) WHERE {id} = ? AND {epoch} = ?";
 

@@ -4,6 +4,7 @@ import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.internal.jdbc.Dialect;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.JobSchema;
+import dev.fencing.runtime.internal.store.LeaseRow.State;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -15,81 +16,90 @@ import java.util.Calendar;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TimeZone;
+import org.jspecify.annotations.Nullable;
 
-/** Reads the rows of a lease table. None of these statements takes a lock. */
+/** Reads the rows of a lease table without a lock, and changes their worker column. */
 public record NameRows(Dialect dialect, JobSchema jobs) {
 
     /** The prefix of the rows that the runtime keeps for itself. It sorts before the names that people choose. */
     public static final String RESERVED = "!fencing:";
 
-    private static final String STATE = """
-            SELECT {status}, CASE WHEN {run_at} <= {now} THEN 1 ELSE 0 END, CASE WHEN {lease} < {now} THEN 1 ELSE 0 END
-              FROM {jobs} WHERE {id} = ?
-            """;
-
-    private static final String LAST_RUNS = """
+    private static final String READ = """
             SELECT {status}, CASE WHEN {run_at} <= {now} THEN 1 ELSE 0 END, CASE WHEN {lease} < {now} THEN 1 ELSE 0 END,
-                   {id}, {epoch}, {worker}, {run_at}, COALESCE({lease}, {run_at}), {now}
+                   {id}, {epoch}, {worker}, {run_at}, {lease}, {now}
               FROM {jobs} WHERE {id} IN ({names})
             """;
 
-    /** What a name's row says. */
-    public enum State {
-        /** It has no row: it has never been used, or has been purged. */
-        ABSENT,
-        /** It is free, and its last run did not succeed. */
-        UNFINISHED,
-        /** It is free, and its last run succeeded. */
-        SUCCEEDED,
-        /** Its last run succeeded, and the minimum interval has not passed. */
-        IN_INTERVAL,
-        /** Its last run has asked to be retried later. */
-        POSTPONED,
-        HELD,
-        EXPIRED
-    }
+    private static final String EXPIRED = """
+            SELECT {id}, {worker} FROM {jobs} WHERE {status} = {claimed} AND {lease} < {now}
+             ORDER BY {lease} DESC LIMIT {limit}
+            """;
 
-    public State state(Connection connection, JobId name) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(dialect.withClock(jobs.sql(STATE)))) {
-            Jdbc.bind(statement, name.value());
-            try (ResultSet row = statement.executeQuery()) {
-                return row.next() ? state(row) : State.ABSENT;
-            }
-        }
+    private static final String BY_EPOCH = " WHERE {id} = ? AND {epoch} = ? ";
+
+    /** The database may match the name without regard to case, so the row's own id is ignored. */
+    public LeaseRow read(Connection connection, JobId name) throws SQLException {
+        return select(connection, List.of(name)).values().stream().findFirst().orElse(LeaseRow.NONE);
     }
 
     /** Returns an entry for each name, of which there must be at least one. */
-    public Map<JobId, LastRun> lastRuns(Connection connection, Collection<JobId> names) throws SQLException {
-        Map<JobId, LastRun> runs = new HashMap<>();
-        names.forEach(name -> runs.put(name, LastRun.NONE));
-        String sql = LAST_RUNS.replace("{names}", String.join(", ", Collections.nCopies(names.size(), "?")));
-        try (PreparedStatement statement = connection.prepareStatement(dialect.withClock(jobs.sql(sql)))) {
-            Jdbc.bind(statement, names.stream().map(JobId::value).toArray());
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    JobId name = JobId.of(rows.getString(4));
-                    runs.put(name, lastRun(connection, name, rows));
-                }
+    public Map<JobId, LeaseRow> read(Connection connection, Collection<JobId> names) throws SQLException {
+        Map<JobId, LeaseRow> rows = select(connection, names);
+        names.forEach(name -> rows.putIfAbsent(name, LeaseRow.NONE));
+        return rows;
+    }
+
+    /** Returns the workers of the names whose leases have expired most recently. */
+    public Map<JobId, WorkerColumn> expired(Connection connection, int limit) throws SQLException {
+        Map<JobId, WorkerColumn> found = new LinkedHashMap<>();
+        try (PreparedStatement statement = connection.prepareStatement(dialect.withClock(jobs.sql(EXPIRED, limit)));
+                ResultSet rows = statement.executeQuery()) {
+            while (rows.next()) {
+                found.put(JobId.of(rows.getString(1)), worker(rows.getString(2)));
             }
         }
-        return runs;
+        return found;
+    }
+
+    /** Replaces the worker column if the row still has this epoch, and returns whether that has changed it. */
+    public boolean setWorker(Connection connection, JobId name, long epoch, String worker, int seconds)
+            throws SQLException {
+        String sql = jobs.sql("UPDATE {jobs} SET {worker} = ?" + BY_EPOCH + "AND COALESCE({worker}, '') <> ?");
+        return Jdbc.updateWithin(connection, seconds, sql, worker, name.value(), epoch, worker) == 1;
     }
 
     public boolean exists(Connection connection, JobId name) throws SQLException {
         return Jdbc.exists(connection, jobs.sql("SELECT 1 FROM {jobs} WHERE {id} = ?"), name.value());
     }
 
-    /** Returns how many characters a name can have. */
-    public int maxLength(Connection connection) throws SQLException {
+    /** Returns how many characters fit into a column. */
+    public int width(Connection connection, String column) throws SQLException {
         try (Statement statement = connection.createStatement();
-                ResultSet none = statement.executeQuery(jobs.sql("SELECT {id} FROM {jobs} WHERE 1 = 0"))) {
+                ResultSet none = statement.executeQuery(jobs.sql("SELECT " + column + " FROM {jobs} WHERE 1 = 0"))) {
             int length = none.getMetaData().getPrecision(1);
             return length > 0 ? length : Integer.MAX_VALUE;
         }
+    }
+
+    private Map<JobId, LeaseRow> select(Connection connection, Collection<JobId> names) throws SQLException {
+        Map<JobId, LeaseRow> found = new HashMap<>();
+        String sql = READ.replace("{names}", String.join(", ", Collections.nCopies(names.size(), "?")));
+        try (PreparedStatement statement = connection.prepareStatement(dialect.withClock(jobs.sql(sql)))) {
+            Jdbc.bind(statement, names.stream().map(JobId::value).toArray());
+            try (ResultSet rows = statement.executeQuery()) {
+                while (rows.next()) {
+                    JobId name = JobId.of(rows.getString(4));
+                    found.put(name, decode(connection, name, rows));
+                }
+            }
+        }
+        return found;
     }
 
     private State state(ResultSet row) throws SQLException {
@@ -101,25 +111,40 @@ public record NameRows(Dialect dialect, JobSchema jobs) {
         if (jobs.isDone(status)) {
             return isDue ? State.SUCCEEDED : State.IN_INTERVAL;
         }
-        return isDue ? State.UNFINISHED : State.POSTPONED;
+        if (!isDue) {
+            return State.POSTPONED;
+        }
+        return jobs.isEnded(status) ? State.FAILED : State.RELEASED;
     }
 
-    private LastRun lastRun(Connection connection, JobId name, ResultSet row) throws SQLException {
+    private LeaseRow decode(Connection connection, JobId name, ResultSet row) throws SQLException {
         State state = state(row);
         long epoch = row.getLong(5);
+        WorkerColumn worker = worker(row.getString(6));
         // Only differences are used. In a zone with summer time, a driver would distort them.
         Calendar utc = Calendar.getInstance(TimeZone.getTimeZone("UTC"), Locale.ROOT);
         Instant due = row.getTimestamp(7, utc).toInstant();
-        Instant end = row.getTimestamp(8, utc).toInstant();
+        boolean hasEnd = row.getTimestamp(8, utc) != null;
+        Instant end = hasEnd ? row.getTimestamp(8, utc).toInstant() : due;
         Instant now = row.getTimestamp(9, utc).toInstant();
+        Duration age = !due.isBefore(ExpiredClaims.RECORD_END)
+                ? Duration.between(due, now)
+                : worker.run()
+                        .map(run -> Duration.between(run.firstStart(), Instant.now()))
+                        .orElse(Duration.between(end, now));
         boolean isRenewedAside = state == State.EXPIRED
                 && new SideRenewals(dialect).isValid(connection, new ClaimMark(jobs, name, epoch));
-        return new LastRun(
+        return new LeaseRow(
                 isRenewedAside ? State.HELD : state,
                 epoch,
-                Objects.requireNonNullElse(row.getString(6), ""),
+                worker,
                 Duration.between(due, now),
-                Duration.between(due.isBefore(ExpiredClaims.RECORD_END) ? end : due, now),
-                Duration.between(end, now));
+                age,
+                Duration.between(end, now),
+                hasEnd);
+    }
+
+    private static WorkerColumn worker(@Nullable String text) {
+        return WorkerColumn.parse(Objects.requireNonNullElse(text, ""));
     }
 }

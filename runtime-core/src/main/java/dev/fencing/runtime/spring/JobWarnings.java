@@ -5,11 +5,13 @@ import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.springframework.core.DefaultParameterNameDiscoverer;
+import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ClassUtils;
 
-/** Warns at startup of a name that would drop calls, or make each of them fail. */
-final class NameWarnings {
+/** Warns at startup of settings that would drop calls, make each of them fail, or multiply them. */
+final class JobWarnings {
 
     private static final Logger LOGGER = System.getLogger(FencedJobs.class.getName());
 
@@ -22,11 +24,17 @@ final class NameWarnings {
             "org.jobrunr.",
             "com.github.kagkarlsson.");
 
-    private NameWarnings() {}
+    private static final List<String> RETRIES = List.of(
+            "org.springframework.retry.annotation.Retryable",
+            "org.springframework.resilience.annotation.Retryable",
+            "io.github.resilience4j.retry.annotation.Retry");
+
+    private JobWarnings() {}
 
     static void log(JobMethod job) {
         Method method = job.method();
         String subject = "The @FencedJob " + method.getDeclaringClass().getName() + "." + method.getName();
+        warnOfRetries(job, subject);
         Class<?>[] types = method.getParameterTypes();
         for (int index : job.name().wholeParameters()) {
             if (NameText.refuses(types[index])) {
@@ -36,7 +44,7 @@ final class NameWarnings {
                                 + ". Use its id, as in " + expression(method, index) + ".");
             }
         }
-        if (job.name().constant().isPresent() && job.maySkip()) {
+        if (job.name().constant().isPresent() && job.options().maySkip()) {
             IntStream.range(0, types.length)
                     .filter(index -> isData(types[index]))
                     .findFirst()
@@ -47,6 +55,19 @@ final class NameWarnings {
                                     + " Build the name from the parameter, as in \""
                                     + job.name().template() + "-"
                                     + expression(method, index) + "\", or use ifTaken = WAIT without a minInterval."));
+        }
+    }
+
+    private static void warnOfRetries(JobMethod job, String subject) {
+        boolean retries = Stream.of(job.method(), job.method().getDeclaringClass())
+                .map(element -> MergedAnnotations.from(element, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY))
+                .anyMatch(annotations -> RETRIES.stream().anyMatch(annotations::isPresent));
+        if (retries && job.options().repeatsFailures()) {
+            LOGGER.log(
+                    Level.WARNING,
+                    subject + " is retried twice over. With STAND_BY, a run that throws gets "
+                            + job.options().maxAttempts() + " attempts, and @Retryable or @Retry repeats each of them."
+                            + " Replace ifTaken = STAND_BY with resume = AFTER_CRASH, or set maxAttempts.");
         }
     }
 

@@ -1,4 +1,4 @@
-package dev.fencing.runtime.spring;
+package dev.fencing.runtime.internal.job;
 
 import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.internal.events.LogLimit;
@@ -6,13 +6,11 @@ import dev.fencing.runtime.internal.jdbc.Deadline;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.IntStream;
-import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * on another instance. Here the other run has other arguments or another tenant, and does not do this call's work.
  * Thread-safe.
  */
-final class OwnRuns {
+public final class OwnRuns {
 
-    private static final Logger LOGGER = System.getLogger(FencedJobs.class.getName());
+    private static final Logger LOGGER = System.getLogger("dev.fencing.runtime.spring.FencedJobs");
 
     /** A later call from another thread is more likely to be the next firing, on a scheduler's pool. */
     private static final Duration JUST_NOW = Duration.ofSeconds(1);
@@ -30,19 +28,22 @@ final class OwnRuns {
     /** Keeps a deadline within the range of the monotonic clock. */
     private static final Duration MAX_INTERVAL = Duration.ofDays(365);
 
-    private final JobMethod job;
+    private final JobOptions job;
+    private final boolean hasConstantName;
     private final LogLimit limit = new LogLimit();
     private final Set<Call> open = ConcurrentHashMap.newKeySet();
 
     /** The last call that has succeeded. Only a minimum interval lets it cause a skip. */
     private volatile @Nullable Call last;
 
-    OwnRuns(JobMethod job) {
+    public OwnRuns(JobOptions job, boolean hasConstantName) {
         this.job = job;
+        this.hasConstantName = hasConstantName;
     }
 
-    Call open(String name, MethodInvocation invocation) {
-        Call call = new Call(name, invocation);
+    /** @param arguments those that say which work is to be done */
+    public Call open(String name, @Nullable Object[] arguments, Object outerCall) {
+        Call call = new Call(name, arguments, outerCall);
         open.add(call);
         return call;
     }
@@ -58,7 +59,7 @@ final class OwnRuns {
     }
 
     /** One call of the job, from before its claim. */
-    final class Call implements AutoCloseable {
+    public final class Call implements AutoCloseable {
 
         private final String name;
         private final @Nullable Object[] arguments;
@@ -72,14 +73,14 @@ final class OwnRuns {
         private volatile boolean hasBegun;
         private volatile @Nullable Call rival;
 
-        private Call(String name, MethodInvocation invocation) {
+        private Call(String name, @Nullable Object[] arguments, Object outerCall) {
             this.name = name;
-            this.arguments = invocation.getArguments();
-            this.outerCall = CallEntry.identity(invocation);
+            this.arguments = arguments;
+            this.outerCall = outerCall;
         }
 
         /** The job has got its lease. A rival may have been skipped a moment before this is known. */
-        void begin() {
+        public void begin() {
             intervalEnd =
                     Deadline.after(Collections.min(List.of(job.minInterval().orElse(Duration.ZERO), MAX_INTERVAL)));
             hasBegun = true;
@@ -89,16 +90,16 @@ final class OwnRuns {
             }
         }
 
-        void succeed() {
+        public void succeed() {
             if (job.minInterval().isPresent()) {
                 recentUntil = Deadline.after(JUST_NOW);
                 last = this;
             }
         }
 
-        void skip() {
+        public void skip() {
             // A name from the arguments, with WAIT and an interval, is there to drop the duplicates of a message.
-            if (!job.returnsAtOnce() && job.name().constant().isEmpty()) {
+            if (!job.returnsAtOnce() && !hasConstantName) {
                 return;
             }
             for (Call other : open) {
@@ -132,11 +133,8 @@ final class OwnRuns {
         }
 
         private boolean hasOtherData(Call run) {
-            Class<?>[] types = job.method().getParameterTypes();
             try {
-                return IntStream.range(0, types.length)
-                        .anyMatch(i ->
-                                NameWarnings.isData(types[i]) && !Objects.deepEquals(arguments[i], run.arguments[i]));
+                return !Arrays.deepEquals(arguments, run.arguments);
             } catch (RuntimeException e) {
                 return true; // equals can fail for an entity of a closed session, which is then another object
             }

@@ -1,4 +1,4 @@
-package dev.fencing.runtime.spring;
+package dev.fencing.runtime.internal.job;
 
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Parses the durations of {@code @FencedJob} as Spring 6.2 does, whose parser Boot 3.2 and 3.3 do not have. */
-final class Durations {
+public final class Durations {
 
     private static final Pattern PARTS = Pattern.compile("\\+?\\(?(?:\\s?\\d++(?:[mun]s|[dhms]))++\\)?");
     private static final Pattern PART = Pattern.compile("(\\d+)([a-z]+)");
@@ -29,7 +29,7 @@ final class Durations {
      * Parses {@code 30} (seconds), {@code 30s}, {@code 1h 30m} or {@code PT1H}. Returns nothing for other text, and for
      * a negative duration.
      */
-    static Optional<Duration> parse(String written) {
+    public static Optional<Duration> parse(String written) {
         String text = written.toLowerCase(Locale.ROOT) + (written.matches("\\+?\\d+") ? "s" : "");
         try {
             return Optional.of(PARTS.matcher(text).matches() ? sum(text) : Duration.parse(text))

@@ -1,0 +1,18 @@
+package dev.fencing.runtime;
+
+import dev.fencing.runtime.internal.job.JobRunner;
+import dev.fencing.runtime.internal.job.JobSpec;
+
+/** Lets the Spring integration reach the job core behind {@link NamedLeases}. Not part of the API. */
+public final class JobAccess {
+
+    private JobAccess() {}
+
+    public static JobRunner<Execution> runner(NamedLeases leases) {
+        return leases.runner();
+    }
+
+    public static JobSpec spec(NamedLeases leases) {
+        return leases.spec();
+    }
+}

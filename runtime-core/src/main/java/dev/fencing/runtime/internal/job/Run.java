@@ -1,0 +1,49 @@
+package dev.fencing.runtime.internal.job;
+
+import dev.fencing.runtime.JobId;
+import dev.fencing.runtime.internal.claim.Lease;
+import dev.fencing.runtime.internal.claim.NameClaimer;
+import dev.fencing.runtime.internal.store.LeaseRow;
+import dev.fencing.runtime.internal.store.WorkerColumn;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** One attempt at a run. */
+public record Run(Instant firstStart, int attempt) {
+
+    record Claimed(Run run, Lease claim) {}
+
+    /** The row keeps milliseconds, and every attempt must see the same start. */
+    public Run {
+        firstStart = firstStart.truncatedTo(ChronoUnit.MILLIS);
+    }
+
+    /** Returns the attempt that follows the row's. The start of another job's run is replaced by that of the call. */
+    static Run following(LeaseRow row, JobSpec job, Instant call) {
+        WorkerColumn last = row.worker();
+        return new Run(last.isBegunBy(job.owner()) ? last.run().orElseThrow().firstStart() : call, last.attempt() + 1);
+    }
+
+    /** Claims a name for this attempt, and records that the job may resume it. */
+    NameClaimer.Attempt acquire(NameClaimer names, JobSpec job, JobId name) throws SQLException {
+        return names.acquire(job.request(name, worker(names, job), OptionalLong.empty()), job.lease());
+    }
+
+    /** As {@link #acquire}, but only if the row still shows this unfinished run. */
+    Optional<Claimed> resume(NameClaimer names, JobSpec job, JobId name, LeaseRow row) throws SQLException {
+        return claimed(
+                names.acquireAgain(job.request(name, worker(names, job), OptionalLong.of(row.epoch())), job.lease()));
+    }
+
+    Optional<Claimed> claimed(NameClaimer.Attempt answer) {
+        return answer.claim().map(claim -> new Claimed(this, claim));
+    }
+
+    private String worker(NameClaimer names, JobSpec job) throws SQLException {
+        WorkerColumn.Run run = new WorkerColumn.Run(job.owner(), job.repeatsFailures(), firstStart, 0);
+        return names.fit(new WorkerColumn(job.worker(), Optional.of(run), false, attempt));
+    }
+}

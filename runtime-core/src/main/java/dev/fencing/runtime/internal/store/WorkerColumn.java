@@ -1,0 +1,124 @@
+package dev.fencing.runtime.internal.store;
+
+import dev.fencing.runtime.JobId;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What the worker column of a lease row says, as in {@code pid-7@web-1 #5e1f09c2 [run:c:1k3f9a2:b80x1m:mjp3k2l1:0]
+ * (attempt 2)}. Each claim replaces all of it, so a claim of an earlier release, or one that must not be resumed,
+ * leaves no record of a run.
+ *
+ * @param name the worker's own name
+ * @param run present only if the claim has asked for its run to be resumed
+ * @param isReported whether an instance has logged that the run is unfinished
+ */
+public record WorkerColumn(String name, Optional<Run> run, boolean isReported, int attempt) {
+
+    /**
+     * The job that has begun a run. Each part is a hash.
+     *
+     * @param schedule empty if the job has none
+     */
+    public record Owner(String application, String method, String schedule) {
+
+        /** The owner of a run that no annotated method has begun. */
+        public static final Owner NONE = new Owner("", "00000000", "");
+
+        /** A job keeps its identity if its method is renamed or moved, or if its schedule changes, but not both. */
+        public boolean isSameJob(Owner other) {
+            return application.equals(other.application)
+                    && (method.equals(other.method) || (!schedule.isEmpty() && schedule.equals(other.schedule)));
+        }
+
+        /** Workers of release 0.4.0 tell the methods that share a name apart by this text. */
+        public String methodMark() {
+            return " #" + method;
+        }
+    }
+
+    /**
+     * A run that may be resumed.
+     *
+     * @param repeatsFailures whether it may also be repeated after it has thrown
+     * @param firstStart by the clock of the worker, whose timer has chosen the day
+     * @param earlierStarts how many starts of the job in a row have come to nothing before this run
+     */
+    public record Run(Owner owner, boolean repeatsFailures, Instant firstStart, int earlierStarts) {
+
+        private String text() {
+            return owner.methodMark() + " [run:" + (repeatsFailures ? "f" : "c") + ":" + owner.application() + ":"
+                    + owner.schedule() + ":" + Long.toString(Math.max(0, firstStart.toEpochMilli()), 36) + ":"
+                    + earlierStarts + "]";
+        }
+    }
+
+    /** The width of the column in the shipped tables. */
+    public static final int USUAL_WIDTH = 100;
+
+    /** The SQL condition that the column has a {@link Run}. */
+    static final String HAS_RUN = "COALESCE({worker}, '') LIKE '% [run:%'";
+
+    private static final Pattern FORMAT = Pattern.compile(
+            "(.*?)(?: #([0-9a-f]{8}) \\[run:([cf]):([0-9a-z]*):([0-9a-z]*):([0-9a-z]{1,12}):(\\d{1,9})])?"
+                    + "( \\(reported\\))?(?: \\(attempt (\\d{1,9})\\))?",
+            Pattern.DOTALL);
+
+    /** Reads a column of any release. Text in another format is all name. */
+    public static WorkerColumn parse(String text) {
+        Matcher parts = FORMAT.matcher(text);
+        if (!parts.matches()) {
+            throw new AssertionError("Any text matches.");
+        }
+        Optional<Run> run = Optional.ofNullable(parts.group(2))
+                .map(method -> new Run(
+                        new Owner(parts.group(4), method, parts.group(5)),
+                        parts.group(3).equals("f"),
+                        Instant.ofEpochMilli(Long.parseLong(parts.group(6), 36)),
+                        Integer.parseInt(parts.group(7))));
+        int attempt = parts.group(9) == null ? 1 : Integer.parseInt(parts.group(9));
+        return new WorkerColumn(parts.group(1), run, parts.group(8) != null, attempt);
+    }
+
+    public boolean isBegunBy(Owner job) {
+        return run.filter(begun -> begun.owner().isSameJob(job)).isPresent();
+    }
+
+    /** Whether the column shows that a job of another application than this job's has begun the run. */
+    public boolean isForeignTo(Owner job) {
+        return run.map(Run::owner)
+                .filter(owner -> !owner.equals(Owner.NONE) && !job.equals(Owner.NONE))
+                .filter(owner -> !owner.application().equals(job.application()))
+                .isPresent();
+    }
+
+    public WorkerColumn reported() {
+        return new WorkerColumn(name, run, true, attempt);
+    }
+
+    public WorkerColumn withEarlierStarts(int count) {
+        return new WorkerColumn(
+                name,
+                run.map(begun -> new Run(begun.owner(), begun.repeatsFailures(), begun.firstStart(), count)),
+                isReported,
+                attempt);
+    }
+
+    /**
+     * Returns the text for a column of this width. A long name loses its beginning. If there is no room even for the
+     * record of the run, that is left out, and the run is reported instead of being resumed.
+     */
+    public String text(int width) {
+        String end = (isReported ? " (reported)" : "") + (attempt == 1 ? "" : " (attempt " + attempt + ")");
+        String notes = run.map(Run::text).orElse("") + end;
+        String text = name + (notes.length() <= width ? notes : end);
+        int surplus = text.codePointCount(0, text.length()) - width;
+        return surplus > 0 ? text.substring(text.offsetByCodePoints(0, surplus)) : text;
+    }
+
+    public String printableName() {
+        return name.isEmpty() ? "an unnamed worker" : JobId.of(name).printable();
+    }
+}
