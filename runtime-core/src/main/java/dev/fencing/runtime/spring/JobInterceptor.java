@@ -52,10 +52,12 @@ final class JobInterceptor implements MethodInterceptor {
         Origin origin = recovery.originOf(declared, name, invocation);
         try (OwnRuns.Call own = declared.open(name, invocation)) {
             Call call = new Call(invocation, own);
-            if (job.suspendsCaller() && TransactionSynchronizationManager.isActualTransactionActive()
+            boolean suspends = job.suspendsCaller() && TransactionSynchronizationManager.isActualTransactionActive();
+            boolean hasRun = suspends
                     ? jobs.transactions()
                             .<Boolean, Exception>outsideTransaction(() -> run(declared, name, origin, call))
-                    : run(declared, name, origin, call)) {
+                    : run(declared, name, origin, call);
+            if (hasRun) {
                 own.succeed();
                 return call.result;
             }

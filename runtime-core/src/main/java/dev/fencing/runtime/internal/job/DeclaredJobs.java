@@ -10,7 +10,11 @@ import java.util.function.Predicate;
 /** The jobs of this instance whose runs are resumed, whichever instance has begun them. */
 public record DeclaredJobs(List<Job> jobs) {
 
-    /** @param name empty if the job has many names, such as one for each tenant */
+    /**
+     * One such job.
+     *
+     * @param name empty if the job has many names, such as one for each tenant
+     */
     public record Job(JobSpec spec, Timer timer, Optional<JobId> name, Predicate<String> mayHaveName) {}
 
     static final DeclaredJobs NONE = new DeclaredJobs(List.of());

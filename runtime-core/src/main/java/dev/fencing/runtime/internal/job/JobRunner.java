@@ -125,18 +125,20 @@ public final class JobRunner<E> {
             } else if (failure instanceof ExecutionCancelledException) {
                 outcome = JobRun.Outcome.CANCELLED;
             }
-            boolean isTooLong = job.maxRunTime()
-                    .filter(limit -> limit.compareTo(since(start)) <= 0)
-                    .isPresent();
-            boolean isLost = failure instanceof ExecutionCancelledException lost && token.equals(lost.token())
-                    ? !isTooLong
-                    : current.isShutdown(failure);
+            boolean isLost = isLost(job, token, failure, since(start)) || current.isShutdown(failure);
             String ending = isLost ? JobStatements.EXPIRE : JobStatements.FAIL;
             end(token, job.standsBy() ? ending : JobStatements.RELEASE, failure);
             throw failure;
         } finally {
             listener().ran(new JobRun(declared, outcome, since(start)));
         }
+    }
+
+    /** A run that is cancelled for exceeding its maximum run time has failed, and has not been lost. */
+    private static boolean isLost(JobSpec job, FencingToken token, Throwable failure, Duration time) {
+        return failure instanceof ExecutionCancelledException lost
+                && token.equals(lost.token())
+                && job.maxRunTime().filter(limit -> limit.compareTo(time) <= 0).isEmpty();
     }
 
     /** A refusal is ignored: it means that the name is already free, or has a new holder. */

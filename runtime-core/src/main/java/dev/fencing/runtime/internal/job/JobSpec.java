@@ -32,7 +32,11 @@ public record JobSpec(
         REPEAT_FAILED
     }
 
-    /** @param limit how long a call waits or stands by, and how long after its start a run is resumed */
+    /**
+     * The mode, with its bounds.
+     *
+     * @param limit how long a call waits or stands by, and how long after its start a run is resumed
+     */
     public record IfHeld(Mode mode, Duration limit, int maxAttempts) {
 
         public IfHeld {
@@ -88,7 +92,11 @@ public record JobSpec(
         return ifHeld.mode() == Mode.REPEAT_FAILED;
     }
 
-    /** @param resumes the epoch of the unfinished run that the claim continues */
+    /**
+     * Returns the request for a claim of this job.
+     *
+     * @param resumes the epoch of the unfinished run that the claim continues
+     */
     public ClaimRequest request(JobId name, String workerColumn, OptionalLong resumes) {
         return ClaimRequest.ofJob(
                 name,

@@ -41,7 +41,11 @@ public final class OwnRuns {
         this.hasConstantName = hasConstantName;
     }
 
-    /** @param arguments those that say which work is to be done */
+    /**
+     * Notes a call, until it is closed.
+     *
+     * @param arguments those that say which work is to be done
+     */
     public Call open(String name, @Nullable Object[] arguments, Object outerCall) {
         Call call = new Call(name, arguments, outerCall);
         open.add(call);
