@@ -37,6 +37,7 @@ import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.check.UpdateCountRules;
+import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import java.time.LocalDate;
@@ -72,6 +73,7 @@ public final class JavaChecker {
     private final LocalDate today;
     private final boolean suppressions;
     private final Set<String> answering;
+    private final Map<String, List<SqlSource>> mapperSql;
 
     /** A file is evaluated when it is checked or when a path leads into it, whichever comes first. */
     private final IdentityHashMap<SourceFile, Local> pending = new IdentityHashMap<>();
@@ -106,7 +108,7 @@ public final class JavaChecker {
                 sources,
                 declarations,
                 checker,
-                new Surroundings(answering, Map.of(), Set.of()),
+                new Surroundings(answering, Map.of(), Map.of(), Set.of()),
                 today,
                 suppressions,
                 false);
@@ -122,6 +124,7 @@ public final class JavaChecker {
             boolean seesBuild) {
         ProgramIndex module = sources.index();
         this.answering = surroundings.answering();
+        this.mapperSql = surroundings.mapperSql();
         this.module = module;
         this.declarations = declarations;
         this.checker = InternalAccess.engine(checker).withCounters(SharedCounters.in(sources, declarations));
@@ -252,7 +255,8 @@ public final class JavaChecker {
     private Local evaluate(SourceFile file, Predicate<Span> members, SqlChecker sql) {
         FileEvaluator evaluator = new FileEvaluator(module, file, declarations, today, answering, members);
         List<EvaluatedMember> evaluated = evaluator.read();
-        MemberChecker rules = new MemberChecker(module, file, declarations, sql, queries, summaries, orm, today);
+        MemberChecker rules =
+                new MemberChecker(module, file, declarations, sql, queries, summaries, orm, mapperSql, today);
         evaluated.forEach(member -> member.budget().attempt(() -> rules.check(member)));
         List<MethodState> bodies = evaluated.stream()
                 .filter(member -> !member.budget().isExhausted())

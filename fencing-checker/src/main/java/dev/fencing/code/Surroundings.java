@@ -1,5 +1,6 @@
 package dev.fencing.code;
 
+import dev.fencing.sql.SqlSource;
 import dev.fencing.table.TableName;
 import java.util.List;
 import java.util.Map;
@@ -11,13 +12,19 @@ import java.util.Set;
  * @param answering the qualified names of the mapper methods whose update count must be tested
  * @param statements the tables that each statement of a mapper file leaves to its callers to fence, by the qualified
  *     name of its method
+ * @param mapperSql the texts of each statement of a mapper file, by the qualified name of its method
  * @param otherFiles the paths of the sources that are known but not checked
  */
-public record Surroundings(Set<String> answering, Map<String, List<TableName>> statements, Set<String> otherFiles) {
+public record Surroundings(
+        Set<String> answering,
+        Map<String, List<TableName>> statements,
+        Map<String, List<SqlSource>> mapperSql,
+        Set<String> otherFiles) {
 
     public Surroundings {
         answering = Set.copyOf(answering);
         statements = Map.copyOf(statements);
+        mapperSql = Map.copyOf(mapperSql);
         otherFiles = Set.copyOf(otherFiles);
     }
 }

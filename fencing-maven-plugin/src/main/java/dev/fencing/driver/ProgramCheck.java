@@ -176,6 +176,10 @@ final class ProgramCheck {
                 today,
                 withUpdateCount,
                 leftToCallers,
+                group.stream()
+                        .flatMap(each -> each.inputs().statements().stream())
+                        .collect(Collectors.toMap(
+                                MapperStatement::method, MapperStatement::variants, (one, other) -> one)),
                 progress.counting("Java file", sources.size()));
         return new JavaSources.Checked(unseen.and(java.result()), java.entryPoints());
     }

@@ -220,7 +220,7 @@ public final class JavaSources {
      *     result says whether it was fenced out
      */
     public CheckResult check(Declarations declarations, FenceChecker checker, LocalDate today, Set<String> answering) {
-        return check(declarations, checker, today, answering, Map.of(), path -> {})
+        return check(declarations, checker, today, answering, Map.of(), Map.of(), path -> {})
                 .result();
     }
 
@@ -243,6 +243,7 @@ public final class JavaSources {
      * The same, passing each path to {@code progress} before its file is checked.
      *
      * @param statements the tables that the statements of mapper files leave to their callers to fence, by method
+     * @param mapperSql the texts of those statements, by method
      */
     public Checked check(
             Declarations declarations,
@@ -250,12 +251,13 @@ public final class JavaSources {
             LocalDate today,
             Set<String> answering,
             Map<String, List<TableName>> statements,
+            Map<String, List<SqlSource>> mapperSql,
             Consumer<String> progress) {
         if (declarations.isEmpty()) {
             return new Checked(CheckResult.empty(), List.of());
         }
         ProjectChecker java = new ProjectChecker(
-                module, declarations, checker, new Surroundings(answering, statements, others), today);
+                module, declarations, checker, new Surroundings(answering, statements, mapperSql, others), today);
         List<Finding> findings = new ArrayList<>();
         List<WriteSite> sites = new ArrayList<>();
         for (SourceFile file : read) {

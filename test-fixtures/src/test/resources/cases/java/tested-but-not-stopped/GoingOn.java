@@ -106,4 +106,26 @@ class GoingOn {
         }
         return jdbc.update("UPDATE jobs SET status = 'done' WHERE id = ? AND lease_epoch = ? AND status = 'claimed'", job, token.epoch()) == 1;
     }
+
+    // expect: none
+    List<String> collectsTheRejected(FencingToken token, List<String> skus) {
+        List<String> rejected = new ArrayList<>();
+        for (String sku : skus) {
+            if (items.take(sku, 1, token.epoch()) == 0) {
+                rejected.add(sku);
+            } else {
+                markShipped(sku);
+            }
+        }
+        return rejected;
+    }
+
+    // expect: none
+    void checksItsClaim(Execution execution, String sku) {
+        if (items.take(sku, 1, execution.token().epoch()) == 0) {
+            System.out.println("no such product, or fenced out");
+        }
+        execution.throwIfCancelled();
+        markShipped(sku);
+    }
 }

@@ -21,7 +21,7 @@ class KeyLists {
     // expect: PartlyRejectedWrite
     @FencedWrite("inventory")
     void array(@FencingEpoch long epoch, java.sql.Array skus) {
-        int count = jdbc.update("UPDATE inventory SET on_hand = 0, writer_epoch = ? WHERE sku = ANY (?) AND writer_epoch < ?", epoch, skus, epoch);
+        int count = jdbc.update("UPDATE inventory SET on_hand = 0, writer_epoch = ? WHERE ((sku = ANY (?)) AND (writer_epoch < ?))", epoch, skus, epoch);
         if (count < 1) {
             throw new IllegalStateException("fenced out");
         }
@@ -39,7 +39,7 @@ class KeyLists {
     // expect: none
     @FencedWrite("inventory")
     void oneKey(@FencingEpoch long epoch, String first, String second) {
-        int count = jdbc.update("UPDATE inventory SET on_hand = 0, writer_epoch = ? WHERE sku IN (?) AND writer_epoch < ?", epoch, first, epoch);
+        int count = jdbc.update("UPDATE inventory SET on_hand = 0, writer_epoch = ? WHERE sku = ? AND writer_epoch < ?", epoch, first, epoch);
         if (count == 0) {
             throw new IllegalStateException("fenced out");
         }
@@ -114,6 +114,13 @@ class KeyLists {
     void untilNothingIsLeft(@FencingEpoch long epoch, java.sql.Array warehouses) {
         while (jdbc.update("DELETE FROM inventory WHERE warehouse = ANY (?) AND writer_epoch < ? LIMIT 100", warehouses, epoch) > 0) {
             System.out.println("deleted a batch");
+        }
+    }
+
+    // expect: none
+    void aListOfOne(FencingToken token, String sku) {
+        if (items.clear(Set.of(sku), token.epoch()) == 0) {
+            throw new IllegalStateException("fenced out");
         }
     }
 }

@@ -64,4 +64,14 @@ class Retrying {
             }
         }
     }
+
+    // expect: none
+    void searchesByIndex(FencingToken token, String[] skus) {
+        for (int i = 0; i < skus.length; i++) {
+            if (items.take(skus[i], 1, token.epoch()) == 1) {
+                return;
+            }
+            backOff(i);
+        }
+    }
 }

@@ -35,6 +35,7 @@ import dev.fencing.rule.classify.SqlShapes;
 import dev.fencing.rule.message.Messages;
 import dev.fencing.rule.result.ResultMerger;
 import dev.fencing.rule.result.UnprovedWrites;
+import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.text.Alternative;
@@ -84,6 +85,7 @@ public final class MemberChecker {
             EntityQueries queries,
             MethodSummaries summaries,
             OrmAnalysis analysis,
+            Map<String, List<SqlSource>> mapperSql,
             LocalDate today) {
         this.module = module;
         this.file = file;
@@ -103,7 +105,7 @@ public final class MemberChecker {
         this.summaries = summaries;
         this.claimMethods = new ClaimMethodCheck(module, declarations, queries, summaries);
         this.unlockedReads = new UnlockedReadCheck(analysis, queries, summaries);
-        this.testedWrites = new TestedWriteCheck(module, declarations, queries, summaries);
+        this.testedWrites = new TestedWriteCheck(module, declarations, queries, mapperSql, summaries);
         this.staleInputs = new StaleInputCheck(module, declarations, summaries);
         this.classifier = summaries.sql();
     }

@@ -1,6 +1,7 @@
 package dev.fencing.code.checks;
 
 import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mybatis.MapperScripts;
 import dev.fencing.code.models.orm.EntityQueries;
@@ -20,13 +21,16 @@ import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.parse.KeyLists;
 import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
+import dev.fencing.table.TableName;
 import dev.fencing.text.Expansion;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -48,11 +52,18 @@ final class TestedWriteCheck {
     private final ProgramIndex module;
     private final Declarations declarations;
     private final Declarations entities;
+    private final Map<String, List<SqlSource>> mapperSql;
     private final MethodSummaries summaries;
     private final Fixpoint<Callee, Selection> selections = new Fixpoint<>(this::selectionsIn);
     private final Predicate<Callee> writers;
 
-    TestedWriteCheck(ProgramIndex module, Declarations declarations, EntityQueries queries, MethodSummaries summaries) {
+    TestedWriteCheck(
+            ProgramIndex module,
+            Declarations declarations,
+            EntityQueries queries,
+            Map<String, List<SqlSource>> mapperSql,
+            MethodSummaries summaries) {
+        this.mapperSql = mapperSql;
         this.module = module;
         this.declarations = declarations;
         this.entities = queries.declarations();
@@ -80,11 +91,19 @@ final class TestedWriteCheck {
             }
             if (calls.summary(write).result().equals(Optional.of(Fact.ZERO_ROWS))
                     && selections(body, write).collect(Collectors.toSet()).equals(Set.of(Selection.KEY_LIST))
+                    && !passesOneKey(write)
                     && !analysis.noticesShortCount(write)) {
                 problems.add(partlyRejected(write));
             }
         }
         return problems;
+    }
+
+    /** For a list such as {@code Set.of(sku)}, a comparison with 0 is complete. */
+    private static boolean passesOneKey(Expression write) {
+        return Trees.find(write, Expression.Call.class)
+                .anyMatch(
+                        call -> Callbacks.wraps(call.name()) && call.arguments().size() == 1);
     }
 
     private static Problem retried(Expression write) {
@@ -117,24 +136,26 @@ final class TestedWriteCheck {
         return body.executedBy(call).isEmpty()
                 ? site(body, call).filter(summaries::sharesClaim).flatMap(CallSite::callee).stream()
                         .flatMap(callee -> selections.get(callee).stream())
-                : executed(body, call).flatMap(this::selections);
+                : selection(executed(body, call));
     }
 
     private Set<Selection> selectionsIn(Callee callee) {
         return Stream.concat(
-                        annotated(callee).flatMap(this::selections),
+                        selection(declared(callee)),
                         summaries.bodies(callee).stream()
                                 .flatMap(
                                         body -> body.calls().keySet().stream().flatMap(call -> selections(body, call))))
                 .collect(Collectors.toSet());
     }
 
-    /** The texts of one statement may differ in the length of their list, so one with a list decides. */
-    private Stream<Selection> selections(SqlUse use) {
-        if (!summaries.sql().areFenced(use)) {
+    /** The texts of one statement may differ in their conditions, so one with a list decides. */
+    private Stream<Selection> selection(List<ParsedSql> texts) {
+        if (targets(texts)
+                .noneMatch(table -> declarations.fenced(table).isPresent()
+                        || entities.fenced(table).isPresent())) {
             return Stream.empty();
         }
-        boolean listed = texts(use).anyMatch(sql -> KeyLists.in(sql, declarations) || KeyLists.in(sql, entities));
+        boolean listed = texts.stream().anyMatch(sql -> KeyLists.in(sql, declarations) || KeyLists.in(sql, entities));
         return Stream.of(listed ? Selection.KEY_LIST : Selection.OTHER);
     }
 
@@ -149,39 +170,50 @@ final class TestedWriteCheck {
     }
 
     private boolean writesItself(Callee callee) {
-        return annotated(callee).anyMatch(this::writesData)
+        return writesData(declared(callee))
                 || summaries.bodies(callee).stream()
                         .anyMatch(body -> body.calls().keySet().stream().anyMatch(call -> writesDirectly(body, call)));
     }
 
     private boolean writesDirectly(MethodState body, Expression call) {
-        return executed(body, call).anyMatch(this::writesData)
+        return writesData(executed(body, call))
                 || site(body, call)
                         .filter(site -> site.is(Operation.WritesOwn.class) || site.is(Operation.WritesEntity.class))
                         .isPresent();
     }
 
-    private boolean writesData(SqlUse use) {
-        return texts(use)
+    private boolean writesData(List<ParsedSql> texts) {
+        return targets(texts)
+                .anyMatch(table -> declarations.claim(table).isEmpty()
+                        && entities.claim(table).isEmpty());
+    }
+
+    private static Stream<TableName> targets(List<ParsedSql> texts) {
+        return texts.stream()
                 .flatMap(sql -> sql.writes().stream())
-                .anyMatch(write -> write instanceof Write.ToTable toTable
-                        && toTable.target().name() instanceof Target.Name.Known known
-                        && declarations.claim(known.table()).isEmpty()
-                        && entities.claim(known.table()).isEmpty());
+                .flatMap(write -> write instanceof Write.ToTable toTable
+                                && toTable.target().name() instanceof Target.Name.Known known
+                        ? Stream.of(known.table())
+                        : Stream.empty());
+    }
+
+    /** Returns the SQL of a method that has it in an annotation or in a mapper file. */
+    private List<ParsedSql> declared(Callee callee) {
+        return Stream.concat(
+                        AnnotationSql.of(module, callee).stream().flatMap(this::texts),
+                        mapperSql.getOrDefault(callee.owner() + "." + callee.name(), List.of()).stream()
+                                .map(ParsedSql::ofString))
+                .toList();
+    }
+
+    private List<ParsedSql> executed(MethodState body, Expression call) {
+        return body.executedBy(call).stream().flatMap(each -> texts(each.use())).toList();
     }
 
     private Stream<ParsedSql> texts(SqlUse use) {
         return Expansion.of(use.text()).stream()
                 .flatMap(text -> MapperScripts.of(text, use.language()).orElse(List.of()).stream())
                 .map(text -> module.sql().parse(text.atUse()));
-    }
-
-    private Stream<SqlUse> annotated(Callee callee) {
-        return AnnotationSql.of(module, callee).stream();
-    }
-
-    private static Stream<SqlUse> executed(MethodState body, Expression call) {
-        return body.executedBy(call).stream().map(MethodState.Execution::use);
     }
 
     private static Optional<CallSite> site(MethodState body, Expression call) {

@@ -81,7 +81,12 @@ final class CallTransfer {
         } else if (calls.hasEffect(call) || (!path.reacting && calls.sendsRequest(call))) {
             rejection.continues = true;
             rejection.next = rejection.next.isEmpty() ? Trees.methodOf(call) : rejection.next;
-        } else if (!path.reacting && !path.cleansUp && !path.mentionsOutcome(call)) {
+        } else if (calls.checksClaim(call)) {
+            path.set(RejectionFlow.CHECKED, Fact.UNRELATED);
+        } else if (!path.reacting
+                && !path.cleansUp
+                && !path.variables.containsKey(RejectionFlow.CHECKED)
+                && !path.mentionsOutcome(call)) {
             rejection.following.add(call);
         }
         return result;

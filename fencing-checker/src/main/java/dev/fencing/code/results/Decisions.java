@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides a branch for a rejected write, and derives what is control dependent on it. */
@@ -168,12 +169,25 @@ final class Decisions {
         CallFacts calls = rejection.calls;
         return loop.over().isEmpty()
                 && !calls.claimsPerIteration(loop.span())
+                && !changesArguments(loop, rejection)
                 && Trees.find(loop, Expression.Call.class)
                         .filter(call -> !call.span().equals(rejection.origin))
                         .noneMatch(call -> Callbacks.advancesCursor(call.name())
                                 || calls.hasEffect(call)
                                 || calls.checksClaim(call)
                                 || !calls.summary(call).equals(RejectionSummary.NONE));
+    }
+
+    /** A write with other arguments, such as the next index or a value that was read again, is another write. */
+    private static boolean changesArguments(Statement.Loop loop, Rejection rejection) {
+        Set<String> changed = Stream.concat(
+                        Trees.find(loop, Expression.class)
+                                .flatMap(each -> Trees.changedBy(each).stream())
+                                .map(Trees::nameOf),
+                        Trees.find(loop.body(), Statement.Local.class).map(Statement.Local::name))
+                .collect(Collectors.toSet());
+        return Trees.find(loop, Expression.Name.class)
+                .anyMatch(name -> rejection.origin.contains(name.span()) && changed.contains(name.name()));
     }
 
     private static boolean visitsElements(Statement.Loop loop) {

@@ -26,6 +26,9 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
     static final String CAUGHT = "<caught>";
     static final String EFFECT = "<effect>";
     static final String RESULT = "<result>";
+    /** The path has asked whether its claim is still held. */
+    static final String CHECKED = "<checked>";
+
     private static final String SELECTOR = "<selector>";
     private static final Set<String> NOTHING_DONE = Set.of("false", "null", "0");
 

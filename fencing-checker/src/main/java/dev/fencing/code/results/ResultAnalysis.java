@@ -181,7 +181,9 @@ public final class ResultAnalysis {
         } else if (callee.result().isPresent() && rejection.reached && rejection.isIgnored()) {
             defects.add(new Defect(Kind.IGNORED, call.span(), name, "", rejection.mistake()));
         } else if (rejection.reached) {
-            tested.add(new Tested(call, rejection.awaited, List.copyOf(rejection.following)));
+            // Code that collects the rejected elements goes on with the others on purpose.
+            tested.add(new Tested(
+                    call, rejection.awaited, rejection.collected ? List.of() : List.copyOf(rejection.following)));
         }
     }
 

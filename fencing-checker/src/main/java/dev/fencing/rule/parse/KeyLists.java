@@ -10,6 +10,9 @@ import dev.fencing.write.Assignment;
 import dev.fencing.write.Condition;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -42,10 +45,18 @@ public final class KeyLists {
 
     /** In {@code sku = ? AND state IN (?, ?)}, the list only restricts one row. Any column may be the key. */
     private static boolean hasList(Tokens statement, Condition condition, Set<String> assigned, FencedTable table) {
-        List<TokenCursor> tests = condition.parts().stream()
-                .flatMap(part -> BooleanExpression.conjuncts(part).stream())
-                .map(TokenCursor::of)
-                .toList();
+        List<TokenCursor> tests = new ArrayList<>();
+        // Query builders put every condition in parentheses.
+        for (Deque<Tokens> pending = new ArrayDeque<>(condition.parts()); !pending.isEmpty(); ) {
+            for (Tokens conjunct : BooleanExpression.conjuncts(pending.pop())) {
+                TokenCursor test = TokenCursor.of(conjunct);
+                if (test.size() > 2 && test.endsWithParentheses(0)) {
+                    pending.push(test.part(1, test.size() - 1));
+                } else {
+                    tests.add(test);
+                }
+            }
+        }
         return (tests.stream().anyMatch(test -> isList(test, assigned)) || joinsArray(TokenCursor.of(statement)))
                 && tests.stream().noneMatch(test -> maySelectOneRow(test, table));
     }
@@ -63,12 +74,8 @@ public final class KeyLists {
             return test.is(operator + 1, "ANY") && isBound(test, operator + 3);
         }
         int first = test.is(operator + 1, "(") ? operator + 2 : operator + 1;
-        // A named parameter may hold a collection, and a single "?" holds one value.
-        return test.is(operator, "IN")
-                && isBound(test, first)
-                && !(test.firstCharacter(first) == '?'
-                        && test.get(first).value().isEmpty()
-                        && test.is(first + 1, ")"));
+        // Even a single parameter may stand for a collection, which the library expands.
+        return test.is(operator, "IN") && isBound(test, first);
     }
 
     private static boolean joinsArray(TokenCursor statement) {
