@@ -44,9 +44,10 @@ public final class FencedTransactions {
      * Returns the fenced transactions of a JDBC or JPA transaction manager, after testing it with an empty transaction.
      *
      * @param dataSource the manager's pool, which must lead to the job table
-     * @throws IllegalStateException if the manager does not manage that pool
+     * @throws IllegalStateException if the manager does not manage that pool, or is a JTA transaction manager
      */
     public static FencedTransactions of(PlatformTransactionManager manager, DataSource dataSource) {
+        refuseJta(manager);
         SpringTransaction transaction =
                 new SpringTransaction(manager, dataSource, Isolation.DEFAULT, TransactionDefinition.TIMEOUT_DEFAULT);
         boolean isWrapped;
@@ -209,6 +210,17 @@ public final class FencedTransactions {
     }
 
     /** A pool that routes by tenant and has no default gives the starting thread no connection to test. */
+    /** Compares names, because the class cannot be loaded without JTA. */
+    private static void refuseJta(PlatformTransactionManager manager) {
+        for (Class<?> type = manager.getClass(); type != null; type = type.getSuperclass()) {
+            if (type.getName().equals("org.springframework.transaction.jta.JtaTransactionManager")) {
+                throw new IllegalStateException(
+                        "Jobs cannot use a JTA transaction manager, because Fencing does not see"
+                                + " its commits. Give them a JDBC or JPA transaction manager, on a pool that JTA does not manage.");
+            }
+        }
+    }
+
     private static boolean isWrappedRouter(DataSource pool) {
         try {
             return pool.isWrapperFor(AbstractRoutingDataSource.class)

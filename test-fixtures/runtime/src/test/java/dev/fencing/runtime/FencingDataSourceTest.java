@@ -302,9 +302,10 @@ class FencingDataSourceTest {
             Connection managed = (Connection) Proxy.newProxyInstance(
                     getClass().getClassLoader(),
                     new Class<?>[] {Connection.class},
-                    (proxy, method, arguments) -> List.of("close", "rollback").contains(method.getName())
-                            ? null
-                            : method.invoke(real, arguments));
+                    (proxy, method, arguments) ->
+                            List.of("close", "rollback", "abort").contains(method.getName())
+                                    ? null
+                                    : method.invoke(real, arguments));
             Throwable failure = catchThrowable(() -> run(() -> {
                 try (real) {
                     try (Connection connection = FencingDataSource.wrap(managed)) {

@@ -219,8 +219,12 @@ final class ProtectedTransaction {
                 open.lockClaims();
             } catch (SQLException e) {
                 if (!Failures.isAbortedTransaction(e)) {
+                    session.abortDriver(e);
                     throw e;
                 }
+            } catch (RuntimeException lost) {
+                session.abortDriver(lost);
+                throw lost;
             }
             session.rollBack();
         });

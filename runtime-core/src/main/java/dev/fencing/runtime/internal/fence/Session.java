@@ -232,6 +232,17 @@ final class Session {
         }
     }
 
+    /** Ends the session below the pool. A pool may ignore an abort while JTA manages the transaction. */
+    void abortDriver(Exception cause) {
+        try {
+            if (!connection.isClosed()) {
+                connection.unwrap(Connection.class).abort(Runnable::run);
+            }
+        } catch (SQLException | RuntimeException e) {
+            cause.addSuppressed(e);
+        }
+    }
+
     /** Returns the connection at once, since finding out the outcome needs another one and the pool may be full. */
     void abandon(Exception failure) {
         if (isAbandoned) {
