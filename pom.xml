@@ -132,6 +132,8 @@
         <io-mybatis.version>2.2.5</io-mybatis.version>
         <querydsl.version>5.1.0</querydsl.version>
         <quarkus.version>3.20.1</quarkus.version>
+        <quarkus-sample.version>3.33.2</quarkus-sample.version>
+        <micronaut-sample.version>4.10.17</micronaut-sample.version>
         <micronaut-data.version>4.12.0</micronaut-data.version>
 
         <!-- Error Prone needs javac's internal packages. .mvn/jvm.config opens them for Maven's own JVM. -->

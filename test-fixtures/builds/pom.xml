@@ -161,6 +161,39 @@
             </build>
         </profile>
         <profile>
+            <!-- Runs the manual's examples for Quarkus and Micronaut. -->
+            <id>frameworks</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-invoker-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>frameworks</id>
+                                <goals>
+                                    <goal>install</goal>
+                                    <goal>run</goal>
+                                </goals>
+                                <configuration>
+                                    <projectsDirectory>src/frameworks</projectsDirectory>
+                                    <cloneProjectsTo>${project.build.directory}/frameworks</cloneProjectsTo>
+                                    <cloneClean>true</cloneClean>
+                                    <extraArtifacts combine.self="override"/>
+                                    <goals>
+                                        <goal>test</goal>
+                                        <goal>fencing:check</goal>
+                                    </goals>
+                                    <skipInvocation>false</skipInvocation>
+                                    <skipInstallation>false</skipInstallation>
+                                    <failIfNoProjects>true</failIfNoProjects>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
             <!-- Builds the consumer with a new local repository, so that Fencing can come only from the staged folder. -->
             <id>release</id>
             <build>

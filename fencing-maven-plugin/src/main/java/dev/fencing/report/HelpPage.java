@@ -38,6 +38,7 @@ public final class HelpPage {
             "maintainers/soundness",
             "maven",
             "paths",
+            "quarkus-micronaut",
             "rolling-out",
             "runbook",
             "runtime",
