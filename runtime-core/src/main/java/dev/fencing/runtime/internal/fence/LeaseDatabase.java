@@ -98,7 +98,7 @@ final class LeaseDatabase {
         Boolean verdict = verdicts.get(server);
         if (verdict == null) {
             Server current = isKnown ? ask(session, url) : server;
-            verdict = isCurrentServer(current);
+            verdict = !current.isReadOnly() && isCurrentServer(current);
             verdicts.put(current, verdict);
         }
         return verdict;
@@ -110,7 +110,7 @@ final class LeaseDatabase {
             try {
                 Server leases = claim.onOtherConnection(TIMEOUT, dialect::server);
                 // If the lease's pool still leads to a primary that was replaced, this server may be its successor.
-                return server.instance().equals(leases.instance()) || (leases.isReadOnly() && !server.isReadOnly());
+                return server.instance().equals(leases.instance()) || leases.isReadOnly();
             } catch (SQLException e) {
                 failure = e;
             }

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -49,11 +50,11 @@ public final class MariaDb implements Dialect {
                               OR Variable_name = 'group_replication_single_primary_mode' AND Value = 'OFF'
             """;
 
-    /** The identity of a Galera cluster, of a replication group, and of a single server. */
-    private static final List<String> IDENTITIES = List.of(
-            "SHOW STATUS WHERE Variable_name = 'wsrep_cluster_state_uuid' AND Value <> ''",
-            "SHOW VARIABLES WHERE Variable_name = 'group_replication_group_name' AND Value <> ''",
-            "SHOW VARIABLES WHERE Variable_name IN ('server_uuid', 'server_id', 'hostname', 'port', 'datadir')");
+    private static final String SERVER_ID =
+            "SHOW VARIABLES WHERE Variable_name IN ('server_uuid', 'server_id', 'hostname', 'port', 'datadir')";
+
+    private static final String GALERA_ID = "SHOW STATUS WHERE Variable_name = 'wsrep_cluster_state_uuid'";
+    private static final String GROUP_ID = "SHOW VARIABLES WHERE Variable_name = 'group_replication_group_name'";
 
     private static final String TIME_STEP = """
             SELECT CAST(POW(10, 6 - COALESCE(MIN(datetime_precision), 0)) AS SIGNED)
@@ -160,9 +161,9 @@ public final class MariaDb implements Dialect {
     @Override
     public Server server(Connection connection) throws SQLException {
         List<String> row = Jdbc.texts(connection, "SELECT DATABASE(), @@read_only OR @@innodb_read_only");
-        List<String> instance = List.of();
-        for (int i = 0; i < IDENTITIES.size() && instance.isEmpty(); i++) {
-            instance = Jdbc.texts(connection, IDENTITIES.get(i));
+        List<String> instance = new ArrayList<>(Jdbc.texts(connection, clusterStep.isEmpty() ? SERVER_ID : GALERA_ID));
+        if (clusterStep.isPresent()) {
+            instance.addAll(Jdbc.texts(connection, GROUP_ID));
         }
         return new Server(row.get(0), instance.toString(), row.get(1).equals("1"));
     }
