@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.time.temporal.Temporal;
+import java.util.Arrays;
 import java.util.Calendar;
 import java.util.Collections;
 import java.util.Date;
@@ -34,7 +35,7 @@ final class CountingWrite {
     record Part(String sql, List<Object> parameters) {}
 
     /** @param arguments null if one of them may change, or can be read only once */
-    private record Setter(Method method, Object @Nullable [] arguments) {}
+    private record Setter(Method method, @Nullable List<@Nullable Object> arguments) {}
 
     private static final Set<Class<?>> VALUES = Set.of(
             Boolean.class,
@@ -112,7 +113,7 @@ final class CountingWrite {
             int offset = before.parameters().size();
             for (Map.Entry<Integer, Setter> setter : setters.entrySet()) {
                 Object[] arguments =
-                        Objects.requireNonNull(setter.getValue().arguments()).clone();
+                        Objects.requireNonNull(setter.getValue().arguments()).toArray();
                 arguments[0] = setter.getKey() + offset;
                 Proxies.call(all, setter.getValue().method(), arguments);
             }
@@ -162,7 +163,8 @@ final class CountingWrite {
         count = all.getLargeUpdateCount();
     }
 
-    private static Object @Nullable [] copyOf(Object[] arguments) {
+    @SuppressWarnings("JavaUtilDate") // JDBC's own types for times extend it.
+    private static @Nullable List<@Nullable Object> copyOf(Object[] arguments) {
         Object[] copy = arguments.clone();
         for (int i = 1; i < copy.length; i++) {
             Object value = copy[i];
@@ -176,6 +178,6 @@ final class CountingWrite {
                 return null;
             }
         }
-        return copy;
+        return Arrays.asList(copy);
     }
 }

@@ -48,7 +48,7 @@ public final class JdbcProxy {
         this.view = Proxies.create(Connection.class, new ConnectionHandler(fence.connection()));
     }
 
-    /** @param source the pool that has lent the connection, if that is known */
+    /** Wraps a connection. The source is the pool that has lent it, if that is known. */
     public static Connection of(Connection connection, Optional<DataSource> source) {
         return new JdbcProxy(ConnectionFence.borrow(connection, source)).view;
     }

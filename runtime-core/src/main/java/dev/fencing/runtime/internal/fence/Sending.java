@@ -46,7 +46,11 @@ public enum Sending {
         AUTO_COMMIT_BY_SQL
     }
 
-    /** @param canMarkSession true until an attempt has shown otherwise, as behind PgBouncer */
+    /**
+     * Returns the way for a call. It asks the database nothing.
+     *
+     * @param canMarkSession true until an attempt has shown otherwise, as behind PgBouncer
+     */
     public static Sending choose(
             StatementKind kind, Wrapping wrapping, Form form, Mode mode, boolean canMarkSession, Dialect dialect) {
         return mode == Mode.IN_TRANSACTION

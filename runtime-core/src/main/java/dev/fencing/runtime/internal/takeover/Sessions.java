@@ -112,7 +112,11 @@ public interface Sessions {
         return false;
     }
 
-    /** @param query its column {@code suitable} says whether the transaction can simply lock the job's row later */
+    /**
+     * A mark from {@link Sessions#inlineMark}.
+     *
+     * @param query its column {@code suitable} says whether the transaction can simply lock the job's row later
+     */
     record Inline(String query, List<Object> parameters) {}
 
     /**
