@@ -1,5 +1,6 @@
 package dev.fencing.cli;
 
+import java.nio.file.Files;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -15,6 +16,8 @@ import java.util.OptionalInt;
 final class TunedJvm {
 
     private static final List<String> OPTIONS = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+
+    private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
 
     private TunedJvm() {}
 
@@ -34,6 +37,9 @@ final class TunedJvm {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(OPTIONS);
+        if (offersHugePages()) {
+            command.add("-XX:+UseTransparentHugePages");
+        }
         command.addAll(given);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
         command.addAll(List.of(arguments));
@@ -43,6 +49,15 @@ final class TunedJvm {
             return OptionalInt.of(process.onExit().join().exitValue());
         } catch (IOException cannotStart) {
             return OptionalInt.empty();
+        }
+    }
+
+    /** Whether Linux gives huge pages on request. They save page faults, but the JVM warns if it cannot have them. */
+    private static boolean offersHugePages() {
+        try {
+            return Files.readString(HUGE_PAGES).contains("[madvise]");
+        } catch (IOException otherSystem) {
+            return false;
         }
     }
 

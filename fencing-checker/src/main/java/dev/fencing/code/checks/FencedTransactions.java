@@ -28,7 +28,7 @@ final class FencedTransactions {
         this.parser = module.sql();
 
         boolean relevant =
-                Stream.of("FencedTransaction", "nTransaction", ".connection(").anyMatch(file.text()::contains);
+                Stream.of("FencedTransaction", "inTransaction", "InTransaction", ".connection(").anyMatch(file.text()::contains);
         this.flow = relevant ? Optional.of(new TransactionFlow(module, file)) : Optional.empty();
     }
 

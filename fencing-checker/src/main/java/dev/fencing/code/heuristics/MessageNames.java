@@ -5,14 +5,14 @@ import dev.fencing.code.tree.Trees;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+
+
 import java.util.stream.Stream;
 
 /** Recognises the names of labels, messages and metrics. */
 public final class MessageNames {
 
-    private static final Pattern WORD = Pattern.compile("\\p{Lu}?\\p{Ll}+|\\p{Lu}+(?!\\p{Ll})");
+    
     private static final Set<String> WORDS = words("""
             label labels title titles caption captions heading headings headline name names message messages error errors
             warning warnings notice notices notification notifications alert toast dialog menu menus button buttons
@@ -37,13 +37,30 @@ public final class MessageNames {
             return false;
         }
         // The last word decides: attributeQuery is a query.
-        String last = "";
-        Matcher words = WORD.matcher(name);
-        while (words.find()) {
-            String word = words.group().toLowerCase(Locale.ROOT);
-            last = NEUTRAL.contains(word) ? last : word;
+        return WORDS.contains(lastWord(name)) || DESCRIBING.contains(name);
+    }
+
+    /** Returns the last word that is not neutral, in lower case. A word is like {@code text}, {@code Text} or {@code URL}. */
+    private static String lastWord(String name) {
+        for (int end = name.length(); end > 0; ) {
+            int start = end;
+            while (start > 0 && Character.isLowerCase(name.charAt(start - 1))) {
+                start--;
+            }
+            boolean isCapitals = start == end;
+            while (start > 0 && Character.isUpperCase(name.charAt(start - 1))) {
+                start--;
+                if (!isCapitals) {
+                    break;
+                }
+            }
+            String word = name.substring(start, end).toLowerCase(Locale.ROOT);
+            if (!word.isEmpty() && !NEUTRAL.contains(word)) {
+                return word;
+            }
+            end = Math.min(start, end - 1);
         }
-        return WORDS.contains(last) || DESCRIBING.contains(name);
+        return "";
     }
 
     /** Whether any part of a key suggests a message: {@code menu.stock.clear}, {@code clear_label}. */

@@ -1,5 +1,6 @@
 package dev.fencing.code.heuristics;
 
+import java.util.Locale;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.classify.SqlShapes;
@@ -8,12 +9,12 @@ import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
+
 
 /** Applies the tests of {@link SqlShapes} to the abstract values of the Java analysis. */
 public final class SqlValues {
 
-    private static final Pattern STATEMENT = Pattern.compile("(?i).*sql.*|statement|stmt");
+    
 
     private SqlValues() {}
 
@@ -53,7 +54,8 @@ public final class SqlValues {
 
     /** Whether the name of a Java parameter, such as {@code sql} or {@code stmt}, suggests that it takes SQL. */
     public static boolean isSqlName(String parameter) {
-        return STATEMENT.matcher(parameter).matches();
+        String name = parameter.toLowerCase(Locale.ROOT);
+        return name.contains("sql") || name.equals("statement") || name.equals("stmt");
     }
 
     private static boolean allStringsMatch(Value value, Predicate<String> test) {

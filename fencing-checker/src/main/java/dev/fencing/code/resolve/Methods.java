@@ -29,7 +29,7 @@ public final class Methods {
     private final ProgramIndex module;
     private final Map<Callee, Optional<Member>> signatures = new HashMap<>();
     private final IdentityHashMap<Method, Callee> described = new IdentityHashMap<>();
-    private final Map<String, List<Callee>> callees = new HashMap<>();
+    private final Map<String, Map<String, Map<Integer, List<Callee>>>> callees = new HashMap<>();
     private final Map<String, Map<String, List<Method>>> declared = new HashMap<>();
 
     Methods(ProgramIndex module) {
@@ -64,11 +64,12 @@ public final class Methods {
     public List<Callee> named(List<String> types, String name, int arguments) {
         List<Callee> found = new ArrayList<>();
         for (String type : types) {
-            String key = type + "." + name + "/" + arguments;
-            List<Callee> own = callees.get(key);
+            Map<Integer, List<Callee>> byArity = callees.computeIfAbsent(type, key -> new HashMap<>(4))
+                    .computeIfAbsent(name, key -> new HashMap<>(2));
+            List<Callee> own = byArity.get(arguments);
             if (own == null) {
                 own = List.copyOf(in(type, name, arguments));
-                callees.put(key, own);
+                byArity.put(arguments, own);
             }
             found.addAll(own);
         }

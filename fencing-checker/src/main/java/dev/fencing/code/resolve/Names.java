@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+
+
 
 /** Resolves the type names of one file through its imports and package. */
 public final class Names {
 
-    private static final Pattern ACCESSOR = Pattern.compile("(?:set|get|is|with)(\\p{Lu}.*)");
+    private static final List<String> ACCESSORS = List.of("set", "get", "is", "with");
     public static final String OBJECT = "java.lang.Object";
     private static final String ANNOTATIONS = "dev.fencing.annotations.";
     private static final Set<String> OURS = Set.of(
@@ -57,7 +57,9 @@ public final class Names {
     private final List<SourceFile.Import> onDemand = new ArrayList<>();
     private final Map<String, String> imported = new HashMap<>();
     private final ClasspathLookup outside;
-    private final Map<String, Optional<String>> found = new HashMap<>();
+ private final Map<String, List<String>> owners = new HashMap<>();
+    /** The resolved names, by the enclosing type and then by the name as written. */
+    private final Map<String, Map<String, String>> found = new HashMap<>();
 
     /** {@code known} is the qualified names of all types among the sources. */
     public Names(SourceFile file, Set<String> known, ClasspathLookup outside) {
@@ -88,19 +90,23 @@ public final class Names {
      * Resolves a type name inside the type {@code within}, which may be empty. An unknown name is returned unchanged.
      */
     public String qualified(String written, String within) {
+        Map<String, String> here = found.computeIfAbsent(within, key -> new HashMap<>());
+        String type = here.get(written);
+        if (type == null) {
+            type = resolve(written, within);
+            here.put(written, type);
+        }
+        return type;
+    }
+
+    private String resolve(String written, String within) {
         int dot = written.indexOf('.');
         String first = dot < 0 ? written : written.substring(0, dot);
         String rest = dot < 0 ? "" : written.substring(dot);
         if (!first.isEmpty() && Character.isLowerCase(first.charAt(0)) && dot > 0) {
             return written;
         }
-        String key = first + "@" + within;
-        Optional<String> type = found.get(key);
-        if (type == null) {
-            type = find(first, within);
-            found.put(key, type);
-        }
-        return type.map(each -> each + rest).orElse(written);
+        return find(first, within).map(each -> each + rest).orElse(written);
     }
 
     /** Returns the last segment of a qualified name. */
@@ -161,15 +167,21 @@ public final class Names {
     }
 
     public Optional<Annotation> ours(List<Annotation> annotations, String name) {
-        return annotations.stream().filter(each -> isOurs(each, name)).findFirst();
+        for (Annotation each : annotations) {
+            if (isOurs(each, name)) {
+                return Optional.of(each);
+            }
+        }
+        return Optional.empty();
     }
 
     /** The class from which a static import takes a name. */
     public List<String> staticOwners(String name) {
-        return staticImports.isEmpty()
-                ? List.of()
-                : staticImports.stream()
-                        .filter(each -> each.onDemand() || each.name().endsWith("." + name))
+        return staticImports.isEmpty() ? List.of() : owners.computeIfAbsent(name, this::findOwners);
+    }
+
+    private List<String> findOwners(String name) {
+        return staticImports.stream().filter(each -> each.onDemand() || each.name().endsWith("." + name))
                         .map(each -> each.onDemand() ? each.name() : parent(each.name()))
                         .toList();
     }
@@ -204,11 +216,12 @@ public final class Names {
 
     /** {@code setEpoch}, {@code getEpoch}, {@code epoch} */
     public static String property(String method) {
-        Matcher accessor = ACCESSOR.matcher(method);
-        if (!accessor.matches()) {
-            return method;
+        for (String prefix : ACCESSORS) {
+            int at = prefix.length();
+            if (method.startsWith(prefix) && at < method.length() && Character.isUpperCase(method.charAt(at))) {
+                return Character.toLowerCase(method.charAt(at)) + method.substring(at + 1);
+            }
         }
-        String name = accessor.group(1);
-        return Character.toLowerCase(name.charAt(0)) + name.substring(1);
+        return method;
     }
 }

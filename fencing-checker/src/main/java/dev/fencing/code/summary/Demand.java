@@ -1,5 +1,12 @@
 package dev.fencing.code.summary;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.stream.Stream;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Statement;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -48,7 +55,9 @@ public final class Demand {
     private final UnlistedCalls unlisted;
     private final Set<String> mappers = new HashSet<>();
 
-    private final Set<String> seedFiles = new HashSet<>();
+    private final Set<String> withSql;
+ private final Set<String> withFencing;
+ private final Declarations declared;
 
     private final Exports exports;
 
@@ -58,26 +67,36 @@ public final class Demand {
         this.sinks = new SinkCalls(module, summaries);
         this.literals = new SqlLiterals(declared);
         this.unlisted = UnlistedCalls.of(module, declared);
-        Set<String> withSql = module.files().stream()
+        this.declared = declared;
+ this.withSql = module.files().stream()
                 .filter(file -> literals.occurIn(file.text()))
                 .map(SourceFile::path)
                 .collect(Collectors.toSet());
-        seedFiles.addAll(withSql);
-        module.files().stream().filter(Demand::usesFencing).forEach(file -> seedFiles.add(file.path()));
-        this.exports = new Exports(module, literals, Demand::usesFencing, file -> withSql.contains(file.path()));
+        this.withFencing = module.files().stream()
+                .filter(Demand::usesFencing)
+                .map(SourceFile::path)
+                .collect(Collectors.toSet());
+        this.exports = new Exports(module, literals, file -> withFencing.contains(file.path()), file -> withSql.contains(file.path()));
     }
 
     /** Returns a test for the members of a file, by their positions; nothing if no member needs evaluating. */
     public Optional<Predicate<Span>> in(SourceFile file) {
-        if (seedFiles.contains(file.path())
-                || file.types().stream()
-                        .anyMatch(type -> module.type(type.qualifiedName()).isEmpty() || isDeclarative(type))
+        List<Known> types = Known.in(file);
+        boolean declarative = file.types().stream().anyMatch(this::isDeclarative);
+        if (withFencing.contains(file.path())
+                || file.types().stream().anyMatch(type -> module.type(type.qualifiedName()).isEmpty())
+                || (declarative && types.stream().anyMatch(this::isMapperOrDeclared))
                 || unlisted.occurIn(file)) {
             return Optional.of(member -> true);
         }
         TreeSet<Integer> triggers = new TreeSet<>();
+        TreeSet<Integer> sql = new TreeSet<>();
         NavigableMap<Integer, Expression.Call> byName = new TreeMap<>();
+        boolean hasSql = withSql.contains(file.path());
         Trees.forEachExpression(file, body -> mayTrigger(body, file), each -> {
+            if (hasSql && each instanceof Expression.Text && literals.isSql(each)) {
+                sql.add(each.span().start());
+            }
             if (!usesExport(each, file)
                     && (!isSinkOrSql(each, file)
                             || (each instanceof Expression.Call call
@@ -87,19 +106,72 @@ public final class Demand {
             }
             triggers.add(each.span().start());
         });
+        // A string in code can reach any other member through a field. One in an annotation cannot.
+        if (!sql.isEmpty() && types.stream().flatMap(Demand::code).anyMatch(code -> holds(code, sql))) {
+            return Optional.of(member -> true);
+        }
         if (!byName.isEmpty()) {
             file.types().forEach(type -> dropOtherReceivers(new Known(file, type), byName));
             byName.values().forEach(call -> triggers.add(call.span().start()));
         }
-        Predicate<Span> triggered = member ->
-                !triggers.subSet(member.start(), true, member.end(), true).isEmpty();
-        // A private helper is checked through its callers.
-        return triggers.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        file.types().stream().anyMatch(type -> hasPrivate(type, triggered))
-                                ? member -> true
-                                : triggered);
+        if (declarative) {
+            types.stream().flatMap(this::declarations).forEach(member -> triggers.add(member.start()));
+        }
+        addCallersOfPrivate(file, types, triggers);
+        return triggers.isEmpty() && !declarative ? Optional.empty() : Optional.of(member -> holds(member, triggers));
+    }
+
+    private static boolean holds(Span member, TreeSet<Integer> positions) {
+        Integer next = positions.ceiling(member.start());
+        return next != null && next <= member.end();
+    }
+
+    private static Stream<Span> code(Known in) {
+        return Stream.of(
+                        in.type().methods().stream().flatMap(each -> each.body().stream().map(Statement.Block::span)),
+                        in.type().fields().stream().flatMap(each -> each.initializer().stream().map(Expression::span)),
+                        in.type().initializers().stream().map(Statement.Block::span))
+                .flatMap(spans -> spans);
+    }
+
+    /** Returns the members for which a framework may write. The other methods of an entity are ordinary code. */
+    private Stream<Span> declarations(Known in) {
+        return Stream.concat(
+                in.type().fields().stream().map(Field::span),
+                in.type().methods().stream()
+                        .filter(method -> method.body().isEmpty() || isAnnotated(method.annotations(), in.type()))
+                        .map(Method::span));
+    }
+
+    /** Whether a type is an interface, whose default methods may call generated ones, or maps a declared table. */
+    private boolean isMapperOrDeclared(Known in) {
+        return in.type().kind() == TypeDeclaration.Kind.INTERFACE
+                || Entities.of(module).of(in.type().qualifiedName()).stream()
+                        .flatMap(entity -> entity.tables().stream())
+                        .anyMatch(table -> declared.fenced(table).isPresent() || declared.claim(table).isPresent());
+    }
+
+    /** A private helper is checked through its callers. */
+    private void addCallersOfPrivate(SourceFile file, List<Known> types, TreeSet<Integer> triggers) {
+        Deque<Member> pending = new ArrayDeque<>();
+        types.forEach(in -> in.type().methods().stream()
+                .filter(method -> method.isPrivate() && holds(method.span(), triggers))
+                .forEach(method -> pending.add(new Member(in, method))));
+        Set<String> followed = new HashSet<>();
+        while (!pending.isEmpty()) {
+            Member helper = pending.remove();
+            Stream<String> names = helper.method().name().equals(BodySyntax.CONSTRUCTOR)
+                    ? Stream.of(helper.in().type().name(), BodySyntax.CONSTRUCTOR, "this", "super", "new")
+                    : Stream.of(helper.method().name());
+            names.filter(followed::add)
+                    .flatMap(name -> module.mentions().find(name, file))
+                    .forEach(use -> {
+                        triggers.add(use.at().span().start());
+                        if (use.member().method().isPrivate()) {
+                            pending.add(use.member());
+                        }
+                    });
+        }
     }
 
     /**
@@ -120,11 +192,6 @@ public final class Demand {
             }
         }
         in.type().types().forEach(inner -> dropOtherReceivers(new Known(in.file(), inner), callsByEnd));
-    }
-
-    private static boolean hasPrivate(TypeDeclaration type, Predicate<Span> triggered) {
-        return type.methods().stream().anyMatch(method -> method.isPrivate() && triggered.test(method.span()))
-                || type.types().stream().anyMatch(inner -> hasPrivate(inner, triggered));
     }
 
     /** Whether a framework may write on behalf of the type, because of its annotations, mapping or supertypes. */

@@ -1,5 +1,6 @@
 package dev.fencing.code.types;
 
+import java.util.regex.Pattern;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.models.mapping.Entities;
@@ -28,7 +29,9 @@ import java.util.stream.Stream;
  * declarations, then naming conventions.
  */
 public final class BodyTypes {
-    private record Cache(IdentityHashMap<Object, BodyTypes> bodies) {}
+    private static final Pattern SETTER = Pattern.compile("^(set|with)");
+
+ private record Cache(IdentityHashMap<Object, BodyTypes> bodies) {}
 
     final ProgramIndex module;
     final Generics generics;
@@ -212,7 +215,7 @@ public final class BodyTypes {
                 ? List.of(Trees.nameOf(access))
                 : call.arguments().size() > 1
                         ? List.of()
-                        : List.of(Names.property(call.name()), call.name().replaceFirst("^(set|with)", "is"));
+                        : List.of(Names.property(call.name()), SETTER.matcher(call.name()).replaceFirst("is"));
         return owners.flatMap(owner -> names.stream().flatMap(name -> module.fieldSignature(owner, name).stream()))
                 .findFirst();
     }

@@ -85,4 +85,10 @@ public record Callee(
                 || ((takesToken || !epochs.isEmpty()) && COUNTS.contains(result))
                 || FencingRuntime.ANSWERS.contains(result);
     }
+
+    /** Callees are the keys of several caches, and hashing every component is a visible cost. */
+    @Override
+    public int hashCode() {
+        return (31 * owner.hashCode() + name.hashCode()) * 31 + parameters;
+    }
 }

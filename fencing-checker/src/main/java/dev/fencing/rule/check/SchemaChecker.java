@@ -176,7 +176,8 @@ final class SchemaChecker {
                 results.add(pending);
             }
         });
-        for (Table table : schema.tables()) {
+        // Each Java string ends here, and hardly any has a foreign key.
+        for (Table table : foreignKeys.isEmpty() ? List.<Table>of() : schema.tables()) {
             for (DeclaredTable declared : resolver.declared(table, schema)) {
                 if (declared instanceof DeclaredTable.Fenced fenced && timeline.isProtectedAtEnd(declared)) {
                     table.foreignKeys().forEach(key -> checkCascade(key, fenced));

@@ -51,7 +51,10 @@ public final class Entities {
     private final NamingStrategies strategies;
     private final Map<String, Entity> entities = new LinkedHashMap<>();
     private final Map<String, List<Entity>> below = new HashMap<>();
-    private final IdentityHashMap<SourceFile, Map<String, Boolean>> searched = new IdentityHashMap<>();
+    /** The entities that a file names, of the first {@code searched}. Those of the class path are found one by one. */
+    private record Named(int searched, List<String> entities) {}
+
+    private final IdentityHashMap<SourceFile, Named> named = new IdentityHashMap<>();
 
     private Entities(ProgramIndex module) {
         this.module = module;
@@ -87,15 +90,18 @@ public final class Entities {
 
     /** Returns the qualified names of the entities whose simple names occur in the text of a file. */
     public List<String> namedIn(SourceFile file) {
-        Map<String, Boolean> occurs = searched.computeIfAbsent(file, any -> new HashMap<>());
-        List<String> named = new ArrayList<>();
-        for (Entity entity : entities.values()) {
-            TypeDeclaration type = entity.in().type();
-            if (occurs.computeIfAbsent(type.name(), file.text()::contains)) {
-                named.add(type.qualifiedName());
-            }
+        Named known = named.get(file);
+        if (known == null || known.searched() != entities.size()) {
+            known = new Named(
+                    entities.size(),
+                    entities.values().stream()
+                            .map(entity -> entity.in().type())
+                            .filter(type -> module.mentions().contains(file, type.name()))
+                            .map(TypeDeclaration::qualifiedName)
+                            .toList());
+            named.put(file, known);
         }
-        return named;
+        return known.entities();
     }
 
     public Optional<Entity> of(String qualifiedType) {

@@ -238,7 +238,8 @@ public final class EntityQueries {
      * column {@code audit_writerepoch}, and a status constant such as {@code Status.DONE} becomes its stored value.
      */
     private static SqlText plain(SqlText query, EntityTables mapping) {
-        SqlText plain = query.replace(VERSIONED, "");
+        // The pattern is slow, and every string of unknown language comes here.
+        SqlText plain = hasVersioned(query.text()) ? query.replace(VERSIONED, "") : query;
         for (String epoch : Stream.concat(
                         mapping.epochs().values().stream(),
                         mapping.claims().values().stream().flatMap(ClaimEntity::attributes))
@@ -253,6 +254,16 @@ public final class EntityQueries {
             plain = claim.withStatusLiterals(plain);
         }
         return plain;
+    }
+
+    private static boolean hasVersioned(String query) {
+        return "vV".chars().anyMatch(first -> {
+            int at = query.indexOf(first);
+            while (at >= 0 && !query.regionMatches(true, at, "versioned", 0, "versioned".length())) {
+                at = query.indexOf(first, at + 1);
+            }
+            return at >= 0;
+        });
     }
 
     /** Returns the column name that stands for an attribute while its query is checked as SQL. */
