@@ -14,6 +14,7 @@ import dev.fencing.code.checks.PathCheck;
 import dev.fencing.code.checks.RequestAdvice;
 import dev.fencing.code.checks.Suppressions;
 import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.execution.View;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.paths.DeclaredWrites;
@@ -123,6 +124,7 @@ public final class JavaChecker {
             boolean suppressions,
             boolean seesBuild) {
         ProgramIndex module = sources.index();
+        (seesBuild ? View.WHOLE_BUILD : View.ONE_MODULE).applyTo(module);
         this.answering = surroundings.answering();
         this.mapperSql = surroundings.mapperSql();
         this.module = module;

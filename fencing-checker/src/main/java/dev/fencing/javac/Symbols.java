@@ -11,7 +11,6 @@ import com.sun.tools.javac.tree.TreeInfo;
 import com.sun.tools.javac.util.Context;
 import dev.fencing.code.tree.Facts;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Optional;
 import javax.lang.model.element.Name;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class Symbols {
 
     private final Types types;
-    private final IdentityHashMap<Name, String> strings = new IdentityHashMap<>();
+    private final Map<Name, String> strings = new HashMap<>();
 
     /** By type, then by owner. The trees live as long as the compilation, and most of their facts are alike. */
     private final Map<@Nullable String, Map<@Nullable String, Facts>> shared = new HashMap<>();

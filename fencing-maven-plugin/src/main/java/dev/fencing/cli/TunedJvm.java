@@ -1,9 +1,9 @@
 package dev.fencing.cli;
 
-import java.nio.file.Files;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -101,7 +101,10 @@ final class MapperCheck {
                                     leftToCallers.computeIfAbsent(statement.method(), key -> new ArrayList<>())::add);
                 }
             }
-            results.add(found);
+            results.add(
+                    method == null && checkedTypes.contains(namespace(statement))
+                            ? withoutMethod(statement, found)
+                            : found);
             if (method != null
                     && UnprovedWrites.countMatters(found)
                     && variants.stream().anyMatch(variant -> updateCounts.matters(variant, method.context()))) {
@@ -190,6 +193,19 @@ final class MapperCheck {
                         .through(Optional.of(how)))
                 .distinct()
                 .toList();
+    }
+
+    /** The callers of a statement are followed through its method, so without one no annotation can settle it. */
+    private CheckResult withoutMethod(MapperStatement statement, CheckResult found) {
+        String fix = "The interface does not declare " + statement.method() + ". Declare that method, so that its"
+                + " callers are checked, or delete the statement if nothing runs it.";
+        return new CheckResult(
+                found.findings().stream()
+                        .map(each -> jobStatements.needsJob(new CheckResult(List.of(each), List.of()))
+                                ? each.saying(each.message(), fix)
+                                : each)
+                        .toList(),
+                found.sites());
     }
 
     private static String namespace(MapperStatement statement) {

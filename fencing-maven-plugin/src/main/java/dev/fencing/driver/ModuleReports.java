@@ -10,11 +10,13 @@ import dev.fencing.rule.check.UnreadPartCheck;
 import dev.fencing.source.JavaSources;
 import dev.fencing.sql.Chars;
 import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -102,8 +104,22 @@ final class ModuleReports {
                     module.inputs().texts().values(),
                     config.frontEnd()));
         }
+        namesakes(module).ifPresent(notes::add);
         notes.addAll(ClaimColumns.unknown(declarations, found.schema(), config.frontEnd()));
         return notes;
+    }
+
+    /** The build plugins keep such classes apart, but the command line takes all of its paths for one application. */
+    private Optional<String> namesakes(LoadedModule module) {
+        if (declarations.fenced().stream().allMatch(FencedTable::hasEpochColumn)) {
+            return Optional.empty();
+        }
+        Set<String> own = module.inputs().sources().stream().map(TextFile::path).collect(Collectors.toSet());
+        return sources.namesakes().stream()
+                .filter(own::containsAll)
+                .findFirst()
+                .map(paths -> paths.get(0) + " and " + paths.get(1) + " declare the same class, so a job that calls it"
+                        + " can be missed: check each application on its own.");
     }
 
     private void requireSomething(LoadedModule module, Coverage coverage, CheckResult foreign) {

@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -122,6 +123,19 @@ public final class JavaSources {
                 unreadable,
                 ConfiguredModule.of(all, all.isEmpty() ? Outside.unknown() : classPath.open(), mapped, sql, modules),
                 parser);
+    }
+
+    /** Returns the paths of each group of checked files that declare the same class. Calls reach only the first. */
+    public List<List<String>> namesakes() {
+        return read.stream()
+                .flatMap(file -> file.types().stream().map(type -> Map.entry(type.qualifiedName(), file.path())))
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getKey, TreeMap::new, Collectors.mapping(Map.Entry::getValue, Collectors.toList())))
+                .values()
+                .stream()
+                .map(paths -> paths.stream().distinct().toList())
+                .filter(paths -> paths.size() > 1)
+                .toList();
     }
 
     /** Returns the number of files that {@link #check} visits. */

@@ -41,6 +41,24 @@ final class OnDemandTest {
         }
     }
 
+    /** Only some members of these files are evaluated, and the write needs others than the one with the sink. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "class Job { JdbcTemplate jdbc; private void a(String s) { jdbc.update(s); }"
+                        + " private void b(String s) { a(s); } void run(String s) { b(s); } }",
+                "class Job { private String sql; void set() { sql = \"DELETE FROM goods\"; }"
+                        + " void run(Library library) { library.take(sql); } }",
+                "class Job { @Doc(\"Update goods\") void a() {} void run(JdbcTemplate j, String s) { j.update(s); } }",
+                "@jakarta.persistence.Entity class Job { void run(JdbcTemplate j, String s) { j.update(s); } }"
+            })
+    void writesInFilesThatArePartlyEvaluated(String type) {
+        List<JavaFile> files =
+                List.of(new JavaFile("Job.java", "import org.springframework.jdbc.core.JdbcTemplate; " + type));
+
+        assertThat(assertSame(files, TableOptions.parse("goods", ""))).isNotEmpty();
+    }
+
     /** Nothing but the type of the receiver, or of the argument, shows that these calls write. */
     @ParameterizedTest
     @ValueSource(

@@ -27,8 +27,8 @@ final class FencedTransactions {
         this.file = file;
         this.parser = module.sql();
 
-        boolean relevant =
-                Stream.of("FencedTransaction", "inTransaction", "InTransaction", ".connection(").anyMatch(file.text()::contains);
+        boolean relevant = Stream.of("FencedTransaction", "inTransaction", "InTransaction", ".connection(")
+                .anyMatch(file.text()::contains);
         this.flow = relevant ? Optional.of(new TransactionFlow(module, file)) : Optional.empty();
     }
 

@@ -11,11 +11,13 @@ import dev.fencing.code.library.RequestHandlers;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.SqlProviders;
+import dev.fencing.code.models.mybatis.MapperInterfaces;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.TypeDeclaration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,12 +94,24 @@ public final class EntryPoints {
 
     /** Whether a method only declares SQL, which does nothing until a mapper or repository is called. */
     public boolean isDeclaration(Member member) {
+        // A later module cannot tell from bytecode what a provider or a default method writes.
+        boolean seesCallers = View.of(module) == View.WHOLE_BUILD;
         List<Member> mappers = SqlProviders.of(module).usersOf(member.in(), member.method());
-        return member.method().body().isEmpty()
+        return member.method().body().isEmpty() || (seesCallers && isDefaultOfMapper(member))
                 ? !JobCode.of(module).hasClaim(member)
                 : !mappers.isEmpty()
                         && mappers.stream()
-                                .allMatch(each -> roles.fencedWrite(each).isPresent() && isDeclaration(each));
+                                .allMatch(each ->
+                                        (seesCallers || roles.fencedWrite(each).isPresent()) && isDeclaration(each));
+    }
+
+    /** MyBatis Generator writes a default method for every kind of statement, and most of them are never called. */
+    private boolean isDefaultOfMapper(Member member) {
+        return member.in().type().kind() == TypeDeclaration.Kind.INTERFACE
+                && new MapperInterfaces(module)
+                        .isMapper(member.in().file(), member.in().type())
+                && !JobCode.isNonJobWriter(member)
+                && !mayBeJob(member);
     }
 
     /** Whether the declaration of a method shows that a framework or library may call it. */

@@ -5,14 +5,11 @@ import dev.fencing.code.tree.Trees;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-
-
 import java.util.stream.Stream;
 
 /** Recognises the names of labels, messages and metrics. */
 public final class MessageNames {
 
-    
     private static final Set<String> WORDS = words("""
             label labels title titles caption captions heading headings headline name names message messages error errors
             warning warnings notice notices notification notifications alert toast dialog menu menus button buttons
@@ -40,7 +37,10 @@ public final class MessageNames {
         return WORDS.contains(lastWord(name)) || DESCRIBING.contains(name);
     }
 
-    /** Returns the last word that is not neutral, in lower case. A word is like {@code text}, {@code Text} or {@code URL}. */
+    /**
+     * Returns the last word that is not neutral, in lower case. A word is like {@code text}, {@code Text} or
+     * {@code URL}.
+     */
     private static String lastWord(String name) {
         for (int end = name.length(); end > 0; ) {
             int start = end;

@@ -1,6 +1,5 @@
 package dev.fencing.code.heuristics;
 
-import java.util.Locale;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.classify.SqlShapes;
@@ -8,13 +7,11 @@ import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Predicate;
-
 
 /** Applies the tests of {@link SqlShapes} to the abstract values of the Java analysis. */
 public final class SqlValues {
-
-    
 
     private SqlValues() {}
 

@@ -12,8 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-
-
 /** Resolves the type names of one file through its imports and package. */
 public final class Names {
 
@@ -57,7 +55,7 @@ public final class Names {
     private final List<SourceFile.Import> onDemand = new ArrayList<>();
     private final Map<String, String> imported = new HashMap<>();
     private final ClasspathLookup outside;
- private final Map<String, List<String>> owners = new HashMap<>();
+    private final Map<String, List<String>> owners = new HashMap<>();
     /** The resolved names, by the enclosing type and then by the name as written. */
     private final Map<String, Map<String, String>> found = new HashMap<>();
 
@@ -181,9 +179,10 @@ public final class Names {
     }
 
     private List<String> findOwners(String name) {
-        return staticImports.stream().filter(each -> each.onDemand() || each.name().endsWith("." + name))
-                        .map(each -> each.onDemand() ? each.name() : parent(each.name()))
-                        .toList();
+        return staticImports.stream()
+                .filter(each -> each.onDemand() || each.name().endsWith("." + name))
+                .map(each -> each.onDemand() ? each.name() : parent(each.name()))
+                .toList();
     }
 
     public static boolean isToken(String type) {

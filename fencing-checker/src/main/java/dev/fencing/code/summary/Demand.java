@@ -1,29 +1,28 @@
 package dev.fencing.code.summary;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.stream.Stream;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Statement;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.EnclosingMember;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.DeferredStatements;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.table.Declarations;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
@@ -36,6 +35,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Selects the members that need evaluating: those that contain a SQL sink, a SQL-like string or a fencing annotation,
@@ -56,8 +56,8 @@ public final class Demand {
     private final Set<String> mappers = new HashSet<>();
 
     private final Set<String> withSql;
- private final Set<String> withFencing;
- private final Declarations declared;
+    private final Set<String> withFencing;
+    private final Declarations declared;
 
     private final Exports exports;
 
@@ -68,7 +68,7 @@ public final class Demand {
         this.literals = new SqlLiterals(declared);
         this.unlisted = UnlistedCalls.of(module, declared);
         this.declared = declared;
- this.withSql = module.files().stream()
+        this.withSql = module.files().stream()
                 .filter(file -> literals.occurIn(file.text()))
                 .map(SourceFile::path)
                 .collect(Collectors.toSet());
@@ -76,7 +76,8 @@ public final class Demand {
                 .filter(Demand::usesFencing)
                 .map(SourceFile::path)
                 .collect(Collectors.toSet());
-        this.exports = new Exports(module, literals, file -> withFencing.contains(file.path()), file -> withSql.contains(file.path()));
+        this.exports = new Exports(
+                module, literals, file -> withFencing.contains(file.path()), file -> withSql.contains(file.path()));
     }
 
     /** Returns a test for the members of a file, by their positions; nothing if no member needs evaluating. */
@@ -84,7 +85,8 @@ public final class Demand {
         List<Known> types = Known.in(file);
         boolean declarative = file.types().stream().anyMatch(this::isDeclarative);
         if (withFencing.contains(file.path())
-                || file.types().stream().anyMatch(type -> module.type(type.qualifiedName()).isEmpty())
+                || file.types().stream()
+                        .anyMatch(type -> module.type(type.qualifiedName()).isEmpty())
                 || (declarative && types.stream().anyMatch(this::isMapperOrDeclared))
                 || unlisted.occurIn(file)) {
             return Optional.of(member -> true);
@@ -128,8 +130,10 @@ public final class Demand {
 
     private static Stream<Span> code(Known in) {
         return Stream.of(
-                        in.type().methods().stream().flatMap(each -> each.body().stream().map(Statement.Block::span)),
-                        in.type().fields().stream().flatMap(each -> each.initializer().stream().map(Expression::span)),
+                        in.type().methods().stream()
+                                .flatMap(each -> each.body().stream().map(Statement.Block::span)),
+                        in.type().fields().stream()
+                                .flatMap(each -> each.initializer().stream().map(Expression::span)),
                         in.type().initializers().stream().map(Statement.Block::span))
                 .flatMap(spans -> spans);
     }
@@ -148,7 +152,8 @@ public final class Demand {
         return in.type().kind() == TypeDeclaration.Kind.INTERFACE
                 || Entities.of(module).of(in.type().qualifiedName()).stream()
                         .flatMap(entity -> entity.tables().stream())
-                        .anyMatch(table -> declared.fenced(table).isPresent() || declared.claim(table).isPresent());
+                        .anyMatch(table -> declared.fenced(table).isPresent()
+                                || declared.claim(table).isPresent());
     }
 
     /** A private helper is checked through its callers. */

@@ -1,6 +1,5 @@
 package dev.fencing.code.types;
 
-import java.util.regex.Pattern;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.models.mapping.Entities;
@@ -22,6 +21,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 public final class BodyTypes {
     private static final Pattern SETTER = Pattern.compile("^(set|with)");
 
- private record Cache(IdentityHashMap<Object, BodyTypes> bodies) {}
+    private record Cache(IdentityHashMap<Object, BodyTypes> bodies) {}
 
     final ProgramIndex module;
     final Generics generics;
@@ -215,7 +215,9 @@ public final class BodyTypes {
                 ? List.of(Trees.nameOf(access))
                 : call.arguments().size() > 1
                         ? List.of()
-                        : List.of(Names.property(call.name()), SETTER.matcher(call.name()).replaceFirst("is"));
+                        : List.of(
+                                Names.property(call.name()),
+                                SETTER.matcher(call.name()).replaceFirst("is"));
         return owners.flatMap(owner -> names.stream().flatMap(name -> module.fieldSignature(owner, name).stream()))
                 .findFirst();
     }
