@@ -76,7 +76,13 @@ public record CallPaths(List<Entry> entries, List<Write> writes) {
             Optional<StatementDigest> sql,
             List<Place> calls,
             List<Place> others,
-            Optional<Indirection> indirection) {}
+            Optional<Indirection> indirection) {
+
+        /** Creates a write whose statement names the table. */
+        public Write(String table, Place write, Optional<StatementDigest> sql, List<Place> calls, List<Place> others) {
+            this(table, write, sql, calls, others, Optional.empty());
+        }
+    }
 
     /** Returns the paths of two findings at one position. */
     @SuppressWarnings("ReferenceEquality")
