@@ -38,7 +38,7 @@ public final class HelpPage {
             "maintainers/soundness",
             "maven",
             "paths",
-            "quarkus-micronaut",
+            "quarkus-and-micronaut",
             "rolling-out",
             "runbook",
             "runtime",
