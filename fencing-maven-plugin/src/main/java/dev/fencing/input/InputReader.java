@@ -120,6 +120,10 @@ public final class InputReader {
     }
 
     private void add(Path file, Origin origin) {
+        if (file.endsWith("fencing-baseline.json")) {
+            ledger.exclude(ledger.path(file), "a baseline, which only quotes statements");
+            return;
+        }
         found.merge(file, origin, (one, other) -> one.compareTo(other) > 0 ? one : other);
     }
 

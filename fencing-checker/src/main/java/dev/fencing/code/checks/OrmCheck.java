@@ -80,7 +80,7 @@ final class OrmCheck {
         for (Known type : Known.in(file)) {
             exports.at(type)
                     .forEach(export ->
-                            findings.add(findings.allowances(type.type().annotations(), type), export.in(file)));
+                            findings.add(findings.allowances(type.type().annotations(), type), export));
         }
         for (Member member : orm.graph().members(file)) {
             orm.changesIn(member).forEach(site -> check(member, site));

@@ -4,17 +4,23 @@ import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.SpringData;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Cascade;
+import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.FencedEntities;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.Repositories;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
+import dev.fencing.table.FencedTable;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,10 +43,10 @@ public final class RestExports {
      * that annotation. Repositories that are exported by default are reported at the Spring application class, because
      * Spring Data REST may be on the class path of that module only.
      */
-    public List<Problem> at(Known type) {
+    public List<Finding> at(Known type) {
         Optional<Annotation> explicit = resource(type.type().annotations());
         if (explicit.isPresent()) {
-            return problems(type, explicit.get().span()).toList();
+            return problems(type, type.file(), explicit.get().span()).toList();
         }
         return type.type().annotations().stream()
                 .filter(each -> (each.is("SpringBootApplication")
@@ -52,11 +58,11 @@ public final class RestExports {
                                 module.allTypes(),
                                 module.outside().entities().stream().flatMap(name -> module.signature(name).stream()))
                         .filter(each -> resource(each.type().annotations()).isEmpty() && isPublic(each))
-                        .flatMap(each -> problems(each, application.span())))
+                        .flatMap(each -> problems(each, type.file(), application.span())))
                 .toList();
     }
 
-    private Stream<Problem> problems(Known repository, Span at) {
+    private Stream<Finding> problems(Known repository, SourceFile file, Span at) {
         String name = repository.type().qualifiedName();
         if (repository.type().kind() != TypeDeclaration.Kind.INTERFACE
                 || isHidden(repository.type().annotations())
@@ -64,25 +70,39 @@ public final class RestExports {
                 || !exportsWrites(name)) {
             return Stream.empty();
         }
-        return new Repositories(module)
+        Map<FencedTable, Optional<Indirection>> written = new LinkedHashMap<>();
+        List<Entity> exported = new Repositories(module)
                 .entities(name).stream()
                         .flatMap(type -> entities.of(type).stream())
-                        .flatMap(entity -> Stream.of(
-                                        entities.fenced(entity.tables()),
-                                        entities.cascaded(entity, Cascade.SAVE),
-                                        entities.cascaded(entity, Cascade.DELETE))
-                                .flatMap(Collection::stream))
-                        .distinct()
-                        .map(
-                                table -> new Problem(
-                                        Rule.UnfencedWrite,
-                                        at,
-                                        Optional.of(table.name().toString()),
-                                        "Spring Data REST exports "
-                                                + repository.type().name()
-                                                + ", so HTTP requests write the fenced table " + table.name() + ".",
-                                        Optional.of(
-                                                "Annotate the repository with @RepositoryRestResource(exported = false), and write through a @NonJobWriter controller.")));
+                        .toList();
+        for (Entity entity : exported) {
+            Stream.of(
+                            entities.fenced(entity.tables()),
+                            entities.cascaded(entity, Cascade.SAVE),
+                            entities.cascaded(entity, Cascade.DELETE))
+                    .flatMap(Collection::stream)
+                    .forEach(table -> written.put(table, Optional.empty()));
+            for (String method : List.of("delete", "save")) {
+                entities.indirect()
+                        .ofCall(entity, method)
+                        .forEach((table, how) -> written.putIfAbsent(table, Optional.of(how)));
+            }
+        }
+        return written.entrySet().stream()
+                .map(each -> new Problem(
+                                Rule.UnfencedWrite,
+                                at,
+                                Optional.of(each.getKey().name().toString()),
+                                "Spring Data REST exports " + repository.type().name()
+                                        + ", so HTTP requests write the fenced table "
+                                        + each.getKey().name() + "."
+                                        + each.getValue()
+                                                .map(how -> " " + how.explanation())
+                                                .orElse(""),
+                                Optional.of(
+                                        "Annotate the repository with @RepositoryRestResource(exported = false), and write through a @NonJobWriter controller."))
+                        .in(file)
+                        .through(each.getValue()));
     }
 
     private boolean exportsWrites(String repository) {
