@@ -41,7 +41,7 @@ final class DeclaredNames {
     static String nothingDeclared(FrontEnd frontEnd) {
         return "No table is declared, so there is nothing to protect: declare one with @FencedTable"
                 + frontEnd.choose(", in <tables>,", "", "") + " or with " + frontEnd.argument(Option.TABLES)
-                + "=inventory:writer_epoch";
+                + "=inventory:-:TRANSACTION, or =inventory:writer_epoch for a table with an epoch column";
     }
 
     /** Returns the sorted names of the declared tables. */

@@ -4,8 +4,10 @@ import dev.fencing.driver.FrontEnd.Option;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.report.Coverage;
+import dev.fencing.report.OtherLanguages;
 import dev.fencing.report.Report;
 import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.rule.check.UnreadPartCheck;
 import dev.fencing.source.JavaSources;
 import dev.fencing.sql.Chars;
@@ -91,6 +93,14 @@ final class ModuleReports {
         CheckConfig config = module.config();
         DeclaredNames names = build.names(program.tableGroup());
         List<String> notes = new ArrayList<>(names.warnings(module.inputs(), declarations));
+        OtherLanguages.warning(
+                        module.name(),
+                        module.inputs().unread().stream()
+                                .map(UnreadPart::path)
+                                .filter(path ->
+                                        !module.overrides().excludedPaths().contains(path))
+                                .toList())
+                .ifPresent(notes::add);
         config.declaring().warning().ifPresent(notes::add);
         module.inputs().sources().stream()
                 .filter(file -> file.malformed().isPresent())

@@ -190,6 +190,9 @@ public final class ConsoleReport {
                                 + Counted.of(
                                         unread, coverage.count(Coverage.Kind.DEFINITION) > 0 ? "definition" : "file")
                                 + ".")
+                + OtherLanguages.summary(coverage.inputs())
+                        .map(sentence -> " " + sentence)
+                        .orElse("")
                 + coverage.guards()
                         .summary()
                         .map(sentence -> " " + oneLine(sentence))
