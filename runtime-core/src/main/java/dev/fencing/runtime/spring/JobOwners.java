@@ -19,6 +19,9 @@ import org.springframework.util.StringUtils;
 /** Names the job and the application in a lease row. Rows outlive a release, so none of these hashes may change. */
 final class JobOwners {
 
+    /** The worker column has no room for more. */
+    private static final int MAX_TIMERS = 3;
+
     private JobOwners() {}
 
     /** The application's name, or else that of its {@code @SpringBootApplication} class. */
@@ -42,18 +45,19 @@ final class JobOwners {
         // The schedule is taken as it is written, so that a property can change it.
         String schedule =
                 AnnotatedElementUtils.findMergedRepeatableAnnotations(method, Scheduled.class, Schedules.class).stream()
+                        .filter(timer -> !timer.cron().equals(Scheduled.CRON_DISABLED))
+                        .limit(MAX_TIMERS)
                         .map(timer -> String.join(
                                 "|",
                                 timer.cron(),
                                 timer.zone(),
                                 timer.fixedRate() + timer.fixedRateString(),
                                 timer.fixedDelay() + timer.fixedDelayString()))
-                        .sorted()
-                        .collect(Collectors.joining("\n"));
+                        .map(timer -> "0".repeat(Owner.TIMER_LENGTH) + hash(timer))
+                        .map(digits -> digits.substring(digits.length() - Owner.TIMER_LENGTH))
+                        .collect(Collectors.joining());
         return new Owner(
-                application,
-                HexFormat.of().toHexDigits((beanName + "." + method.getName()).hashCode()),
-                schedule.isEmpty() ? "" : hash(schedule));
+                application, HexFormat.of().toHexDigits((beanName + "." + method.getName()).hashCode()), schedule);
     }
 
     private static String hash(String text) {

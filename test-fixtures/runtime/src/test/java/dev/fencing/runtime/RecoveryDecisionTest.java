@@ -19,14 +19,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** May this run be resumed here and now? The lease is 30 seconds, and the maximum wait an hour. */
 class RecoveryDecisionTest {
 
-    private static final Owner JOB = new Owner("shop", "0000000a", "nightly");
+    private static final Owner JOB = new Owner("shop", "0000000a", "0300");
 
     private static final Map<String, Owner> OWNERS = Map.of(
             "own", JOB,
-            "renamed", new Owner("shop", "0000000b", "nightly"),
-            "rescheduled", new Owner("shop", "0000000a", "hourly"),
-            "sibling", new Owner("shop", "0000000b", "monthly"),
-            "foreign", new Owner("bank", "0000000a", "nightly"),
+            "renamed", new Owner("shop", "0000000b", "15000300"),
+            "rescheduled", new Owner("shop", "0000000a", "hour"),
+            "sibling", new Owner("shop", "0000000b", "mnth"),
+            "foreign", new Owner("bank", "0000000a", "0300"),
             "code", Owner.NONE);
 
     @ParameterizedTest(name = "{arguments}")
@@ -110,9 +110,9 @@ class RecoveryDecisionTest {
     /** Workers of 0.4.0 look for the method's mark anywhere, and for the attempt at the end. */
     @Test
     void theWorkerColumnKeepsItsFormat() {
-        String text = "pid-7@web-1 #5e1f09c2 [run:c:1k3f9a2:b80x1m:mjp3k2l1:3] (reported) (attempt 2)";
+        String text = "pid-7@web-1 #5e1f09c2 [run:c:1k3f9a2:b80x:mjp3k2l1:3] (reported) (attempt 2)";
         WorkerColumn.Run run = new WorkerColumn.Run(
-                new Owner("1k3f9a2", "5e1f09c2", "b80x1m"),
+                new Owner("1k3f9a2", "5e1f09c2", "b80x"),
                 false,
                 Instant.ofEpochMilli(Long.parseLong("mjp3k2l1", 36)),
                 3);

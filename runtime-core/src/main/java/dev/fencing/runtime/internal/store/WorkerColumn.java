@@ -2,12 +2,15 @@ package dev.fencing.runtime.internal.store;
 
 import dev.fencing.runtime.JobId;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
- * What the worker column of a lease row says, as in {@code pid-7@web-1 #5e1f09c2 [run:c:1k3f9a2:b80x1m:mjp3k2l1:0]
+ * What the worker column of a lease row says, as in {@code pid-7@web-1 #5e1f09c2 [run:c:1k3f9a2:b80x:mjp3k2l1:0]
  * (attempt 2)}. Each claim replaces all of it, so a claim of an earlier release, or one that must not be resumed,
  * leaves no record of a run.
  *
@@ -20,17 +23,25 @@ public record WorkerColumn(String name, Optional<Run> run, boolean isReported, i
     /**
      * The job that has begun a run. Each part is a hash.
      *
-     * @param schedule empty if the job has none
+     * @param schedule four characters for each of its timers
      */
     public record Owner(String application, String method, String schedule) {
 
         /** The owner of a run that no annotated method has begun. */
         public static final Owner NONE = new Owner("", "00000000", "");
 
-        /** A job keeps its identity if its method is renamed or moved, or if its schedule changes, but not both. */
+        public static final int TIMER_LENGTH = 4;
+
+        /** A job keeps its identity as long as it keeps either its method or one of its timers. */
         public boolean isSameJob(Owner other) {
             return application.equals(other.application)
-                    && (method.equals(other.method) || (!schedule.isEmpty() && schedule.equals(other.schedule)));
+                    && (method.equals(other.method) || !Collections.disjoint(timers(), other.timers()));
+        }
+
+        private List<String> timers() {
+            return IntStream.range(0, schedule.length() / TIMER_LENGTH)
+                    .mapToObj(i -> schedule.substring(i * TIMER_LENGTH, (i + 1) * TIMER_LENGTH))
+                    .toList();
         }
 
         /** Workers of release 0.4.0 tell the methods that share a name apart by this text. */
