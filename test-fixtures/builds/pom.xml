@@ -125,6 +125,22 @@
                                 <javadoc>true</javadoc>
                             </scriptVariables>
                         </configuration>
+                        <executions>
+                            <execution>
+                                <!-- The Actuator endpoint over HTTP, on each supported line of Boot. -->
+                                <id>endpoint</id>
+                                <goals>
+                                    <goal>run</goal>
+                                </goals>
+                                <configuration>
+                                    <projectsDirectory>src/endpoint</projectsDirectory>
+                                    <cloneProjectsTo>${project.build.directory}/endpoint</cloneProjectsTo>
+                                    <cloneClean>true</cloneClean>
+                                    <failIfNoProjects>true</failIfNoProjects>
+                                    <skipInvocation>${invoker.skip}</skipInvocation>
+                                </configuration>
+                            </execution>
+                        </executions>
                     </plugin>
                 </plugins>
             </build>

@@ -44,4 +44,7 @@ public interface FencingListener {
 
     /** A call of a job under a named lease has ended. */
     default void ran(JobRun run) {}
+
+    /** An unfinished run of a job has been given up. Usually one instance reports that for all. */
+    default void gaveUp(String job) {}
 }

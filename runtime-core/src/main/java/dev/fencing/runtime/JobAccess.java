@@ -9,7 +9,11 @@ public final class JobAccess {
     private JobAccess() {}
 
     public static JobRunner<Execution> runner(NamedLeases leases) {
-        return leases.runner();
+        return leases.keeper().jobs();
+    }
+
+    public static JobRunner<Execution> runner(LeaseKeeper keeper) {
+        return keeper.jobs();
     }
 
     public static JobSpec spec(NamedLeases leases) {

@@ -1,10 +1,12 @@
 package dev.fencing.runtime;
 
-import dev.fencing.runtime.internal.job.JobRunner;
 import dev.fencing.runtime.internal.job.JobSpec;
+import dev.fencing.runtime.internal.job.Origin;
+import dev.fencing.runtime.internal.job.Resumption;
 import dev.fencing.runtime.internal.store.Purge;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -128,7 +130,18 @@ public final class NamedLeases {
      * @throws Exception as {@link LeaseKeeper#run}
      */
     public boolean runIfFree(String name, String worker, Duration lease, Task task) throws Exception {
-        return runner().run(spec.by(worker, lease), name, task::run);
+        return keeper.jobs().run(spec.by(worker, lease), name, task::run);
+    }
+
+    /**
+     * As {@link #runIfFree}, for an operator: it runs during a minimum interval too, and neither starts nor extends
+     * one. It does not wait or stand by.
+     *
+     * @return whether the task ran; false if the name is held or paused
+     */
+    public boolean runNow(String name, String worker, Duration lease, Task task) throws Exception {
+        Origin origin = new Origin.Resumed(Instant.now(), Resumption.byOperator(JobId.of(name)));
+        return keeper.jobs().run(spec.by(worker, lease), name, origin, task::run);
     }
 
     /**
@@ -163,8 +176,8 @@ public final class NamedLeases {
                 .run(JobSpec.requireNotNegative("age", age));
     }
 
-    JobRunner<Execution> runner() {
-        return keeper.jobs();
+    LeaseKeeper keeper() {
+        return keeper;
     }
 
     JobSpec spec() {

@@ -53,7 +53,8 @@ import org.springframework.transaction.PlatformTransactionManager;
  */
 @AutoConfiguration
 @ConditionalOnClass(name = RuntimeCondition.SPRING_JDBC)
-@Import({PoolConfiguration.class, SpringBatchConfiguration.class, NonJobWriterMetrics.class})
+@Import({PoolConfiguration.class, SpringBatchConfiguration.class, NonJobWriterMetrics.class, EndpointConfiguration.class
+})
 @Conditional(RuntimeCondition.class)
 @EnableConfigurationProperties(FencingProperties.class)
 @Lazy(false)

@@ -21,7 +21,8 @@ import org.springframework.boot.convert.DurationUnit;
  */
 @ConfigurationProperties(prefix = "fencing.runtime", ignoreUnknownFields = false)
 record FencingProperties(
-        boolean enabled,
+        // These properties are bound only while the runtime is on, so that is what Actuator is to show.
+        @DefaultValue("true") boolean enabled,
         @DefaultValue("fencing_lease") String leaseTable,
 
         @DefaultValue("30s") @DurationUnit(ChronoUnit.SECONDS)

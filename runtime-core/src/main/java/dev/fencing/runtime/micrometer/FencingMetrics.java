@@ -127,6 +127,11 @@ public final class FencingMetrics implements FencingListener, MeterBinder {
         declaredOrOther(run.job()).record(run);
     }
 
+    @Override
+    public void gaveUp(String job) {
+        declaredOrOther(job).gaveUp();
+    }
+
     private JobMeters declaredOrOther(String job) {
         JobMeters declared = jobs.get(job);
         return declared != null ? declared : meters("other");

@@ -20,6 +20,7 @@ final class JobMeters {
 
     private final String job;
     private final LongAdder skips = new LongAdder();
+    private final LongAdder givenUp = new LongAdder();
     private final AtomicInteger running = new AtomicInteger();
     private final List<Durations> timers = new CopyOnWriteArrayList<>();
 
@@ -45,6 +46,10 @@ final class JobMeters {
                 .description("Calls that did not run a job, because its name was taken")
                 .tag("job.name", job)
                 .register(registry);
+        FunctionCounter.builder("fencing.job.given.up", givenUp, LongAdder::doubleValue)
+                .description("Unfinished runs of a job that were given up")
+                .tag("job.name", job)
+                .register(registry);
         Gauge.builder("fencing.job.running", running, AtomicInteger::doubleValue)
                 .description("Runs of a job that are going on in this instance")
                 .tag("job.name", job)
@@ -57,6 +62,10 @@ final class JobMeters {
                 .description("Time since a job last succeeded in this instance, or since startup")
                 .tag("job.name", job)
                 .register(registry);
+    }
+
+    void gaveUp() {
+        givenUp.increment();
     }
 
     void started() {

@@ -2,7 +2,9 @@ package dev.fencing.runtime.spring;
 
 import dev.fencing.runtime.internal.job.Resumption;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,7 @@ final class CallEntry implements MethodInterceptor {
     private record Note(
             Object identity,
             Instant time,
+            Map<String, Exception> failures,
             @Nullable Object[] arguments,
             @Nullable Repetition repetition) {}
 
@@ -39,6 +42,7 @@ final class CallEntry implements MethodInterceptor {
                         new Note(
                                 new Object(),
                                 Instant.now(),
+                                new ConcurrentHashMap<>(),
                                 invocation.getArguments().clone(),
                                 REPETITION.get()));
         return invocation.proceed();
@@ -71,6 +75,11 @@ final class CallEntry implements MethodInterceptor {
     /** Returns when the proxy was called, which is the same for each of an aspect's retries. */
     static Instant time(MethodInvocation invocation) {
         return note(invocation).map(Note::time).orElseGet(Instant::now);
+    }
+
+    /** Holds the exception of this call's previous run under each name, for an aspect that retries the call. */
+    static Map<String, Exception> failures(MethodInvocation invocation) {
+        return note(invocation).map(Note::failures).orElseGet(ConcurrentHashMap::new);
     }
 
     /** Returns the same object each time that an aspect proceeds with one call of the proxy. */

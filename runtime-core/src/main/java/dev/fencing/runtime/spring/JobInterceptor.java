@@ -1,5 +1,6 @@
 package dev.fencing.runtime.spring;
 
+import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.internal.job.JobSpec;
 import dev.fencing.runtime.internal.job.Origin;
 import dev.fencing.runtime.internal.job.OwnRuns;
@@ -93,12 +94,20 @@ final class JobInterceptor implements MethodInterceptor {
         } else {
             body = jobs.<Exception>inOneTransaction(transaction -> call.run());
         }
+        Map<String, Exception> failures = CallEntry.failures(call.invocation);
         try {
+            Exception previous = failures.get(name);
+            if (previous != null && job.runner().wasStopped(JobId.of(name))) {
+                // An aspect such as @Retryable must not undo an operator's stop.
+                throw previous;
+            }
             return job.runner().run(spec, name, origin, body::run);
-        } catch (SQLException | DataAccessException e) {
+        } catch (Exception e) {
+            if (call.hasBegun) {
+                failures.put(name, e);
+            }
+            Exception translated = e instanceof SQLException own ? SpringFailures.translate(own) : e;
             // If the job's method threw an SQLException, its callers expect that exception, not Spring's translation.
-            RuntimeException translated =
-                    e instanceof SQLException own ? SpringFailures.translate(own) : (DataAccessException) e;
             throw call.sqlFailure != null && translated instanceof DataAccessException ? call.sqlFailure : translated;
         }
     }
@@ -107,6 +116,7 @@ final class JobInterceptor implements MethodInterceptor {
 
         private final MethodInvocation invocation;
         private final OwnRuns.Call own;
+        private boolean hasBegun;
         private @Nullable Object result;
         private @Nullable SQLException sqlFailure;
 
@@ -116,6 +126,7 @@ final class JobInterceptor implements MethodInterceptor {
         }
 
         void run() throws Exception {
+            hasBegun = true;
             own.begin();
             try {
                 result = invocation.proceed();

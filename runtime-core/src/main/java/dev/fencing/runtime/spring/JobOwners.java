@@ -43,21 +43,24 @@ final class JobOwners {
 
     static Owner of(String application, String beanName, Method method) {
         // The schedule is taken as it is written, so that a property can change it.
-        String schedule =
-                AnnotatedElementUtils.findMergedRepeatableAnnotations(method, Scheduled.class, Schedules.class).stream()
-                        .filter(timer -> !timer.cron().equals(Scheduled.CRON_DISABLED))
-                        .limit(MAX_TIMERS)
-                        .map(timer -> String.join(
-                                "|",
-                                timer.cron(),
-                                timer.zone(),
-                                timer.fixedRate() + timer.fixedRateString(),
-                                timer.fixedDelay() + timer.fixedDelayString()))
-                        .map(timer -> "0".repeat(Owner.TIMER_LENGTH) + hash(timer))
-                        .map(digits -> digits.substring(digits.length() - Owner.TIMER_LENGTH))
-                        .collect(Collectors.joining());
+        String schedule = timers(method)
+                .filter(timer -> !timer.cron().equals(Scheduled.CRON_DISABLED))
+                .limit(MAX_TIMERS)
+                .map(timer -> String.join(
+                        "|",
+                        timer.cron(),
+                        timer.zone(),
+                        timer.fixedRate() + timer.fixedRateString(),
+                        timer.fixedDelay() + timer.fixedDelayString()))
+                .map(timer -> "0".repeat(Owner.TIMER_LENGTH) + hash(timer))
+                .map(digits -> digits.substring(digits.length() - Owner.TIMER_LENGTH))
+                .collect(Collectors.joining());
         return new Owner(
                 application, HexFormat.of().toHexDigits((beanName + "." + method.getName()).hashCode()), schedule);
+    }
+
+    static Stream<Scheduled> timers(Method method) {
+        return AnnotatedElementUtils.findMergedRepeatableAnnotations(method, Scheduled.class, Schedules.class).stream();
     }
 
     private static String hash(String text) {

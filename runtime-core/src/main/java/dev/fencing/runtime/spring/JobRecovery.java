@@ -77,7 +77,7 @@ final class JobRecovery {
     void start(List<BeanJob> jobs, boolean isTest) {
         List<BeanJob> resumed =
                 jobs.stream().filter(job -> job.method().options().standsBy()).toList();
-        if (!resumed.isEmpty()) {
+        if (!jobs.isEmpty()) {
             beans.registerSingleton(ScheduledTasks.class.getName(), tasks);
         }
         jobs.stream()
@@ -87,9 +87,15 @@ final class JobRecovery {
                 resumed.stream().findFirst().map(job -> job.runner().standbys());
         context.addApplicationListener(new Listener(Ordered.LOWEST_PRECEDENCE, event -> {
             application.after(event);
-            if (event instanceof ContextRefreshedEvent && context.equals(event.getSource()) && !isTest) {
-                standbys.ifPresent(watch ->
-                        watch.declare(resumed.stream().map(this::declare).toList()));
+            if (event instanceof ContextRefreshedEvent && context.equals(event.getSource())) {
+                jobs.stream()
+                        .findFirst()
+                        .ifPresent(any -> any.runner()
+                                .declare(
+                                        jobs.stream()
+                                                .map(job -> declare(job, jobs))
+                                                .toList(),
+                                        !isTest));
             }
         }));
         // This comes first, because the scheduler takes no more tasks once it has seen the event.
@@ -144,13 +150,22 @@ final class JobRecovery {
         }
     }
 
-    private DeclaredJobs.Job declare(BeanJob job) {
+    private DeclaredJobs.Job declare(BeanJob job, List<BeanJob> all) {
         if (!tasks.of(job).isEmpty()) {
             scheduled.add(job);
         }
         JobName name = job.method().name();
+        Method method = job.method().method();
+        // Another scheduler may call the job. A method for repairs tells its caller whether it has run.
+        boolean isOnlyJob = all.stream().filter(job::sharesNameWith).count() == 1
+                && method.getReturnType() == void.class
+                && job.method().options().maySkip();
+        boolean isRunnable = name.constant().isPresent()
+                && method.getParameterCount() == 0
+                && (isOnlyJob || JobOwners.timers(method).findAny().isPresent());
+        Runnable call = () -> callProxy(job, beans.getBean(job.beanName()), method, new Object[0]);
         return new DeclaredJobs.Job(
-                job.spec(), new JobTimer(job, () -> {}), name.constant().map(JobId::of), name::mayBe);
+                job.spec(), new JobTimer(job, call), name.constant().map(JobId::of), name::mayBe, isRunnable);
     }
 
     /** Prefers the bean as others inject it, which may be a further proxy around the one that has the job's advice. */
@@ -180,16 +195,16 @@ final class JobRecovery {
         @Override
         public State state() {
             List<ScheduledTask> all = tasks.of(job);
+            boolean hasStarted = application.isReady() || called.contains(job);
             if (all.isEmpty() && !scheduled.contains(job)) {
-                return application.isReady() || called.contains(job) ? State.ABSENT : State.NOT_YET;
+                return hasStarted ? State.ABSENT : State.STARTING;
             }
             return all.stream()
                     .filter(task -> !ScheduledTasks.isCancelled(task))
                     .map(ScheduledTasks::initialDelay)
                     .min(Duration::compareTo)
-                    .map(delay -> (application.isReady() || called.contains(job)) && application.hasTimersSince(delay)
-                            ? State.ACTIVE
-                            : State.NOT_YET)
+                    .map(delay -> application.hasTimersSince(delay) ? State.ACTIVE : State.NOT_YET)
+                    .map(state -> hasStarted ? state : State.STARTING)
                     .orElse(State.CANCELLED);
         }
 

@@ -89,11 +89,12 @@ class RecoveryDecisionTest {
             boolean wasLastWorker,
             Recovery.Decision expected) {
         Optional<WorkerColumn.Run> run = Optional.ofNullable(OWNERS.get(begunBy))
-                .map(owner -> new WorkerColumn.Run(owner, rowMode == JobSpec.Mode.REPEAT_FAILED, Instant.EPOCH, 0));
+                .map(owner ->
+                        new WorkerColumn.Run(owner, rowMode == JobSpec.Mode.REPEAT_FAILED, false, Instant.EPOCH, 0));
         LeaseRow row = new LeaseRow(
                 state,
                 1,
-                new WorkerColumn("w", run, false, attempt),
+                new WorkerColumn("w", run, WorkerColumn.Mark.NONE, attempt),
                 Duration.ofSeconds(age),
                 Duration.ofSeconds(age),
                 Duration.ofSeconds(ended),
@@ -114,14 +115,16 @@ class RecoveryDecisionTest {
         WorkerColumn.Run run = new WorkerColumn.Run(
                 new Owner("1k3f9a2", "5e1f09c2", "b80x"),
                 false,
+                false,
                 Instant.ofEpochMilli(Long.parseLong("mjp3k2l1", 36)),
                 3);
 
-        assertThat(WorkerColumn.parse(text)).isEqualTo(new WorkerColumn("pid-7@web-1", Optional.of(run), true, 2));
+        assertThat(WorkerColumn.parse(text))
+                .isEqualTo(new WorkerColumn("pid-7@web-1", Optional.of(run), WorkerColumn.Mark.REPORTED, 2));
         assertThat(WorkerColumn.parse(text).text(100)).isEqualTo(text);
         assertThat(WorkerColumn.parse(text).text(text.length() - 6)).isEqualTo(text.substring(6));
         assertThat(WorkerColumn.parse(text).text(40)).isEqualTo("pid-7@web-1 (reported) (attempt 2)");
         assertThat(WorkerColumn.parse("pid-7@web-1 #5e1f09c2 (attempt 4)"))
-                .isEqualTo(new WorkerColumn("pid-7@web-1 #5e1f09c2", Optional.empty(), false, 4));
+                .isEqualTo(new WorkerColumn("pid-7@web-1 #5e1f09c2", Optional.empty(), WorkerColumn.Mark.NONE, 4));
     }
 }

@@ -1,5 +1,6 @@
 package dev.fencing.runtime.internal.claim;
 
+import dev.fencing.runtime.FencingListener;
 import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.internal.jdbc.Failures;
 import dev.fencing.runtime.internal.jdbc.JobSchema;
@@ -9,6 +10,7 @@ import dev.fencing.runtime.internal.jdbc.Route;
 import dev.fencing.runtime.internal.store.ClaimRequest;
 import dev.fencing.runtime.internal.store.LeaseRow;
 import dev.fencing.runtime.internal.store.NameRows;
+import dev.fencing.runtime.internal.store.OperatorStatements;
 import dev.fencing.runtime.internal.store.WorkerColumn;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -104,13 +106,24 @@ public final class NameClaimer {
      */
     public boolean markReported(JobId name, LeaseRow row) {
         try {
-            String text = fit(row.worker().reported());
+            String text = fit(row.worker().marked(WorkerColumn.Mark.REPORTED));
             return OwnWork.inOwnStatement(
                     claimer.dataSource(), connection -> rows.setWorker(connection, name, row.epoch(), text, 1));
         } catch (SQLException e) {
             LOGGER.log(Level.DEBUG, "Marking an unfinished run as reported failed.", e);
             return true;
         }
+    }
+
+    /** Lets a free name be claimed now, and returns false if its row has changed. */
+    public boolean endInterval(JobId name, LeaseRow row) throws SQLException {
+        return OwnWork.inOwnStatement(
+                claimer.dataSource(),
+                connection -> new OperatorStatements(claimer.dialect(), jobs).endInterval(connection, name, row));
+    }
+
+    public FencingListener listener() {
+        return claimer.listener();
     }
 
     public NameRows rows() {
@@ -139,7 +152,7 @@ public final class NameClaimer {
                 wanted.replacingWorker(replaced.next().run().isPresent() ? fit(replaced.column()) : wanted.worker());
         Optional<Lease> claim =
                 row.state() == LeaseRow.State.EXPIRED ? takeOver(row, request, lease) : claimFree(request, lease);
-        claim.ifPresent(made -> replaced.report(made.token(), request.isResuming()));
+        claim.ifPresent(made -> replaced.report(made.token(), request.isResuming(), claimer.listener()));
         return new Attempt(claim, Optional.empty());
     }
 
@@ -185,7 +198,7 @@ public final class NameClaimer {
     }
 
     /** Checks the length here, because a database may cut a name instead of refusing it. */
-    private void requireValid(JobId id) throws SQLException {
+    public void requireValid(JobId id) throws SQLException {
         String name = id.toString();
         if (name.startsWith(NameRows.RESERVED)) {
             throw new IllegalArgumentException("The name " + id.printable()

@@ -1,5 +1,6 @@
 package dev.fencing.runtime.internal.claim;
 
+import dev.fencing.runtime.FencingListener;
 import dev.fencing.runtime.FencingToken;
 import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.internal.store.LeaseRow;
@@ -24,7 +25,7 @@ record ReplacedRun(JobId name, LeaseRow row, WorkerColumn next) {
         return next.withEarlierStarts(startsInVain() < MAX_STARTS_IN_VAIN ? startsInVain() : 0);
     }
 
-    void report(FencingToken claim, boolean isResuming) {
+    void report(FencingToken claim, boolean isResuming, FencingListener listener) {
         boolean isOwed = row.worker().run().isPresent() && !row.worker().isReported();
         if (isOwed && (!isSameJob() || startsInVain() >= MAX_STARTS_IN_VAIN)) {
             LOGGER.log(
@@ -34,6 +35,7 @@ record ReplacedRun(JobId name, LeaseRow row, WorkerColumn next) {
                                     ? "a new run begins. None of the job's last " + startsInVain() + " starts succeeded"
                                     : "other code has taken its name")
                             + ". The last worker was " + row.worker().printableName() + ".");
+            listener.gaveUp(name.toString());
         } else if (row.state() == LeaseRow.State.EXPIRED && !isResuming) {
             LOGGER.log(
                     isOwed ? Level.WARNING : Level.INFO,

@@ -47,6 +47,9 @@ public final class SkipLog {
 
     private static String reason(LeaseRow row) {
         String worker = row.worker().printableName();
+        if (row.isPaused()) {
+            return "an operator has paused it, with the reason: " + worker;
+        }
         return switch (row.state()) {
             case HELD, EXPIRED -> worker + " holds its lease, for a run that began " + readable(row.age()) + " ago";
             case IN_INTERVAL ->

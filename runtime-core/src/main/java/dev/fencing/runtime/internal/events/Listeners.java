@@ -87,6 +87,11 @@ public final class Listeners {
             dispatch(listener -> listener.ran(run));
         }
 
+        @Override
+        public void gaveUp(String job) {
+            dispatch(listener -> listener.gaveUp(job));
+        }
+
         private void dispatch(Consumer<FencingListener> event) {
             dispatch(first, event);
             dispatch(second, event);

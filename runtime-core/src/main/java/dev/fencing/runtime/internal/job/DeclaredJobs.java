@@ -4,18 +4,34 @@ import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.internal.store.LeaseRow;
 import dev.fencing.runtime.internal.store.WorkerColumn;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** The jobs of this instance whose runs are resumed, whichever instance has begun them. */
+/** Jobs that this instance has. */
 public record DeclaredJobs(List<Job> jobs) {
 
     /**
      * One such job.
      *
      * @param name empty if the job has many names, such as one for each tenant
+     * @param isRunnable whether an operator may start it
      */
-    public record Job(JobSpec spec, Timer timer, Optional<JobId> name, Predicate<String> mayHaveName) {}
+    public record Job(
+            JobSpec spec, Timer timer, Optional<JobId> name, Predicate<String> mayHaveName, boolean isRunnable) {
+
+        /** The name as it is written, with its expressions. */
+        public String template() {
+            return spec.declaredName().orElseThrow();
+        }
+
+        /** The text with which all its names begin. */
+        public String prefix() {
+            return template().split("#\\{", -1)[0];
+        }
+    }
 
     static final DeclaredJobs NONE = new DeclaredJobs(List.of());
 
@@ -24,8 +40,24 @@ public record DeclaredJobs(List<Job> jobs) {
         return jobs.stream().anyMatch(job -> job.name().equals(Optional.of(name)));
     }
 
-    boolean hasFamilies() {
-        return jobs.stream().anyMatch(job -> job.name().isEmpty());
+    DeclaredJobs and(List<Job> more) {
+        return new DeclaredJobs(Stream.concat(jobs.stream(), more.stream()).toList());
+    }
+
+    public List<String> constantNames() {
+        return jobs.stream()
+                .flatMap(job -> job.name().stream())
+                .map(JobId::toString)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Returns one job for each name that has an expression. */
+    public List<Job> families() {
+        Map<String, Job> families = new TreeMap<>();
+        jobs.stream().filter(job -> job.name().isEmpty()).forEach(job -> families.putIfAbsent(job.template(), job));
+        return List.copyOf(families.values());
     }
 
     /** Whether a run with an expired lease is one to resume, or one of a job that this release no longer has. */
@@ -57,16 +89,16 @@ public record DeclaredJobs(List<Job> jobs) {
                         .filter(job -> isConstant(name)
                                 || owner.isPresent()
                                 || row.sinceEnd().compareTo(job.spec().ifHeld().limit()) <= 0)
-                        .map(DeclaredJobs::reporter);
+                        .map(job -> reporter(job, named.isEmpty() ? name.toString() : job.template()));
     }
 
     /** Returns a job of the same application that has begun no run. */
-    private static Standby reporter(Job job) {
+    private static Standby reporter(Job job, String name) {
         WorkerColumn.Owner nobody = new WorkerColumn.Owner(job.spec().owner().application(), "", "");
-        return new Standby(job.spec().declaredAs("", nobody), job.timer(), Optional.empty());
+        return new Standby(job.spec().declaredAs(name, nobody), job.timer(), Optional.empty());
     }
 
-    private List<Job> named(JobId name) {
+    public List<Job> named(JobId name) {
         return jobs.stream()
                 .filter(job -> job.name()
                         .map(name::equals)

@@ -11,13 +11,16 @@ import dev.fencing.runtime.internal.claim.Lease;
 import dev.fencing.runtime.internal.claim.NameClaimer;
 import dev.fencing.runtime.internal.claim.SkipLog;
 import dev.fencing.runtime.internal.claim.Waits;
+import dev.fencing.runtime.internal.jdbc.Deadline;
 import dev.fencing.runtime.internal.jdbc.Failures;
 import dev.fencing.runtime.internal.renewal.Renewals;
 import dev.fencing.runtime.internal.store.ClaimRequest;
 import dev.fencing.runtime.internal.store.JobStatements;
+import dev.fencing.runtime.internal.store.LeaseRow;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -37,12 +40,15 @@ public final class JobRunner<E> {
         void run(Lease claim, Optional<Duration> maxRunTime, Body<E> body) throws Exception;
     }
 
+    private static final Duration START_WAIT = Duration.ofSeconds(5);
+
     private final NameClaimer names;
     private final Acknowledger acknowledger;
     private final Keeper<E> keeper;
     private final Waits waits;
     private final Standbys standbys;
     private final SkipLog skips;
+    private volatile DeclaredJobs declared = DeclaredJobs.NONE;
 
     public JobRunner(NameClaimer names, Acknowledger acknowledger, Renewals renewals, Keeper<E> keeper) {
         this.names = names;
@@ -62,22 +68,85 @@ public final class JobRunner<E> {
 
     /** Returns whether the body ran; false if the name is taken. */
     public boolean run(JobSpec job, String name, Origin origin, Body<E> body) throws Exception {
-        String declared = job.declaredName().orElse(name);
+        String listed = job.declaredName().orElse(name);
         Optional<Run.Claimed> claimed;
         try {
             claimed = acquire(job, JobId.of(name), origin);
         } catch (SQLException | RuntimeException e) {
-            listener().ran(new JobRun(declared, JobRun.Outcome.FAILED, Duration.ZERO));
+            listener().ran(new JobRun(listed, JobRun.Outcome.FAILED, Duration.ZERO));
             throw e;
         }
         if (claimed.isPresent()) {
-            run(job, declared, claimed.get(), body);
+            run(job, listed, claimed.get(), body);
         } else if (!(origin instanceof Origin.Resumed)) {
             // A repeated call was counted when it was first made, if it was made here at all.
-            listener().ran(new JobRun(declared, JobRun.Outcome.SKIPPED, Duration.ZERO));
-            skips.skipped(declared, JobId.of(name), job.owner());
+            listener().ran(new JobRun(listed, JobRun.Outcome.SKIPPED, Duration.ZERO));
+            skips.skipped(listed, JobId.of(name), job.owner());
         }
         return claimed.isPresent();
+    }
+
+    /**
+     * Adds the jobs of an application context. A keeper may serve several.
+     *
+     * @param watches whether to resume and report their runs, whichever instance has begun them
+     */
+    public synchronized void declare(List<DeclaredJobs.Job> jobs, boolean watches) {
+        declared = declared.and(jobs);
+        standbys.declare(
+                jobs.stream().filter(job -> watches && job.spec().standsBy()).toList());
+    }
+
+    public DeclaredJobs declared() {
+        return declared;
+    }
+
+    /** Has a declared job called for an operator, and waits a moment for its claim. */
+    public Operator.Answer runNow(JobId name) throws SQLException {
+        String job = "The job " + name.printable();
+        LeaseRow row = names.read(name);
+        List<DeclaredJobs.Job> runnable = declared.named(name).stream()
+                .filter(DeclaredJobs.Job::isRunnable)
+                .toList();
+        // Of several methods with one name, the row may show which one has not finished.
+        List<DeclaredJobs.Job> chosen = runnable.stream()
+                .filter(each -> runnable.size() == 1
+                        || (row.isUnfinished()
+                                && row.worker().isBegunBy(each.spec().owner())))
+                .toList();
+        if (chosen.size() != 1) {
+            return new Operator.Answer(
+                    false,
+                    job + " cannot be run from here. It needs a constant name, and exactly one scheduled method.");
+        }
+        if (chosen.get(0).timer().state() == Timer.State.STARTING) {
+            return new Operator.Answer(false, job + " cannot run before the application is ready.");
+        }
+        if (row.isPaused() || row.state() == LeaseRow.State.HELD) {
+            return new Operator.Answer(false, job + (row.isPaused() ? " is paused." : " is already running."));
+        }
+        Resumption call = Resumption.byOperator(name);
+        chosen.get(0).timer().callAgain(call);
+        Deadline end = Deadline.after(START_WAIT);
+        int round = 0;
+        while (!call.hasReachedName() && !end.hasPassed() && waits.pause(round)) {
+            round++;
+        }
+        if (call.hasReachedName()) {
+            return new Operator.Answer(
+                    call.hasClaimed(), job + (call.hasClaimed() ? " has started." : " is running or paused."));
+        }
+        return new Operator.Answer(
+                !call.hasEnded(),
+                job
+                        + (call.hasEnded()
+                                ? " has been called, but has not reached its lease so far. An aspect may have stopped or queued the call."
+                                : " has been handed to the scheduler, which is busy."));
+    }
+
+    /** Whether an operator has stopped or paused the name since its last claim. */
+    public boolean wasStopped(JobId name) throws SQLException {
+        return names.read(name).worker().isOperators();
     }
 
     public Standbys standbys() {
@@ -91,7 +160,7 @@ public final class JobRunner<E> {
     }
 
     private Optional<Run.Claimed> acquire(JobSpec job, JobId name, Origin origin) throws SQLException {
-        if (job.standsBy()) {
+        if (job.standsBy() || origin instanceof Origin.Resumed) {
             return standbys.acquire(job, name, origin);
         }
         ClaimRequest request = job.request(name, job.worker(), OptionalLong.empty());
@@ -102,10 +171,10 @@ public final class JobRunner<E> {
         return claim.map(made -> new Run.Claimed(new Run(origin.time(), 1), made));
     }
 
-    private void run(JobSpec job, String declared, Run.Claimed claimed, Body<E> body) throws Exception {
+    private void run(JobSpec job, String listed, Run.Claimed claimed, Body<E> body) throws Exception {
         FencingToken token = claimed.claim().token();
         CurrentRun current = CurrentRun.of(claimed.run(), job, standbys::isStopped);
-        listener().started(declared);
+        listener().started(listed);
         long start = System.nanoTime();
         JobRun.Outcome outcome = JobRun.Outcome.FAILED;
         CurrentRun.Scope scope = current.enter();
@@ -130,7 +199,7 @@ public final class JobRunner<E> {
             end(token, job.standsBy() ? ending : JobStatements.RELEASE, failure);
             throw failure;
         } finally {
-            listener().ran(new JobRun(declared, outcome, since(start)));
+            listener().ran(new JobRun(listed, outcome, since(start)));
         }
     }
 

@@ -37,7 +37,7 @@ public final class Recovery {
     private Recovery() {}
 
     public static Decision decide(LeaseRow row, JobSpec job, Here here) {
-        if (!row.isUnfinished()) {
+        if (!row.isUnfinished() || row.worker().isOperators()) {
             return row.state() == LeaseRow.State.HELD ? Decision.WAIT : Decision.NOTHING;
         }
         int attempt = row.worker().attempt();
@@ -60,7 +60,8 @@ public final class Recovery {
             return Decision.TOO_OLD;
         }
         if (!hasCall && here.timer() != Timer.State.ACTIVE) {
-            return here.timer() == Timer.State.NOT_YET ? Decision.WAIT : after(patience, row, Decision.NOT_SCHEDULED);
+            boolean mayFireLater = here.timer() == Timer.State.STARTING || here.timer() == Timer.State.NOT_YET;
+            return mayFireLater ? Decision.WAIT : after(patience, row, Decision.NOT_SCHEDULED);
         }
         // The fault may lie with the last worker, so the others go first.
         return after(here.wasLastWorker() ? pause.plus(unit) : pause, row, Decision.RESUME);

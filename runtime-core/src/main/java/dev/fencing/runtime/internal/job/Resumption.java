@@ -15,8 +15,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * One repeated call of a job, from the watch to the claim. The call may wait in a scheduler's queue, and the job's
- * aspects may make it several times or for other names, so each claim reads its row and decides again. Thread-safe.
+ * One call of a job that Fencing makes, from the watch or the operator to the claim. The call may wait in a scheduler's
+ * queue, and the job's aspects may make it several times or for other names, so each claim reads its row and decides
+ * again. Thread-safe.
  */
 public final class Resumption {
 
@@ -26,7 +27,10 @@ public final class Resumption {
     private record Start(Instant time, Deadline moment) {}
 
     private final JobId name;
-    private final Standby standby;
+
+    /** Empty if an operator has asked for the run. */
+    private final Optional<Standby> standby;
+
     private final Map<JobId, Run.Claimed> claims = new ConcurrentHashMap<>();
     private volatile boolean hasReachedName;
     private volatile boolean hasEnded;
@@ -34,9 +38,17 @@ public final class Resumption {
     /** It is known once this call has claimed the name. */
     private volatile Optional<Start> start = Optional.empty();
 
-    Resumption(JobId name, Standby standby) {
+    Resumption(JobId name, Optional<Standby> standby) {
         this.name = name;
         this.standby = standby;
+    }
+
+    public static Resumption byOperator(JobId name) {
+        return new Resumption(name, Optional.empty());
+    }
+
+    boolean hasClaimed() {
+        return claims.containsKey(name);
     }
 
     /** Records that the call has returned or thrown. */
@@ -78,15 +90,38 @@ public final class Resumption {
             claimed = row.isUnfinished()
                     ? own.run().resume(names, job, wanted, row)
                     : own.run().claimed(own.run().acquire(names, job, wanted));
+        } else if (standby.isEmpty()) {
+            claimed = own == null ? acquireForOperator(names, job, wanted, row) : Optional.empty();
         } else {
-            claimed = wanted.equals(name) ? acquireWatched(names, job, row) : acquireOther(names, job, wanted, row);
+            claimed = wanted.equals(name)
+                    ? acquireWatched(names, standby.get(), row)
+                    : acquireOther(names, standby.get(), wanted, row);
         }
         claimed.ifPresent(made -> claims.put(wanted, made));
         hasReachedName |= wanted.equals(name);
         return claimed;
     }
 
-    private Optional<Run.Claimed> acquireWatched(NameClaimer names, JobSpec job, LeaseRow row) throws SQLException {
+    /** The run continues an unfinished one of the job, and leaves the end of a minimum interval where it was. */
+    private static Optional<Run.Claimed> acquireForOperator(NameClaimer names, JobSpec job, JobId wanted, LeaseRow row)
+            throws SQLException {
+        Duration rest = row.sinceDue().isNegative() ? row.sinceDue().negated() : Duration.ZERO;
+        Run next = row.isUnfinished() && row.worker().isBegunBy(job.owner())
+                ? Run.following(row, job, Instant.now())
+                : new Run(Instant.now(), 1);
+        Run run = new Run(next.firstStart(), next.attempt(), true);
+        Optional<Run.Claimed> claimed = row.isPaused() || (!rest.isZero() && !names.endInterval(wanted, row))
+                ? Optional.empty()
+                : run.claimed(run.acquire(names, job.withMinInterval(rest), wanted));
+        if (claimed.isEmpty()) {
+            LOGGER.log(
+                    Level.INFO, "Not running the job " + wanted.printable() + " now, because it is running or paused.");
+        }
+        return claimed;
+    }
+
+    private Optional<Run.Claimed> acquireWatched(NameClaimer names, Standby standby, LeaseRow row) throws SQLException {
+        JobSpec job = standby.spec();
         if (!standby.isOwed(row)) {
             Optional<Run.Claimed> next = resume(names, standby, name, row);
             next.ifPresent(made -> start = Optional.of(
@@ -104,8 +139,9 @@ public final class Resumption {
     }
 
     /** An aspect goes through its tenants. Those after the interrupted one have not been reached yet. */
-    private Optional<Run.Claimed> acquireOther(NameClaimer names, JobSpec job, JobId wanted, LeaseRow row)
+    private Optional<Run.Claimed> acquireOther(NameClaimer names, Standby standby, JobId wanted, LeaseRow row)
             throws SQLException {
+        JobSpec job = standby.spec();
         if (row.isUnfinished()
                 && row.worker().isBegunBy(job.owner())
                 && row.age().compareTo(job.ifHeld().limit()) <= 0) {

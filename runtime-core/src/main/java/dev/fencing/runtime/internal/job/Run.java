@@ -6,13 +6,14 @@ import dev.fencing.runtime.internal.claim.NameClaimer;
 import dev.fencing.runtime.internal.store.LeaseRow;
 import dev.fencing.runtime.internal.store.WorkerColumn;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /** One attempt at a run. */
-public record Run(Instant firstStart, int attempt) {
+public record Run(Instant firstStart, int attempt, boolean isByOperator) {
 
     record Claimed(Run run, Lease claim) {}
 
@@ -21,10 +22,17 @@ public record Run(Instant firstStart, int attempt) {
         firstStart = firstStart.truncatedTo(ChronoUnit.MILLIS);
     }
 
+    public Run(Instant firstStart, int attempt) {
+        this(firstStart, attempt, false);
+    }
+
     /** Returns the attempt that follows the row's. The start of another job's run is replaced by that of the call. */
     static Run following(LeaseRow row, JobSpec job, Instant call) {
         WorkerColumn last = row.worker();
-        return new Run(last.isBegunBy(job.owner()) ? last.run().orElseThrow().firstStart() : call, last.attempt() + 1);
+        return last.run()
+                .filter(run -> last.isBegunBy(job.owner()))
+                .map(run -> new Run(run.firstStart(), last.attempt() + 1, run.isByOperator()))
+                .orElse(new Run(call, last.attempt() + 1));
     }
 
     /** Claims a name for this attempt, and records that the job may resume it. */
@@ -34,8 +42,9 @@ public record Run(Instant firstStart, int attempt) {
 
     /** As {@link #acquire}, but only if the row still shows this unfinished run. */
     Optional<Claimed> resume(NameClaimer names, JobSpec job, JobId name, LeaseRow row) throws SQLException {
+        JobSpec terms = isByOperator ? job.withMinInterval(Duration.ZERO) : job;
         return claimed(
-                names.acquireAgain(job.request(name, worker(names, job), OptionalLong.of(row.epoch())), job.lease()));
+                names.acquireAgain(terms.request(name, worker(names, job), OptionalLong.of(row.epoch())), job.lease()));
     }
 
     Optional<Claimed> claimed(NameClaimer.Attempt answer) {
@@ -43,7 +52,9 @@ public record Run(Instant firstStart, int attempt) {
     }
 
     private String worker(NameClaimer names, JobSpec job) throws SQLException {
-        WorkerColumn.Run run = new WorkerColumn.Run(job.owner(), job.repeatsFailures(), firstStart, 0);
-        return names.fit(new WorkerColumn(job.worker(), Optional.of(run), false, attempt));
+        WorkerColumn.Run run = new WorkerColumn.Run(job.owner(), job.repeatsFailures(), isByOperator, firstStart, 0);
+        return job.standsBy()
+                ? names.fit(new WorkerColumn(job.worker(), Optional.of(run), WorkerColumn.Mark.NONE, attempt))
+                : job.worker();
     }
 }

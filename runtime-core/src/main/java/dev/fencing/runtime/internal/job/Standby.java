@@ -37,7 +37,7 @@ record Standby(JobSpec spec, Timer timer, Optional<Call> call) {
         /** Whether the row may still show the holder's run. It may have succeeded, and a repair have failed since. */
         private boolean isBehind(WorkerColumn worker) {
             return worker.attempt() > 1
-                    || holder.map(seen -> seen.reported().equals(worker.reported()))
+                    || holder.map(seen -> seen.marked(worker.mark()).equals(worker))
                             .orElse(true);
         }
 

@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 
 /**
  * Sees to it that a run which has begun is finished, or that somebody is told. One query reads the rows of all names
@@ -72,9 +71,8 @@ public final class Standbys {
     }
 
     /** Watches the names of these jobs too. A keeper may serve several application contexts. */
-    public synchronized void declare(List<DeclaredJobs.Job> jobs) {
-        declared = new DeclaredJobs(
-                Stream.concat(declared.jobs().stream(), jobs.stream()).toList());
+    synchronized void declare(List<DeclaredJobs.Job> jobs) {
+        declared = declared.and(jobs);
         jobs.forEach(job -> job.name().ifPresent(this::watch));
     }
 
@@ -127,7 +125,7 @@ public final class Standbys {
         Optional<Run.Claimed> next = Optional.empty();
         for (int round = 0; next.isEmpty() && !end.hasPassed() && waits.pause(round); round++) {
             LeaseRow row = names.read(name);
-            if (row.isUnfinished() && Recovery.mayRepeat(row, job)) {
+            if (row.isUnfinished() && !row.worker().isOperators() && Recovery.mayRepeat(row, job)) {
                 next = Run.following(row, job, time).resume(names, job, name, row);
             } else if (row.state() != LeaseRow.State.HELD) {
                 break;
@@ -226,7 +224,7 @@ public final class Standbys {
         try {
             nextLook = Deadline.after(IDLE_INTERVAL);
             if (!declared.jobs().isEmpty() && nextSearch.hasPassed()) {
-                nextSearch = declared.hasFamilies() ? nextLook : Deadline.after(REPORT_INTERVAL);
+                nextSearch = !declared.families().isEmpty() ? nextLook : Deadline.after(REPORT_INTERVAL);
                 found(renewals.defaultConnections()
                         .use(TIMEOUT, QUERY_SECONDS, connection -> names.rows().expired(connection, MAX_FOUND)));
             }

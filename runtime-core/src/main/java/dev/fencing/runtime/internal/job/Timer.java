@@ -6,7 +6,9 @@ public interface Timer {
     enum State {
         /** The job has no schedule here. */
         ABSENT,
-        /** The application is still starting, or the initial delay has not passed. */
+        /** The application is not ready yet. */
+        STARTING,
+        /** The initial delay has not passed. */
         NOT_YET,
         ACTIVE,
         CANCELLED

@@ -110,7 +110,7 @@ final class WatchedName {
         if (last != null && (!last.hasEnded() || !mayFollow(last, job.spec().lease()))) {
             return;
         }
-        Resumption next = new Resumption(name, job);
+        Resumption next = new Resumption(name, Optional.of(job));
         resumption = next;
         resumedAt = Deadline.after(Duration.ZERO);
         try {
@@ -176,6 +176,11 @@ final class WatchedName {
                 Level.ERROR,
                 "Giving up the unfinished run of the job " + name.printable() + ", because " + reason
                         + ". The last worker was " + worker + ". The work stays undone until the job runs again.");
+        count(job);
+    }
+
+    private void count(JobSpec job) {
+        names.listener().gaveUp(job.declaredName().orElse(name.toString()));
     }
 
     private static boolean isMissed(Standby job) {
@@ -188,6 +193,7 @@ final class WatchedName {
                     Level.ERROR,
                     "Giving up the call of the job " + name.printable() + " that could not reach the database, because "
                             + reason + ". Check whether another instance has run the job.");
+            count(dropped.spec());
         } else {
             LOGGER.log(
                     Level.WARNING,

@@ -45,6 +45,17 @@ public record LeaseRow(
         return state == State.EXPIRED || state == State.RELEASED || state == State.FAILED;
     }
 
+    public boolean isPaused() {
+        return state == State.POSTPONED && worker.isPaused();
+    }
+
+    /** Whether the last run has succeeded, which a pause does not change. */
+    public boolean hasSucceeded() {
+        return state == State.SUCCEEDED
+                || state == State.IN_INTERVAL
+                || worker.mark() == WorkerColumn.Mark.PAUSED_AFTER_SUCCESS;
+    }
+
     /** Whether the run is unfinished, and has certainly not ended with an exception of its own. */
     public boolean isLost() {
         return state == State.EXPIRED

@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Calendar;
 import java.util.Collection;
 import java.util.Collections;
@@ -65,6 +66,28 @@ public record NameRows(Dialect dialect, JobSchema jobs) {
             }
         }
         return found;
+    }
+
+    /** Returns the next names in the order of the primary key. */
+    public List<String> names(Connection connection, String after, int limit) throws SQLException {
+        return ids(connection, "{id} > ? AND {id} NOT LIKE '" + RESERVED + "%' ORDER BY {id}", limit, after);
+    }
+
+    /** Returns names that are not done. The order lets the query use the table's index on the status. */
+    public List<String> openNames(Connection connection, int limit) throws SQLException {
+        List<String> names = new ArrayList<>();
+        for (String status : List.of("{claimed}", "{pending}", "{failed}")) {
+            names.addAll(ids(connection, "{status} = " + status + " ORDER BY {lease}", limit));
+        }
+        return names;
+    }
+
+    private List<String> ids(Connection connection, String condition, int limit, Object... parameters)
+            throws SQLException {
+        String sql = jobs.sql("SELECT {id}, {epoch} FROM {jobs} WHERE " + condition + " LIMIT {limit}", limit);
+        return ClaimedJob.query(connection, dialect.withClock(sql), parameters).stream()
+                .map(row -> row.job().toString())
+                .toList();
     }
 
     /** Replaces the worker column if the row still has this epoch, and returns whether that has changed it. */

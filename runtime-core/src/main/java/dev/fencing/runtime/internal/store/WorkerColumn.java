@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * What the worker column of a lease row says, as in {@code pid-7@web-1 #5e1f09c2 [run:c:1k3f9a2:b80x:mjp3k2l1:0]
@@ -16,9 +17,24 @@ import java.util.stream.IntStream;
  *
  * @param name the worker's own name
  * @param run present only if the claim has asked for its run to be resumed
- * @param isReported whether an instance has logged that the run is unfinished
  */
-public record WorkerColumn(String name, Optional<Run> run, boolean isReported, int attempt) {
+public record WorkerColumn(String name, Optional<Run> run, Mark mark, int attempt) {
+
+    /** What has been done about a run since its claim. With a pause, the name is the operator's reason. */
+    public enum Mark {
+        NONE(""),
+        /** An instance has logged that the run is unfinished. */
+        REPORTED(" (reported)"),
+        STOPPED(" (stopped)"),
+        PAUSED(" (paused)"),
+        PAUSED_AFTER_SUCCESS(" (paused, done)");
+
+        private final String text;
+
+        Mark(String text) {
+            this.text = text;
+        }
+    }
 
     /**
      * The job that has begun a run. Each part is a hash.
@@ -54,13 +70,16 @@ public record WorkerColumn(String name, Optional<Run> run, boolean isReported, i
      * A run that may be resumed.
      *
      * @param repeatsFailures whether it may also be repeated after it has thrown
+     * @param isByOperator whether it starts no minimum interval
      * @param firstStart by the clock of the worker, whose timer has chosen the day
      * @param earlierStarts how many starts of the job in a row have come to nothing before this run
      */
-    public record Run(Owner owner, boolean repeatsFailures, Instant firstStart, int earlierStarts) {
+    public record Run(
+            Owner owner, boolean repeatsFailures, boolean isByOperator, Instant firstStart, int earlierStarts) {
 
         private String text() {
-            return owner.methodMark() + " [run:" + (repeatsFailures ? "f" : "c") + ":" + owner.application() + ":"
+            return owner.methodMark() + " [run:" + (repeatsFailures ? "f" : "c") + (isByOperator ? "o" : "") + ":"
+                    + owner.application() + ":"
                     + owner.schedule() + ":" + Long.toString(Math.max(0, firstStart.toEpochMilli()), 36) + ":"
                     + earlierStarts + "]";
         }
@@ -73,8 +92,8 @@ public record WorkerColumn(String name, Optional<Run> run, boolean isReported, i
     static final String HAS_RUN = "COALESCE({worker}, '') LIKE '% [run:%'";
 
     private static final Pattern FORMAT = Pattern.compile(
-            "(.*?)(?: #([0-9a-f]{8}) \\[run:([cf]):([0-9a-z]*):([0-9a-z]*):([0-9a-z]{1,12}):(\\d{1,9})])?"
-                    + "( \\(reported\\))?(?: \\(attempt (\\d{1,9})\\))?",
+            "(.*?)(?: #([0-9a-f]{8}) \\[run:([cf]o?):([0-9a-z]*):([0-9a-z]*):([0-9a-z]{1,12}):(\\d{1,9})])?"
+                    + "( \\((?:reported|stopped|paused|paused, done)\\))?(?: \\(attempt (\\d{1,9})\\))?",
             Pattern.DOTALL);
 
     /** Reads a column of any release. Text in another format is all name. */
@@ -86,11 +105,33 @@ public record WorkerColumn(String name, Optional<Run> run, boolean isReported, i
         Optional<Run> run = Optional.ofNullable(parts.group(2))
                 .map(method -> new Run(
                         new Owner(parts.group(4), method, parts.group(5)),
-                        parts.group(3).equals("f"),
+                        parts.group(3).startsWith("f"),
+                        parts.group(3).endsWith("o"),
                         Instant.ofEpochMilli(Long.parseLong(parts.group(6), 36)),
                         Integer.parseInt(parts.group(7))));
         int attempt = parts.group(9) == null ? 1 : Integer.parseInt(parts.group(9));
-        return new WorkerColumn(parts.group(1), run, parts.group(8) != null, attempt);
+        Mark mark = Stream.of(Mark.values())
+                .filter(each -> each.text.equals(parts.group(8)))
+                .findFirst()
+                .orElse(Mark.NONE);
+        WorkerColumn column = new WorkerColumn(parts.group(1), run, mark, attempt);
+        // A reason is an operator's text, whatever it looks like.
+        return column.isPaused()
+                ? new WorkerColumn(text.substring(0, parts.start(8)), Optional.empty(), mark, 1)
+                : column.marked(mark);
+    }
+
+    /** Whether nobody needs to be told of the run any longer. */
+    public boolean isReported() {
+        return mark != Mark.NONE;
+    }
+
+    public boolean isPaused() {
+        return mark == Mark.PAUSED || mark == Mark.PAUSED_AFTER_SUCCESS;
+    }
+
+    public boolean isOperators() {
+        return mark == Mark.STOPPED || isPaused();
     }
 
     public boolean isBegunBy(Owner job) {
@@ -105,15 +146,16 @@ public record WorkerColumn(String name, Optional<Run> run, boolean isReported, i
                 .isPresent();
     }
 
-    public WorkerColumn reported() {
-        return new WorkerColumn(name, run, true, attempt);
+    public WorkerColumn marked(Mark other) {
+        return new WorkerColumn(name, run, other, other == Mark.STOPPED ? 1 : attempt);
     }
 
     public WorkerColumn withEarlierStarts(int count) {
         return new WorkerColumn(
                 name,
-                run.map(begun -> new Run(begun.owner(), begun.repeatsFailures(), begun.firstStart(), count)),
-                isReported,
+                run.map(begun -> new Run(
+                        begun.owner(), begun.repeatsFailures(), begun.isByOperator(), begun.firstStart(), count)),
+                mark,
                 attempt);
     }
 
@@ -122,7 +164,9 @@ public record WorkerColumn(String name, Optional<Run> run, boolean isReported, i
      * record of the run, that is left out, and the run is reported instead of being resumed.
      */
     public String text(int width) {
-        String end = (isReported ? " (reported)" : "") + (attempt == 1 ? "" : " (attempt " + attempt + ")");
+        // Workers of release 0.4.0 resume any unfinished run, unless it has had five attempts.
+        int shown = isOperators() ? 5 : attempt;
+        String end = mark.text + (shown == 1 ? "" : " (attempt " + shown + ")");
         String notes = run.map(Run::text).orElse("") + end;
         String text = name + (notes.length() <= width ? notes : end);
         int surplus = text.codePointCount(0, text.length()) - width;

@@ -212,7 +212,7 @@ final class MariaDbSessions implements Sessions {
     }
 
     @Override
-    public List<Long> endSessions(Connection connection, ClaimMark claim) throws SQLException {
+    public List<Long> endSessions(Connection connection, ClaimMark claim, boolean ignoresLease) throws SQLException {
         String gate = lock(claim, claimName(claim));
         if (!Jdbc.numbers(connection, "SELECT GET_LOCK(" + gate + ", 1)").contains(1L)) {
             throw new SQLTimeoutException("another worker is ending it");
@@ -224,7 +224,9 @@ final class MariaDbSessions implements Sessions {
             // starts another transaction, that one is therefore not killed.
             String hasLease = dialect.withClock(claim.jobs().sql(HAS_LEASE));
             List<Long> ended = new ArrayList<>();
-            if (!Jdbc.exists(connection, hasLease, dialect.bindable(claim.job().value()), claim.epoch())) {
+            if (ignoresLease
+                    || !Jdbc.exists(
+                            connection, hasLease, dialect.bindable(claim.job().value()), claim.epoch())) {
                 for (String slot :
                         heldLocks(connection, claim, claimName(claim), SLOTS).keySet()) {
                     ended.addAll(endOwner(connection, slot));

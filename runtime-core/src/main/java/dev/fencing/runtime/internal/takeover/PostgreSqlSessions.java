@@ -220,7 +220,7 @@ final class PostgreSqlSessions implements Sessions {
     }
 
     @Override
-    public List<Long> endSessions(Connection connection, ClaimMark claim) throws SQLException {
+    public List<Long> endSessions(Connection connection, ClaimMark claim, boolean ignoresLease) throws SQLException {
         Jdbc.Cleanup undo = savepoint(connection);
         try (undo) {
             return Jdbc.numbers(
@@ -228,7 +228,7 @@ final class PostgreSqlSessions implements Sessions {
                     sql(END_MARKED, claim),
                     claim.key("gate"),
                     claim.job().value(),
-                    claim.epoch(),
+                    ignoresLease ? -1 : claim.epoch(),
                     claim.key("job"),
                     claim.key("epoch"),
                     claim.epoch());

@@ -81,10 +81,11 @@ public interface Sessions {
      * session, so a caller that is paused in between cannot end a session that has since been reused. It works with or
      * without a transaction, and leaves an open one usable.
      *
+     * @param ignoresLease true if an operator stops the job
      * @return the sessions that were ended
      * @throws SQLException also if the database user may not end them
      */
-    default List<Long> endSessions(Connection connection, ClaimMark claim) throws SQLException {
+    default List<Long> endSessions(Connection connection, ClaimMark claim, boolean ignoresLease) throws SQLException {
         return List.of();
     }
 

@@ -82,7 +82,7 @@ public final class StaleSessions {
                     claim,
                     blocking.isEmpty() ? List.of(OptionalLong.empty()) : ids(blocking),
                     "it has locked the job's row, and is not known to be a fenced transaction of the expired claim");
-        } else if (end(connection, claim)) {
+        } else if (end(connection, claim, false)) {
             return true;
         }
         reported.put(claim, new Reported(marked, Deadline.after(REPORT_INTERVAL)));
@@ -94,8 +94,13 @@ public final class StaleSessions {
      * remain that could commit without checking the claim.
      */
     public boolean endReplaced(Connection connection, ClaimMark claim) throws SQLException {
-        end(connection, claim);
+        end(connection, claim, false);
         return endUnchecked(connection, claim, session -> true, endsSessions);
+    }
+
+    /** Ends the sessions of a claim that an operator stops, although its lease may be valid. */
+    public void endWhileLeased(Connection connection, ClaimMark claim) {
+        end(connection, claim, true);
     }
 
     /**
@@ -149,14 +154,16 @@ public final class StaleSessions {
      * Ends the claim's marked sessions, and returns false if that failed or is switched off. A failure is reported
      * instead of thrown, because the caller would otherwise lose the job that it has just claimed.
      */
-    private boolean end(Connection connection, ClaimMark claim) {
+    private boolean end(Connection connection, ClaimMark claim, boolean ignoresLease) {
         List<Long> marked = List.of();
         try {
             marked = Sessions.of(dialect).markedSessions(connection, claim);
             if (!endsSessions) {
                 report(claim, ids(marked), "session termination is switched off");
             } else if (!marked.isEmpty()) {
-                Sessions.of(dialect).endSessions(connection, claim).forEach(session -> ended(claim, session));
+                Sessions.of(dialect)
+                        .endSessions(connection, claim, ignoresLease)
+                        .forEach(session -> ended(claim, session));
             }
             return endsSessions;
         } catch (SQLException e) {

@@ -1,0 +1,87 @@
+package dev.fencing.runtime;
+
+import dev.fencing.runtime.internal.job.JobStates;
+import dev.fencing.runtime.internal.job.Operator;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What an operator can do to the jobs of a lease table, on whichever instance they run. {@link NamedLeases#runNow}
+ * starts one. Thread-safe.
+ *
+ * <pre>{@code
+ * JobOperations.Result result = JobOperations.of(keeper).stop("daily-bonus");
+ * }</pre>
+ */
+@CheckReturnValue
+public final class JobOperations {
+
+    /**
+     * The answer to an action.
+     *
+     * @param isDone whether the action has had its whole effect
+     * @param message what has happened, and otherwise what to do
+     */
+    public record Result(boolean isDone, String message) {}
+
+    private final JobStates states;
+    private final Operator operator;
+
+    private JobOperations(LeaseKeeper keeper) {
+        this.states = new JobStates(keeper.names().rows(), keeper.renewals().defaultConnections());
+        this.operator = new Operator(keeper.arbiter().claimer(), keeper.names(), states);
+    }
+
+    /** Returns the operations on the table of this keeper's arbiter. The caller closes the keeper. */
+    public static JobOperations of(LeaseKeeper keeper) {
+        return new JobOperations(keeper);
+    }
+
+    /** Returns the states of these names, in their order. */
+    public List<JobStatus> status(Collection<String> names) throws SQLException {
+        return states.of(names);
+    }
+
+    /** Returns the next names after this text, in the database's order. The size of the table does not slow it. */
+    public List<String> names(String after, int limit) throws SQLException {
+        return states.use(connection -> states.rows().names(connection, after, limit));
+    }
+
+    /** Returns names that are running, paused or unfinished: at most this number for each status of the table. */
+    public List<String> openNames(int limit) throws SQLException {
+        return states.use(connection -> states.rows().openNames(connection, limit));
+    }
+
+    /**
+     * Takes a name over from its current run, and starts nothing. If the result is done, that run commits nothing more
+     * through the fence, its database sessions have been ended, and it is not resumed. The job's next call runs as
+     * usual. It gives up after about 15 seconds.
+     */
+    public Result stop(String name) throws SQLException {
+        return result(operator.stop(JobId.of(name)));
+    }
+
+    /**
+     * Keeps all calls of a name from running, as if it were taken. If a run is going on, this waits a few seconds for
+     * its end. An unfinished run is not resumed afterwards.
+     *
+     * @param until empty to pause until {@link #endPause}
+     * @param stops whether to {@link #stop} a run that is going on, so that no other can begin in between
+     * @throws IllegalArgumentException if the reason is blank or too long, or the time is not between now and 2038
+     */
+    public Result pause(String name, String reason, Optional<Instant> until, boolean stops) throws SQLException {
+        return result(operator.pause(JobId.of(name), reason, until, stops));
+    }
+
+    /** Lets the calls of a paused name run again. It starts nothing. */
+    public Result endPause(String name) throws SQLException {
+        return result(operator.endPause(JobId.of(name)));
+    }
+
+    private static Result result(Operator.Answer answer) {
+        return new Result(answer.isDone(), answer.message());
+    }
+}

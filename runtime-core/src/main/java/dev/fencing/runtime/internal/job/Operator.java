@@ -1,0 +1,201 @@
+package dev.fencing.runtime.internal.job;
+
+import dev.fencing.runtime.JobId;
+import dev.fencing.runtime.internal.claim.Claimer;
+import dev.fencing.runtime.internal.claim.Lease;
+import dev.fencing.runtime.internal.claim.NameClaimer;
+import dev.fencing.runtime.internal.jdbc.Deadline;
+import dev.fencing.runtime.internal.store.ClaimMark;
+import dev.fencing.runtime.internal.store.JobStatements;
+import dev.fencing.runtime.internal.store.LeaseRow;
+import dev.fencing.runtime.internal.store.OperatorStatements;
+import dev.fencing.runtime.internal.store.WorkerColumn;
+import dev.fencing.runtime.internal.store.WorkerColumn.Mark;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Stops and pauses jobs. A stop is a takeover that starts nothing, and a pause is a due time in the future. Workers of
+ * every release obey both.
+ */
+public record Operator(Claimer claimer, NameClaimer names, JobStates states) {
+
+    public record Answer(boolean isDone, String message) {}
+
+    /** MySQL's timestamps end a little later. A pause until further notice lasts one day longer. */
+    static final Instant LAST_TIME = Instant.parse("2038-01-01T00:00:00Z");
+
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration END_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration PROBE_INTERVAL = Duration.ofMillis(20);
+
+    /** If the operator's process dies during a stop, the name is free after this time. */
+    private static final JobSpec TAKEOVER = JobSpec.DEFAULTS
+            .by("", Duration.ofSeconds(10))
+            .with(new JobSpec.IfHeld(JobSpec.Mode.RESUME_LOST, STOP_TIMEOUT));
+
+    public Answer stop(JobId name) throws SQLException {
+        return stop(name, Optional.empty());
+    }
+
+    public Answer pause(JobId name, String reason, Optional<Instant> until, boolean stops) throws SQLException {
+        if (until.filter(time -> time.isBefore(Instant.now()) || time.isAfter(LAST_TIME))
+                .isPresent()) {
+            throw new IllegalArgumentException(
+                    "A pause must end between now and 2038. Leave the time out to pause" + " until further notice.");
+        }
+        WorkerColumn longest = new WorkerColumn(reason, Optional.empty(), Mark.PAUSED_AFTER_SUCCESS, 1);
+        if (reason.isBlank() || !names.fit(longest).equals(longest.text(Integer.MAX_VALUE))) {
+            throw new IllegalArgumentException("Give a reason for the pause. The usual lease table has room for "
+                    + (WorkerColumn.USUAL_WIDTH
+                            - longest.text(Integer.MAX_VALUE).length()
+                            + reason.length())
+                    + " characters.");
+        }
+        names.requireValid(name);
+        Pause pause = new Pause(reason, until.orElse(LAST_TIME.plus(Duration.ofDays(1))));
+        for (Deadline end = Deadline.after(END_TIMEOUT); !end.hasPassed(); rest()) {
+            LeaseRow row = read(name);
+            if (row.state() == LeaseRow.State.EXPIRED || (row.state() == LeaseRow.State.HELD && stops)) {
+                return stop(name, Optional.of(pause));
+            }
+            if (row.state() != LeaseRow.State.HELD && write(name, row, pause)) {
+                return paused(name, row);
+            }
+        }
+        return refuse(name, "is running, and has not been paused. Try again later, or pause it with the option stop.");
+    }
+
+    public Answer endPause(JobId name) throws SQLException {
+        LeaseRow row = read(name);
+        if (!row.isPaused()) {
+            return confirm(name, "is not paused.");
+        }
+        return states.use(connection -> statements().endPause(connection, name, row))
+                ? confirm(name, "is no longer paused. It runs when it is next called.")
+                : refuse(name, "has changed meanwhile, or its row is locked. Try again.");
+    }
+
+    private record Pause(String reason, Instant until) {}
+
+    /** @param pause replaces the operator's claim, so that no timer can come between the two */
+    private Answer stop(JobId name, Optional<Pause> pause) throws SQLException {
+        Optional<LeaseRow> stopped = Optional.empty();
+        for (Deadline end = Deadline.after(STOP_TIMEOUT); !end.hasPassed(); rest()) {
+            LeaseRow row = read(name);
+            if (row.state() != LeaseRow.State.HELD
+                    && (!row.isUnfinished() || row.worker().isPaused())) {
+                if (pause.isPresent() && !write(name, row, pause.get())) {
+                    continue;
+                }
+                return unlessBlocked(
+                        name, pause.isPresent() ? paused(name, row) : confirm(name, "has no run to stop."));
+            }
+            if (stopped.filter(
+                            last -> row.epoch() > last.epoch() && row.worker().mark() == Mark.STOPPED)
+                    .isPresent()) {
+                return refuse(
+                        name,
+                        "has lost its lease, but one of its sessions can still commit and could not be ended. "
+                                + states.of(Set.of(name.toString())).get(0).description()
+                                + " End that session or its worker, and repeat this action.");
+            }
+            stopped = Optional.of(row);
+            Optional<Lease> claim = takeOver(name, row);
+            if (claim.isPresent()) {
+                if (pause.isEmpty() || !write(name, read(name), pause.get())) {
+                    claimer.acknowledger().send(JobStatements.FAIL, claim.get().token());
+                }
+                return unlessBlocked(name, afterTakeover(name, row, pause.isPresent()));
+            }
+        }
+        return refuse(
+                name,
+                "has not been stopped, because its row in the lease table stays locked. The log names the session,"
+                        + " if it is known. End that session or its worker, and repeat this action.");
+    }
+
+    private Answer afterTakeover(JobId name, LeaseRow row, boolean pauses) throws SQLException {
+        String run = "has been stopped on " + row.worker().printableName() + ". That run commits nothing more.";
+        if (pauses && !read(name).isPaused()) {
+            return refuse(name, run + " It has not been paused. Try again.");
+        }
+        return confirm(name, run + (pauses ? " The job is paused." : " The job runs again when it is next called."));
+    }
+
+    /**
+     * First lets the lease expire and marks the run, so that nobody resumes it. The sessions are ended before the
+     * claim, which needs a connection of the pool. If the run has locked its row, that also frees the row.
+     */
+    private Optional<Lease> takeOver(JobId name, LeaseRow row) throws SQLException {
+        String worker = names.fit(row.worker().marked(Mark.STOPPED));
+        ClaimMark run = new ClaimMark(names.rows().jobs(), name, row.epoch());
+        boolean isExpired = states.use(connection -> {
+            boolean isMarked = statements().expire(connection, name, row, worker);
+            claimer.takeover().sessions().endWhileLeased(connection, run);
+            return isMarked || statements().expire(connection, name, row, worker);
+        });
+        return isExpired
+                ? claimer.claimAtOnce(
+                        TAKEOVER.request(name, worker, OptionalLong.of(row.epoch()))
+                                .takingOver(),
+                        TAKEOVER.lease())
+                : Optional.empty();
+    }
+
+    /** A session takes a moment to end. */
+    private Answer unlessBlocked(JobId name, Answer answer) throws SQLException {
+        for (Deadline end = Deadline.after(END_TIMEOUT); ; rest()) {
+            Set<Long> left = states.use(connection ->
+                    states.staleSessions(connection, name, names.rows().read(connection, name)));
+            if (left.isEmpty()) {
+                return answer;
+            }
+            if (end.hasPassed()) {
+                return new Answer(
+                        false,
+                        answer.message() + " But " + JobStates.sessions(left) + " could not be ended, and may hold"
+                                + " locks. End it, or stop its worker.");
+            }
+        }
+    }
+
+    private boolean write(JobId name, LeaseRow row, Pause pause) throws SQLException {
+        Mark mark = row.hasSucceeded() ? Mark.PAUSED_AFTER_SUCCESS : Mark.PAUSED;
+        String worker = names.fit(new WorkerColumn(pause.reason(), Optional.empty(), mark, 1));
+        return states.use(connection -> statements().pause(connection, name, row, worker, pause.until()));
+    }
+
+    private static Answer paused(JobId name, LeaseRow row) {
+        if (row.state() == LeaseRow.State.ABSENT) {
+            return confirm(name, "is paused. It has never run, so check its name.");
+        }
+        boolean dropsRun = row.isUnfinished() && row.worker().mark() == Mark.NONE;
+        return confirm(name, "is paused." + (dropsRun ? " Its last run is unfinished, and will not be resumed." : ""));
+    }
+
+    private LeaseRow read(JobId name) throws SQLException {
+        return states.use(connection -> names.rows().read(connection, name));
+    }
+
+    private OperatorStatements statements() {
+        return new OperatorStatements(names.rows().dialect(), names.rows().jobs());
+    }
+
+    private static Answer confirm(JobId name, String text) {
+        return new Answer(true, "The job " + name.printable() + " " + text);
+    }
+
+    private static Answer refuse(JobId name, String text) {
+        return new Answer(false, "The job " + name.printable() + " " + text);
+    }
+
+    private static void rest() {
+        LockSupport.parkNanos(PROBE_INTERVAL.toNanos());
+    }
+}
