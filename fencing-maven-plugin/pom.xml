@@ -26,6 +26,10 @@
             <artifactId>fencing-checker</artifactId>
         </dependency>
         <dependency>
+            <groupId>dev.fencing</groupId>
+            <artifactId>fencing-runtime-core</artifactId>
+        </dependency>
+        <dependency>
             <groupId>com.github.javaparser</groupId>
             <artifactId>javaparser-core</artifactId>
         </dependency>
@@ -198,6 +202,12 @@
                                 <exclude>META-INF/versions/**</exclude>
                                 <exclude>META-INF/maven/plugin.xml</exclude>
                                 <exclude>dev/fencing/maven/**</exclude>
+                                <!-- The runtime's integrations need libraries that are not bundled. -->
+                                <exclude>dev/fencing/runtime/spring/**</exclude>
+                                <exclude>dev/fencing/runtime/boot/**</exclude>
+                                <exclude>dev/fencing/runtime/micrometer/**</exclude>
+                                <exclude>META-INF/spring*</exclude>
+                                <exclude>META-INF/spring/**</exclude>
                                 <!-- The javac checks need Error Prone, which is not bundled. -->
                                 <exclude>META-INF/services/com.google.*</exclude>
                                 <exclude>META-INF/services/com.sun.*</exclude>

@@ -22,6 +22,12 @@
                 <fencing.url>jdbc:h2:mem:bare;INIT=RUNSCRIPT FROM 'schema.sql'</fencing.url>
             </properties>
         </profile>
+        <profile>
+            <id>leases</id>
+            <properties>
+                <fencing.url>jdbc:h2:mem:leases;DB_CLOSE_DELAY=-1;INIT=CREATE TABLE IF NOT EXISTS fencing_lease (id VARCHAR(200) PRIMARY KEY, status VARCHAR(16), run_at TIMESTAMP WITH TIME ZONE, lease_epoch BIGINT, lease_expires_at TIMESTAMP WITH TIME ZONE, worker VARCHAR(100))</fencing.url>
+            </properties>
+        </profile>
         <!-- The driver fails with a message that quotes the user and the password. -->
         <profile>
             <id>login</id>

@@ -31,5 +31,7 @@ assert log.contains('No JDBC driver accepts fencing.url')
 assert log.contains("Guards support postgresql, mysql, mariadb and h2, not 'oracle'")
 assert log.contains('AUDITOR with ***')
 assert !log.contains('sample-password')
+assert log.count('The job tidy is paused.') == 1
+assert log.contains('There is no lease table fencing_lease')
 assert !(log =~ /(?m)^\s+at [\w.$\/]+\(/)
 return true

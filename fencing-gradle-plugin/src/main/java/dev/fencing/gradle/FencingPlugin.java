@@ -50,6 +50,28 @@ public final class FencingPlugin implements Plugin<Project> {
                 "verify-database",
                 "Checks a live database, and shows the mode and the records of its guards.",
                 List.of("url", "user", "password", "tableGroup"));
+        tasks.register(
+                "fencingJobs",
+                "jobs",
+                "Lists, stops or pauses the jobs of a live database.",
+                List.of(
+                        "url",
+                        "user",
+                        "password",
+                        "tableGroup",
+                        "leaseTable",
+                        "sharedCounter",
+                        "action",
+                        "job",
+                        "reason",
+                        "until",
+                        "stop",
+                        "after"));
+        tasks.register(
+                "fencingResetEpochs",
+                "reset-epochs",
+                "Moves all epochs forward after a restore, or only prints them.",
+                List.of("url", "user", "password", "tableGroup", "leaseTable", "sharedCounter", "apply", "gap"));
         new Tasks(root, options, List.of())
                 .register(
                         "fencingExplain",

@@ -4,7 +4,11 @@ import dev.fencing.driver.BaselineRun;
 import dev.fencing.driver.BuildRun;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.DatabaseRun;
+import dev.fencing.driver.EpochResetRun;
 import dev.fencing.driver.FailOn;
+import dev.fencing.driver.JobsRun;
+import dev.fencing.driver.LeaseSettings;
+import dev.fencing.driver.LiveDatabase;
 import dev.fencing.driver.MigrationOptions;
 import dev.fencing.driver.MigrationRun;
 import dev.fencing.driver.ModuleConfig;
@@ -18,7 +22,6 @@ import dev.fencing.report.Report;
 import dev.fencing.table.DeclarationException;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
@@ -79,6 +82,9 @@ final class GradleMain {
             }
             case "verify-database" -> {
                 return verifyDatabase();
+            }
+            case "jobs", "reset-epochs" -> {
+                return operate(command);
             }
             case "baseline" ->
                 print(
@@ -154,26 +160,49 @@ final class GradleMain {
 
     private int verifyDatabase() throws IOException {
         FailOn threshold = threshold();
-        String url = build.option("url")
-                .orElseThrow(() ->
-                        new ConfigurationException("No database is configured: set its JDBC URL with -Pfencing.url."));
-        List<URL> jars = new ArrayList<>();
-        for (Path library : build.libraries()) {
-            jars.add(library.toUri().toURL());
-        }
+        String url = url();
         Report report;
-        try (URLClassLoader drivers = new URLClassLoader(jars.toArray(URL[]::new), Main.class.getClassLoader())) {
-            report = DatabaseRun.of(
-                    build.modules(),
-                    drivers,
-                    url,
-                    build.option("user"),
-                    build.option("password").or(() -> Optional.ofNullable(System.getenv("FENCING_PASSWORD"))));
+        try (URLClassLoader drivers = DatabaseOptions.drivers(build.libraries())) {
+            report = DatabaseRun.of(build.modules(), drivers, url, build.option("user"), password());
         }
         print(report, "");
         Outputs outputs = outputs("database.sarif", "database.html");
         outputs.write(report, build.required("title"), Main.version());
         return finish(threshold.fails(report) ? List.of(threshold.verdict(report)) : List.of(), outputs);
+    }
+
+    private int operate(String command) throws IOException {
+        try (URLClassLoader drivers = DatabaseOptions.drivers(build.libraries())) {
+            LiveDatabase database = new LiveDatabase(drivers, url(), build.option("user"), password());
+            LeaseSettings settings = new LeaseSettings(build.option("leaseTable"), build.option("sharedCounter"));
+            JobsRun.Result result = command.equals("jobs")
+                    ? new JobsRun(
+                                    build.option("action").orElse("list"),
+                                    build.option("job"),
+                                    build.option("reason"),
+                                    build.option("until"),
+                                    isSet("stop"),
+                                    build.option("after"))
+                            .on(build.modules(), database, settings)
+                    : EpochResetRun.of(build.modules(), database, settings, build.option("gap"), isSet("apply"));
+            result.lines().forEach((result.isDone() ? terminal.out() : terminal.err())::println);
+            return result.isDone() ? Main.CLEAN : Main.FINDINGS;
+        }
+    }
+
+    /** Only {@code true} switches on an option that changes a database. */
+    private boolean isSet(String option) {
+        return build.option(option).filter("true"::equals).isPresent();
+    }
+
+    private String url() {
+        return build.option("url")
+                .orElseThrow(() ->
+                        new ConfigurationException("No database is configured: set its JDBC URL with -Pfencing.url."));
+    }
+
+    private Optional<String> password() {
+        return DatabaseOptions.orFromEnvironment(build.option("password"));
     }
 
     private int finish(List<String> failures, Outputs outputs) {

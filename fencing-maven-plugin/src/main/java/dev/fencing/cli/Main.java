@@ -52,6 +52,8 @@ public final class Main implements Callable<Integer> {
                     .addSubcommand(new BaselineCommand(folder, terminal))
                     .addSubcommand(new MigrationCommand(folder, terminal))
                     .addSubcommand(new VerifyDatabaseCommand(folder, terminal))
+                    .addSubcommand(new OperatorCommand.Jobs(folder, terminal))
+                    .addSubcommand(new OperatorCommand.ResetEpochs(folder, terminal))
                     .addSubcommand(new ExplainCommand(terminal))
                     .setOut(terminal.out())
                     .setErr(terminal.err())
@@ -71,7 +73,7 @@ public final class Main implements Callable<Integer> {
     @Override
     public Integer call() {
         throw new ConfigurationException(
-                "No command was given: use check, baseline, migration, verify-database, explain or --help.");
+                "No command was given: use check, baseline, migration, verify-database, jobs, reset-epochs, explain or --help.");
     }
 
     static String version() {
@@ -84,7 +86,7 @@ public final class Main implements Callable<Integer> {
             String argument = "'" + unknown.getUnmatched().get(0) + "'";
             if (wrong.getCommandLine().getParent() == null) {
                 return "Unknown command " + argument
-                        + ": start with check, baseline, migration, verify-database, explain or --help.";
+                        + ": start with check, baseline, migration, verify-database, jobs, reset-epochs, explain or --help.";
             }
             return (unknown.isUnknownOption() ? "Unknown option " : "Unexpected argument ")
                     + argument

@@ -5,16 +5,11 @@ import dev.fencing.driver.DatabaseRun;
 import dev.fencing.driver.FailOn;
 import dev.fencing.report.Report;
 import java.io.IOException;
-import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Checks a live database with a JDBC driver from {@code --class-path}. */
 @Command(
@@ -22,17 +17,8 @@ import picocli.CommandLine.Option;
         description = "Checks a live database, and shows the mode and the records of its guards.")
 final class VerifyDatabaseCommand implements Callable<Integer> {
 
-    @Option(names = "--url", paramLabel = "URL", required = true, description = "The JDBC URL of the database.")
-    String url = "";
-
-    @Option(names = "--user", paramLabel = "NAME", description = "The database user.")
-    Optional<String> user = Optional.empty();
-
-    @Option(
-            names = "--password",
-            paramLabel = "TEXT",
-            description = "The password (default: the environment variable FENCING_PASSWORD, which is safer).")
-    Optional<String> password = Optional.empty();
+    @Mixin
+    DatabaseOptions database = new DatabaseOptions();
 
     @Mixin
     InputOptions input = new InputOptions();
@@ -53,18 +39,10 @@ final class VerifyDatabaseCommand implements Callable<Integer> {
         FailOn threshold = reports.validate(folder);
         // The tables may all come from --tables or --class-path, so no path is needed.
         CheckConfig config = input.withUsualResources(folder).configOfAnyPaths(folder);
-        List<URL> jars = new ArrayList<>();
-        for (Path library : input.libraries(folder)) {
-            jars.add(library.toUri().toURL());
-        }
         Report report;
-        try (URLClassLoader drivers = new URLClassLoader(jars.toArray(URL[]::new), Main.class.getClassLoader())) {
+        try (URLClassLoader drivers = DatabaseOptions.drivers(input.libraries(folder))) {
             report = DatabaseRun.of(
-                    config,
-                    drivers,
-                    url,
-                    user,
-                    password.or(() -> Optional.ofNullable(System.getenv("FENCING_PASSWORD"))));
+                    config, drivers, database.url, database.user, DatabaseOptions.orFromEnvironment(database.password));
         }
         reports.publish(report, folder, terminal);
         return threshold.fails(report) ? Main.FINDINGS : Main.CLEAN;

@@ -50,6 +50,7 @@ public final class DatabaseRun {
             Optional<String> user,
             Optional<String> password) {
         try (Connection connection = new JdbcConnector(drivers).connect(url, user, password)) {
+            connection.setReadOnly(true);
             return of(modules, connection);
         } catch (SQLException refused) {
             throw new ConfigurationException("The database cannot be read: "
@@ -69,11 +70,14 @@ public final class DatabaseRun {
 
     static Report of(List<ModuleConfig> modules, Connection connection) throws SQLException {
         try (Build build = Build.complete(modules)) {
-            Declarations declarations = build.checked().stream()
-                    .map(build::declarations)
-                    .reduce(Declarations.none(), (all, next) -> all.and(next.without(all)));
-            return of(build.checked().get(0).config(), declarations, connection);
+            return of(build.checked().get(0).config(), declarations(build), connection);
         }
+    }
+
+    static Declarations declarations(Build build) {
+        return build.checked().stream()
+                .map(build::declarations)
+                .reduce(Declarations.none(), (all, next) -> all.and(next.without(all)));
     }
 
     private static Report of(CheckConfig config, Declarations declarations, Connection connection) throws SQLException {

@@ -25,7 +25,7 @@ final class JdbcConnector {
     }
 
     /**
-     * Opens a read-only connection.
+     * Opens a connection.
      *
      * @throws ConfigurationException if no driver accepts the URL, or the login fails
      */
@@ -38,7 +38,6 @@ final class JdbcConnector {
             for (Driver driver : ServiceLoader.load(Driver.class, drivers)) {
                 Connection connection = driver.acceptsURL(url) ? driver.connect(url, login) : null;
                 if (connection != null) {
-                    connection.setReadOnly(true);
                     return connection;
                 }
             }

@@ -1,32 +1,14 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.DatabaseRun;
 import dev.fencing.driver.FailOn;
 import dev.fencing.report.Report;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import javax.inject.Inject;
-import org.apache.maven.model.Plugin;
-import org.apache.maven.plugin.BuildPluginManager;
-import org.apache.maven.plugin.InvalidPluginDescriptorException;
 import org.apache.maven.plugin.MojoFailureException;
-import org.apache.maven.plugin.PluginDescriptorParsingException;
-import org.apache.maven.plugin.PluginManagerException;
-import org.apache.maven.plugin.PluginNotFoundException;
-import org.apache.maven.plugin.PluginResolutionException;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
-import org.apache.maven.settings.Server;
-import org.apache.maven.settings.Settings;
-import org.apache.maven.settings.building.SettingsProblem;
-import org.apache.maven.settings.crypto.DefaultSettingsDecryptionRequest;
-import org.apache.maven.settings.crypto.SettingsDecrypter;
-import org.apache.maven.settings.crypto.SettingsDecryptionResult;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a live database without writing to it: epoch columns, guards, and the foreign keys, triggers, rules and
@@ -35,34 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Mojo(name = "verify-database", threadSafe = true, requiresProject = false)
 @SuppressWarnings("NullAway.Init") // Maven fills the fields before it runs the goal.
-final class VerifyDatabaseMojo extends AbstractFencingMojo {
-
-    /** The JDBC URL of the database: {@code jdbc:postgresql://localhost/shop}. */
-    @Parameter(property = "fencing.url")
-    private @Nullable String url;
-
-    /** The database user, who must be able to read triggers, routines and views. */
-    @Parameter(property = "fencing.user")
-    private @Nullable String user;
-
-    /** The user's password. */
-    @Parameter(property = "fencing.password")
-    private @Nullable String password;
-
-    /**
-     * The id of a {@code server} in {@code settings.xml} that supplies the user and password where they are not set.
-     */
-    @Parameter(property = "fencing.serverId")
-    private @Nullable String serverId;
-
-    @Parameter(defaultValue = "${settings}", readonly = true, required = true)
-    private Settings settings;
-
-    @Inject
-    private BuildPluginManager realms;
-
-    @Inject
-    private SettingsDecrypter decrypter;
+final class VerifyDatabaseMojo extends AbstractDatabaseMojo {
 
     /** The least severe finding that fails the build: {@code error}, {@code warning}, or {@code never} for none. */
     @Parameter(property = "fencing.failOn", defaultValue = "error")
@@ -70,22 +25,10 @@ final class VerifyDatabaseMojo extends AbstractFencingMojo {
 
     @Override
     void run(List<AbstractFencingMojo> goals) throws MojoFailureException {
-        Map<List<String>, List<AbstractFencingMojo>> byDatabase = new LinkedHashMap<>();
-        for (AbstractFencingMojo each : goals) {
-            VerifyDatabaseMojo goal = (VerifyDatabaseMojo) each;
-            if (goal.url != null && !goal.url.isBlank()) {
-                List<String> database = List.of(goal.url, String.valueOf(goal.user), String.valueOf(goal.serverId));
-                byDatabase.computeIfAbsent(database, key -> new ArrayList<>()).add(goal);
-            }
-        }
-        if (byDatabase.isEmpty()) {
-            throw new ConfigurationException("No database is configured: set its JDBC URL with -Dfencing.url.");
-        }
         List<String> failures = new ArrayList<>();
-        for (Map.Entry<List<String>, List<AbstractFencingMojo>> database : byDatabase.entrySet()) {
+        for (List<AbstractFencingMojo> modules : byDatabase(goals).values()) {
             try {
-                ((VerifyDatabaseMojo) database.getValue().get(0))
-                        .verify(database.getKey().get(0), database.getValue());
+                ((VerifyDatabaseMojo) modules.get(0)).verify(modules);
             } catch (MojoFailureException failed) {
                 failures.add(String.valueOf(failed.getMessage()));
             }
@@ -96,56 +39,11 @@ final class VerifyDatabaseMojo extends AbstractFencingMojo {
     }
 
     /** Asks one database about the tables of all modules that use it. */
-    private void verify(String address, List<AbstractFencingMojo> modules) throws MojoFailureException {
+    private void verify(List<AbstractFencingMojo> modules) throws MojoFailureException {
         FailOn threshold = FailOn.named(failOn);
-        Optional<Server> server = Optional.ofNullable(serverId).map(this::server);
-        Optional<String> login = Optional.ofNullable(user).or(() -> server.map(Server::getUsername));
-        Optional<String> secret = Optional.ofNullable(password).or(() -> server.map(Server::getPassword));
-        Report report = DatabaseRun.of(build(modules), drivers(modules), address, login, secret);
+        Optional<String> login = login();
+        Optional<String> secret = secret();
+        Report report = DatabaseRun.of(build(modules), drivers(modules), url(), login, secret);
         publish(report, threshold, outputs("database.sarif", "database.html"));
-    }
-
-    /** Returns the class loader with the plugin's dependencies, which only one of the modules may declare. */
-    private ClassLoader drivers(List<AbstractFencingMojo> modules) {
-        for (AbstractFencingMojo module : modules) {
-            Optional<Plugin> declared = new ModulePom(module.project())
-                    .plugin()
-                    .filter(each -> !each.getDependencies().isEmpty());
-            if (declared.isPresent()) {
-                try {
-                    Plugin plugin = declared.get().clone();
-                    plugin.setVersion(version());
-                    return realms.getPluginRealm(
-                            module.session(),
-                            realms.loadPlugin(
-                                    plugin,
-                                    module.project().getRemotePluginRepositories(),
-                                    session().getRepositorySession()));
-                } catch (PluginNotFoundException
-                        | PluginResolutionException
-                        | PluginDescriptorParsingException
-                        | InvalidPluginDescriptorException
-                        | PluginManagerException unresolved) {
-                    throw new ConfigurationException("The plugin's dependencies in the module "
-                            + module.project().getArtifactId() + " cannot be loaded: " + unresolved.getMessage());
-                }
-            }
-        }
-        return VerifyDatabaseMojo.class.getClassLoader();
-    }
-
-    private Server server(String id) {
-        Server server = settings.getServer(id);
-        if (server == null) {
-            throw new ConfigurationException(
-                    "settings.xml has no server '" + id + "': add it, or correct fencing.serverId.");
-        }
-        SettingsDecryptionResult result = decrypter.decrypt(new DefaultSettingsDecryptionRequest(server));
-        if (result.getProblems().stream()
-                .anyMatch(problem -> problem.getSeverity() != SettingsProblem.Severity.WARNING)) {
-            throw new ConfigurationException(
-                    "The password of the server '" + id + "' cannot be decrypted: check settings-security.xml.");
-        }
-        return result.getServer();
     }
 }

@@ -5,6 +5,7 @@ import dev.fencing.runtime.internal.jdbc.JobSchema;
 import dev.fencing.runtime.internal.jdbc.OwnWork;
 import dev.fencing.runtime.internal.rows.NamedSql;
 import dev.fencing.runtime.internal.store.Claims;
+import dev.fencing.runtime.internal.store.Purge;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -47,8 +48,10 @@ public final class EpochReset {
     private final Arbiter arbiter;
     private final List<FencedRows> rows;
     private final long gap;
+    private final boolean isLeaseTable;
 
-    private EpochReset(Arbiter arbiter, List<FencedRows> rows, long gap) {
+    private EpochReset(Arbiter arbiter, List<FencedRows> rows, long gap, boolean isLeaseTable) {
+        this.isLeaseTable = isLeaseTable;
         this.arbiter = arbiter;
         this.rows = rows;
         this.gap = gap;
@@ -56,7 +59,15 @@ public final class EpochReset {
 
     /** Creates a reset for this arbiter's counters. */
     public static EpochReset of(Arbiter arbiter) {
-        return new EpochReset(arbiter, List.of(), DEFAULT_GAP);
+        return new EpochReset(arbiter, List.of(), DEFAULT_GAP, false);
+    }
+
+    /**
+     * As {@link #of}, for the table of {@link NamedLeases}. After {@link #runAll}, a name whose whole row was lost also
+     * continues above the new epoch.
+     */
+    public static EpochReset ofLeases(Arbiter arbiter) {
+        return new EpochReset(arbiter, List.of(), DEFAULT_GAP, true);
     }
 
     /**
@@ -69,7 +80,7 @@ public final class EpochReset {
         if (epochs < 1) {
             throw new IllegalArgumentException("The gap must be at least 1, not " + epochs + ".");
         }
-        return new EpochReset(arbiter, rows, epochs);
+        return new EpochReset(arbiter, rows, epochs, isLeaseTable);
     }
 
     /**
@@ -85,7 +96,7 @@ public final class EpochReset {
         }
         List<FencedRows> all = new ArrayList<>(rows);
         all.add(added);
-        return new EpochReset(arbiter, List.copyOf(all), gap);
+        return new EpochReset(arbiter, List.copyOf(all), gap, isLeaseTable);
     }
 
     /**
@@ -152,6 +163,9 @@ public final class EpochReset {
             long claimed = newest(connection, NamedSql.parse(jobs.sql(NEWEST_JOB)), Optional.empty())
                     .orElse(0L);
             long target = addGap(Math.max(claimed, newestStored(connection, Optional.empty())));
+            if (isLeaseTable) {
+                new Purge(arbiter.dataSource(), arbiter.dialect(), jobs).createFloor(connection);
+            }
             Jdbc.update(connection, jobs.sql(MOVE_JOBS + " WHERE {epoch} < ?"), target, target);
             return target;
         });

@@ -24,7 +24,7 @@ public interface FencingListener {
     default void cancelled(ExecutionCancelledException reason) {}
 
     /**
-     * A process pause delayed a renewal.
+     * This process was paused for longer than the lease of a job that it runs.
      *
      * @param pause the length of the pause, by the monotonic clock
      */

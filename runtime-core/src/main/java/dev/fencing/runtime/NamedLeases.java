@@ -40,7 +40,7 @@ public final class NamedLeases {
      * database sessions of expired claims, also while it runs no job. The caller closes the keeper.
      */
     public static NamedLeases of(LeaseKeeper keeper) {
-        keeper.renewals().watchNames();
+        keeper.renewals().watchNames(keeper.arbiter().dataSource() instanceof FencingDataSource);
         return new NamedLeases(keeper, JobSpec.DEFAULTS);
     }
 

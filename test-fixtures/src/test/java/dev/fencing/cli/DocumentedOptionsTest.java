@@ -20,7 +20,8 @@ final class DocumentedOptionsTest {
     void thePageAndTheHelpAgree() {
         StringWriter help = new StringWriter();
         PrintWriter printed = new PrintWriter(help, true);
-        for (String command : List.of("", "check ", "baseline ", "migration ", "verify-database ")) {
+        for (String command :
+                List.of("", "check ", "baseline ", "migration ", "verify-database ", "jobs ", "reset-epochs ")) {
             assertThat(Main.run(Path.of(""), new Terminal(printed, printed), (command + "--help").split(" ", -1)))
                     .isZero();
         }

@@ -21,8 +21,7 @@ import org.springframework.boot.convert.DurationUnit;
  */
 @ConfigurationProperties(prefix = "fencing.runtime", ignoreUnknownFields = false)
 record FencingProperties(
-        // These properties are bound only while the runtime is on, so that is what Actuator is to show.
-        @DefaultValue("true") boolean enabled,
+        boolean enabled,
         @DefaultValue("fencing_lease") String leaseTable,
 
         @DefaultValue("30s") @DurationUnit(ChronoUnit.SECONDS)
@@ -40,6 +39,8 @@ record FencingProperties(
         @DefaultValue Set<String> ignoredFindings) {
 
     FencingProperties {
+        // These properties are bound only while the runtime is on, so that is what Actuator is to show.
+        enabled = true;
         if (lease.toMillis() < 1) {
             throw new IllegalArgumentException("fencing.runtime.lease must be at least 1ms, but is " + lease + ".");
         }

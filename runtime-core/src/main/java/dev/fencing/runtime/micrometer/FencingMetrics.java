@@ -55,7 +55,7 @@ public final class FencingMetrics implements FencingListener, MeterBinder {
                 registry, "fencing.refusals", refusals, "Claim checks and acknowledgements that the job table refused");
         register(registry, "fencing.writes.rejected", rejectedWrites, "Statements that a row's epoch rejected");
         register(registry, "fencing.cancellations", cancellations, "Executions that lost their claim");
-        register(registry, "fencing.pauses", pauses, "Process pauses that delayed a renewal");
+        register(registry, "fencing.pauses", pauses, "Process pauses that were longer than a running job's lease");
         register(
                 registry,
                 "fencing.sessions.ended",

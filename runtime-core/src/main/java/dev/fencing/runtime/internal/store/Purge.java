@@ -7,6 +7,7 @@ import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.JobSchema;
 import dev.fencing.runtime.internal.jdbc.NetworkTimeout;
 import dev.fencing.runtime.internal.jdbc.OwnWork;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -69,6 +70,11 @@ public record Purge(DataSource dataSource, Dialect dialect, JobSchema jobs) {
         return deleted;
     }
 
+    /** Returns false if the floor exists already. */
+    public boolean createFloor(Connection connection) throws SQLException {
+        return !Jdbc.exists(connection, sql(READ_FLOOR)) && dialect.insertIfAbsent(connection, sql(CREATE_FLOOR));
+    }
+
     private List<ClaimedJob> next(Optional<JobId> after, long before) throws SQLException {
         return OwnWork.inOwnStatement(
                 dataSource,
@@ -83,10 +89,7 @@ public record Purge(DataSource dataSource, Dialect dialect, JobSchema jobs) {
 
     /** Returns the floor as the table has it afterwards, so that nothing is deleted above it. */
     private long raiseFloor(long epoch) throws SQLException {
-        if (OwnWork.inOwnStatement(
-                dataSource,
-                connection -> !Jdbc.exists(connection, sql(READ_FLOOR))
-                        && dialect.insertIfAbsent(connection, sql(CREATE_FLOOR)))) {
+        if (OwnWork.inOwnStatement(dataSource, this::createFloor)) {
             Deadline delay = Deadline.after(FIRST_FLOOR_DELAY);
             while (!delay.hasPassed()) {
                 LockSupport.parkNanos(delay.remaining().toNanos());

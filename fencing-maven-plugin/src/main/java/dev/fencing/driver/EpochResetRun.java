@@ -1,0 +1,174 @@
+package dev.fencing.driver;
+
+import dev.fencing.runtime.Arbiter;
+import dev.fencing.runtime.EpochReset;
+import dev.fencing.runtime.FencedRows;
+import dev.fencing.runtime.JobTable;
+import dev.fencing.runtime.UnsupportedDatabaseException;
+import dev.fencing.table.ClaimTable;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Resets the epochs of the lease table and of the declared job tables, after a restore. */
+public final class EpochResetRun {
+
+    private static final long GAP = 1_000_000_000L;
+
+    private final LiveDatabase database;
+    private final List<String> lines = new ArrayList<>();
+    private final List<JobTable> jobTables = new ArrayList<>();
+    private final List<FencedRows> rows = new ArrayList<>();
+    private boolean isComplete = true;
+
+    private EpochResetRun(LiveDatabase database) {
+        this.database = database;
+    }
+
+    /**
+     * Says what a reset changes, and carries it out only if {@code applies}.
+     *
+     * @param gap how far to move the epochs, if not by a billion
+     * @throws ConfigurationException if an option is invalid, or the database refuses a statement
+     */
+    public static JobsRun.Result of(
+            List<ModuleConfig> modules,
+            LiveDatabase database,
+            LeaseSettings settings,
+            Optional<String> gap,
+            boolean applies) {
+        EpochResetRun run = new EpochResetRun(database);
+        try (Build build = Build.complete(modules)) {
+            long distance = gap.map(Long::valueOf).orElse(GAP);
+            JobTable leases = settings.leaseTable(modules);
+            run.plan(DatabaseRun.declarations(build), leases, settings);
+            if (applies) {
+                run.apply(leases, distance);
+            } else {
+                run.lines.add("A reset frees the claimed jobs, and sets their epochs " + distance
+                        + " above the greatest. Nothing has been changed: repeat this with the option apply.");
+            }
+            return new JobsRun.Result(run.isComplete, run.lines);
+        } catch (SQLException | IllegalArgumentException | IllegalStateException | UnsupportedDatabaseException e) {
+            throw database.refusal(String.join(" ", run.lines) + " The reset is not complete, and can be repeated", e);
+        }
+    }
+
+    private void plan(Declarations declared, JobTable leases, LeaseSettings settings) throws SQLException {
+        List<ClaimTable> claims = declared.claims().stream()
+                .filter(table -> !table.name().toString().equalsIgnoreCase(leases.name()))
+                .toList();
+        if (!add(leases, "lease_epoch", "status", "lease_expires_at")) {
+            // A queue alone needs no lease table.
+            isComplete = !claims.isEmpty() && settings.table().isEmpty();
+            lines.add("There is no lease table " + leases + " with the runtime's columns and statuses.");
+        }
+        for (ClaimTable table : claims) {
+            if (!table.claimedStatuses().equals(List.of("claimed"))
+                    || !add(
+                            jobTable(table, settings),
+                            table.epochColumn(),
+                            table.statusColumn(),
+                            table.leaseColumn())) {
+                skip("The claim table " + table.name() + " is missing, or lacks the runtime's columns and statuses."
+                        + " Raise its epochs yourself.");
+            }
+        }
+        for (FencedTable table : declared.fenced()) {
+            if (!table.epochColumn().isEmpty()) {
+                Optional<List<Long>> newest = query("SELECT MAX(" + table.epochColumn() + ") FROM " + table.name());
+                if (newest.isPresent()) {
+                    rows.add(FencedRows.of(table.name().toString()).epochColumn(table.epochColumn()));
+                    lines.add("The table " + table.name() + " has epochs up to "
+                            + newest.get().get(0) + ". Its rows are changed only with a shared counter.");
+                } else {
+                    skip("The table " + table.name() + " cannot be read in this database. Its epochs are not counted.");
+                }
+            }
+        }
+        Optional<String> unused = settings.entries()
+                .filter(entry -> entry.contains(":"))
+                .filter(entry -> jobTables.stream().noneMatch(table -> entry.startsWith(table.name() + ":")))
+                .findFirst();
+        if (unused.isPresent()) {
+            throw new ConfigurationException("The shared counter " + unused.get() + " names no job table that can be"
+                    + " reset: correct it, or declare that table.");
+        }
+    }
+
+    private static JobTable jobTable(ClaimTable table, LeaseSettings settings) {
+        JobTable.Builder builder = JobTable.newBuilder(table.name().toString())
+                .epochColumn(table.epochColumn())
+                .statusColumn(table.statusColumn())
+                .leaseColumn(table.leaseColumn());
+        return settings.counterOf(table.name().toString())
+                .map(builder::sharedCounter)
+                .orElse(builder)
+                .build();
+    }
+
+    /** A reset makes claimed jobs pending, so it suits only a table that has no other statuses than the runtime's. */
+    private boolean add(JobTable table, String epoch, String status, String lease) throws SQLException {
+        Optional<List<Long>> found =
+                query("""
+                SELECT MAX(%1$s), COUNT(CASE WHEN %2$s = 'claimed' THEN 1 END),
+                       COUNT(CASE WHEN %2$s NOT IN ('pending', 'claimed', 'done', 'failed') THEN 1 END),
+                       COUNT(run_at), COUNT(%3$s)
+                  FROM %4$s""".formatted(epoch, status, lease, table.name())).filter(counts -> counts.get(2) == 0);
+        found.ifPresent(counts -> {
+            jobTables.add(table);
+            lines.add("The table " + table + " has epochs up to " + counts.get(0) + ", and " + counts.get(1)
+                    + " of its jobs are claimed. "
+                    + table.sharedCounter()
+                            .map(counter -> "They share the counter " + counter + ".")
+                            .orElse("Each job has its own counter; if they share one, name it as " + table
+                                    + ":counter in the option for shared counters."));
+        });
+        return found.isPresent();
+    }
+
+    /** Shared counters come first. They move the fenced rows, and the other tables must end above those. */
+    private void apply(JobTable leases, long gap) throws SQLException {
+        List<JobTable> ordered = new ArrayList<>(jobTables);
+        ordered.sort(Comparator.comparing(table -> table.sharedCounter().isEmpty()));
+        for (JobTable table : ordered) {
+            Arbiter arbiter = Arbiter.of(database, table);
+            EpochReset reset = (table.equals(leases) ? EpochReset.ofLeases(arbiter) : EpochReset.of(arbiter)).gap(gap);
+            for (FencedRows each : rows) {
+                reset = reset.rows(each);
+            }
+            lines.add("The table " + table + " has been reset to the epoch " + reset.runAll() + ".");
+        }
+    }
+
+    private void skip(String line) {
+        isComplete = false;
+        lines.add(line);
+    }
+
+    /** Returns empty if the table or a column does not exist. */
+    private Optional<List<Long>> query(String sql) throws SQLException {
+        try (Connection connection = database.getConnection();
+                Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(sql)) {
+            row.next();
+            List<Long> numbers = new ArrayList<>();
+            for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
+                numbers.add(row.getLong(i));
+            }
+            return Optional.of(numbers);
+        } catch (SQLException e) {
+            if (String.valueOf(e.getSQLState()).startsWith("42")) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+}
