@@ -149,7 +149,8 @@ final class OperatorCommandsTest {
                             "--host=127.0.0.1",
                             port,
                             "--user=root",
-                            "--commands", "--execute=source dump.sql",
+                            "--commands",
+                            "--execute=source dump.sql",
                             "fencing"));
         }
     }
