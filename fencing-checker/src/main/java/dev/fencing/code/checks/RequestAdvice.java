@@ -83,7 +83,9 @@ public final class RequestAdvice {
         boolean hasHandler = false;
         for (Deque<Member> pending = new ArrayDeque<>(seen); !pending.isEmpty(); ) {
             Member member = pending.pop();
-            boolean isHandler = graph.methodAnnotations(member).anyMatch(RequestHandlers::isHandler);
+            // A mapper's @Delete has the name of a handler's annotation, but its method has no body.
+            boolean isHandler = member.method().body().isPresent()
+                    && graph.methodAnnotations(member).anyMatch(RequestHandlers::isHandler);
             List<CallGraph.Site> callers = graph.callers(member);
             if ((callers.isEmpty() && !isHandler)
                     || JobCode.of(graph.module()).of(member).isPresent()) {
