@@ -166,7 +166,7 @@
 
         <!-- Tests with these tags run in the profile of the same name; see CONTRIBUTING.md. -->
         <test.optional>servers,gradle,${test.outside-ci}</test.optional>
-        <test.outside-ci>long,browser,clusters,brokers,audits,corpus,chaos,bench,pg-parser,jazzer</test.outside-ci>
+        <test.outside-ci>long,team-repository,browser,clusters,brokers,audits,corpus,chaos,bench,pg-parser,jazzer</test.outside-ci>
         <test.groups/>
         <test.excludedGroups>slow,${test.optional}</test.excludedGroups>
 
@@ -940,13 +940,32 @@
             </properties>
         </profile>
         <profile>
-            <!-- "mvn -Prelease deploy" stages a release in a local folder, and publishes nothing; see CONTRIBUTING.md. -->
+            <!-- "mvn -Prelease deploy" stages a release in a local folder, and publishes nothing; see docs/maintainers/releases.md. -->
             <id>release</id>
             <properties>
                 <release.folder>${maven.multiModuleProjectDirectory}/target/release</release.folder>
                 <altDeploymentRepository>staged::file:${release.folder}</altDeploymentRepository>
                 <maven.install.skip>true</maven.install.skip>
                 <maven.javadoc.skip>false</maven.javadoc.skip>
+                <release.unstaged>false</release.unstaged>
+            </properties>
+        </profile>
+        <profile>
+            <!-- With -Prelease, deploys to a team's repository instead: -Drelease.repository=<server id>::<url>. -->
+            <id>team-repository</id>
+            <activation>
+                <property>
+                    <name>release.repository</name>
+                </property>
+            </activation>
+            <properties>
+                <altDeploymentRepository>${release.repository}</altDeploymentRepository>
+                <!-- A failed build then leaves no partial release. -->
+                <deployAtEnd>true</deployAtEnd>
+                <release.unstaged>true</release.unstaged>
+                <maven.test.skip>true</maven.test.skip>
+                <skipTests>true</skipTests>
+                <mdep.skip>true</mdep.skip>
             </properties>
         </profile>
         <profile>

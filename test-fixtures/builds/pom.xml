@@ -232,7 +232,7 @@
                                         <javadoc>true</javadoc>
                                     </scriptVariables>
                                     <preBuildHookScript>staged</preBuildHookScript>
-                                    <skipInvocation>false</skipInvocation>
+                                    <skipInvocation>${release.unstaged}</skipInvocation>
                                     <failIfNoProjects>true</failIfNoProjects>
                                 </configuration>
                             </execution>

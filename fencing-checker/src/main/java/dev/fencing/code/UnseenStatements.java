@@ -59,7 +59,7 @@ public final class UnseenStatements {
                 method.span(),
                 "No mapper file was found for " + type.name() + "." + method.name()
                         + ", so it may write a fenced table.",
-                "Add the folder of the mapper file to the checked files (in Maven, -Dfencing.mappers). If "
+                "Add the folder of the mapper file to the checked files (in a build, the option 'mappers'). If "
                         + type.name() + " writes no fenced table, add @SuppressWarnings(\"UnverifiableSql\"). "
                         + SwitchedOff.EVERY_CALLER);
     }

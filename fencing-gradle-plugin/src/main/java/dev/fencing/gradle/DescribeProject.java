@@ -1,5 +1,7 @@
 package dev.fencing.gradle;
 
+import org.gradle.api.provider.Provider;
+import org.gradle.api.file.RegularFile;
 import java.io.File;
 import java.io.IOException;
 import java.io.Writer;
@@ -84,7 +86,7 @@ public abstract class DescribeProject extends DefaultTask {
     static TaskProvider<DescribeProject> register(Project project, Set<String> projects) {
         TaskProvider<DescribeProject> described = project.getTasks()
                 .register("fencingDescribe", DescribeProject.class, task -> {
-                    task.getFile().set(project.getLayout().getBuildDirectory().file("fencing/project.properties"));
+                    task.getFile().set(file(project));
                     task.getLayout().put("name", project.getBuildTreePath());
                     task.getLayout().put("folder", project.getProjectDir().getPath());
                     task.getLayout()
@@ -97,6 +99,16 @@ public abstract class DescribeProject extends DefaultTask {
         project.getPluginManager()
                 .withPlugin("java", java -> described.configure(task -> task.addJava(project, projects)));
         return described;
+    }
+
+    /** A project without a build file may only group other projects, and then nothing cleans or ignores its build folder. */
+    private static Provider<RegularFile> file(Project project) {
+        return project.getBuildFile().exists()
+                ? project.getLayout().getBuildDirectory().file("fencing/project.properties")
+                : project.getRootProject()
+                        .getLayout()
+                        .getBuildDirectory()
+                        .file("fencing/projects" + project.getPath().replace(':', '/') + "/project.properties");
     }
 
     void addJava(Project project, Set<String> projects) {

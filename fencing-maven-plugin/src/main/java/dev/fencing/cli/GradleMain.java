@@ -1,5 +1,6 @@
 package dev.fencing.cli;
 
+import dev.fencing.driver.FrontEnd;
 import dev.fencing.driver.BaselineRun;
 import dev.fencing.driver.BuildRun;
 import dev.fencing.driver.ConfigurationException;
@@ -64,7 +65,7 @@ final class GradleMain {
         try {
             return new GradleMain(new GradleBuild(request), terminal).run();
         } catch (ConfigurationException wrong) {
-            terminal.err().println(GradleWording.of(wrong.inGradle()));
+            terminal.err().println(wrong.inGradle());
         } catch (DeclarationException wrong) {
             terminal.err().println(wrong.getMessage());
         } catch (IOException | RuntimeException | Error crash) {
@@ -100,7 +101,9 @@ final class GradleMain {
                                         build.option("existingTables").orElse(null)),
                                 LocalDateTime.now(ZoneOffset.UTC))
                         .print(this::print, this::print);
-            case "explain" -> print(ExplainCommand.text(build.option("page")));
+            case "explain" ->
+                print(ExplainCommand.text(build.option("page"))
+                        + "\n\nFor the task that replaces a goal of Maven, see " + FrontEnd.GRADLE.explainCommand("gradle"));
             default -> throw new IllegalArgumentException(command);
         }
         return Main.CLEAN;
@@ -228,12 +231,12 @@ final class GradleMain {
     }
 
     private void print(Report report, String prefix) {
-        for (ConsoleReport.Message message : ConsoleReport.of(report)) {
+        for (ConsoleReport.Message message : ConsoleReport.of(report, FrontEnd.GRADLE.pruneCommand())) {
             print((message.level() == ConsoleReport.Level.INFO ? prefix : "") + ReportOptions.withLevel(message));
         }
     }
 
     private void print(String text) {
-        terminal.out().println(GradleWording.of(text));
+        terminal.out().println(text);
     }
 }

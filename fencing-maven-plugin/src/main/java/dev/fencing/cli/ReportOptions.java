@@ -1,5 +1,6 @@
 package dev.fencing.cli;
 
+import dev.fencing.driver.FrontEnd;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.FailOn;
 import dev.fencing.driver.Outputs;
@@ -48,7 +49,7 @@ final class ReportOptions {
 
     /** Prints the report and writes its files. */
     void publish(Report report, Path folder, Terminal terminal) {
-        for (ConsoleReport.Message message : ConsoleReport.of(report, "'baseline --prune'")) {
+        for (ConsoleReport.Message message : ConsoleReport.of(report, FrontEnd.COMMAND_LINE.pruneCommand())) {
             terminal.out().println(withLevel(message));
         }
         sarif.ifPresent(file -> write(folder, terminal, file, SarifReport.of(report, Main.version())));

@@ -31,7 +31,7 @@ final class Definers {
     private static final Set<Integer> DENIED = Set.of(1044, 1142, 1227);
 
     private static final String REINSTALL =
-            "apply the script that fencing:guards generates as an account that will stay.";
+            "install the guards again as an account that will stay.";
 
     private Definers() {}
 

@@ -39,7 +39,7 @@ final class GenericJdbcCatalogue implements Catalogue {
     @Override
     public List<String> unread(Connection connection) {
         return List.of("the triggers, routines and views of " + product
-                + " are not read from the database: check their sources with fencing:check");
+                + " are not read from the database: let the build check their sources");
     }
 
     @Override

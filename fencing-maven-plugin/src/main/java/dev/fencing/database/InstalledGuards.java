@@ -19,7 +19,7 @@ import java.util.function.Function;
 /** Compares the triggers on a live table with the guards that would be generated from the table's declaration. */
 final class InstalledGuards {
 
-    static final String REMEDY = "Apply the migration that fencing:guards generates";
+    static final String REMEDY = "Apply the migration that Fencing generates";
 
     private final List<String> notes = new ArrayList<>();
     private final List<Finding> findings = new ArrayList<>();

@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 record BrokenGuards(CheckResult result, GuardStatus status) {
 
     private static final String REMEDY =
-            "Restore the guards in a later migration: mvn fencing:migration writes one. See " + GuardScript.PAGE;
+            "Restore the guards: let Fencing write its next migration. See " + GuardScript.PAGE + ".";
 
     /** Checks each history as it runs on each database. Undo scripts and rollbacks are not part of it. */
     static BrokenGuards in(Inputs inputs, Declarations declarations) {

@@ -65,7 +65,8 @@ public record Dependencies(List<Library> declared, List<Library> resolved) {
         try {
             dialects.forEach(GuardDialect::named);
         } catch (UnguardedDialectException unsupported) {
-            throw new ConfigurationException(String.valueOf(unsupported.getMessage()));
+            throw new ConfigurationException(frontEnd -> unsupported.getMessage() + " Set " + frontEnd.argument(FrontEnd.Option.DIALECT)
+                    + ", or write your own triggers as described by " + frontEnd.explainCommand("guards") + ".");
         }
         if (databases(all()).contains(H2)) {
             dialects.add(H2);

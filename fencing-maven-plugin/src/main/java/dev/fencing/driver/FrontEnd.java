@@ -1,6 +1,8 @@
 package dev.fencing.driver;
 
-/** How the user started a check. Messages take the names of options from it. */
+import dev.fencing.rule.Rule;
+
+/** How the user started a check. Messages take the names of options and commands from it. */
 public enum FrontEnd {
     MAVEN,
     /** Its options have the names of Maven's. */
@@ -38,12 +40,30 @@ public enum FrontEnd {
 
     /** Returns the option as it is typed in a command: {@code -Dfencing.dialect} or {@code --dialect}. */
     String argument(Option option) {
-        return choose("-D" + name(option), option.flag);
+        return choose("-D" + name(option), "-P" + name(option), option.flag);
     }
 
     /** Returns the options that name input files. */
     String pathArguments() {
-        return choose("-Dfencing.migrations, -Dfencing.mappers or -Dfencing.sources", "the PATH arguments");
+        return choose(
+                "-Dfencing.migrations, -Dfencing.mappers or -Dfencing.sources",
+                "-Pfencing.migrations, -Pfencing.mappers or -Pfencing.sources",
+                "the PATH arguments");
+    }
+
+    /** Returns the command that removes fixed findings from the baseline. */
+    public String pruneCommand() {
+        return choose("mvn fencing:baseline -Dfencing.prune", "gradle fencingBaseline -Pfencing.prune", "'baseline --prune'");
+    }
+
+    /** Returns the command that checks a live database. */
+    public String verifyCommand() {
+        return choose("mvn fencing:verify-database", "gradle fencingVerifyDatabase", "verify-database");
+    }
+
+    /** Returns the command that prints a page of the manual. */
+    public String explainCommand(String page) {
+        return choose(Rule.EXPLAIN + page, "gradle fencingExplain -Pfencing.page=" + page, "'explain " + page + "'");
     }
 
     /** Returns the wording for this front end. */

@@ -193,6 +193,7 @@ public final class MigrationRun {
                             .frontEnd()
                             .choose(
                                     "run the goal at the root of the build, or name their folder with -Dfencing.migrations.",
+                                    "name their folder with -Pfencing.migrations.",
                                     "name their folder."));
             // Such a script can be run repeatedly, and MySQL cannot add a column only if it is missing.
             for (String dialect : dialects) {

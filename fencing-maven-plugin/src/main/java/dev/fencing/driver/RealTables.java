@@ -1,5 +1,6 @@
 package dev.fencing.driver;
 
+import dev.fencing.sql.Chars;
 import dev.fencing.guard.GuardedTable;
 import dev.fencing.input.file.Step;
 import dev.fencing.input.flyway.FlywayLayout;
@@ -112,7 +113,9 @@ record RealTables(RealNames names, Function<String, List<List<Step>>> schemas, S
     }
 
     private static boolean isGenerated(SqlSource script) {
-        return script.text().chars().indexOf(MigrationTarget.HEADER.strip(), 0) == 0;
+        Chars text = script.text().chars();
+        return MigrationTarget.withCurrentHeader(text.substring(0, Math.min(text.length(), 2 * MigrationTarget.HEADER.length())))
+                .startsWith(MigrationTarget.HEADER);
     }
 
     private static boolean isMySql(String dialect) {

@@ -92,7 +92,7 @@ record Refused(
                         + marking();
             case EPOCH ->
                 "Leave the epoch of " + table + " unchanged, or remove the guards for the repair: see "
-                        + GuardScript.PAGE;
+                        + GuardScript.PAGE + ".";
         };
     }
 

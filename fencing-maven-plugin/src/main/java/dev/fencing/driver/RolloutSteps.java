@@ -5,7 +5,6 @@ import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.ModeTable;
 import dev.fencing.migration.Changes;
 import dev.fencing.migration.GuardChanges.Transition;
-import dev.fencing.rule.Rule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,8 +18,8 @@ final class RolloutSteps {
 
     static List<String> after(List<Changes> changes, FrontEnd frontEnd) {
         String mode = frontEnd.argument(Option.GUARD_MODE);
-        String verify = frontEnd.choose("mvn fencing:verify-database", "verify-database");
-        String page = " See " + frontEnd.choose(Rule.EXPLAIN + "rolling-out", "'explain rolling-out'");
+        String verify = frontEnd.verifyCommand();
+        String page = " See " + frontEnd.explainCommand("rolling-out");
         boolean askedToEnforce =
                 changes.stream().anyMatch(each -> each.guards().requested().equals(Optional.of(GuardMode.ENFORCE)));
         List<String> steps = new ArrayList<>();

@@ -33,7 +33,7 @@ final class DamagedText {
                     file.malformed().getAsInt(),
                     "These bytes are not " + file.encoding() + ", so a name may be misread.",
                     "Save the file as " + file.encoding()
-                            + ", or set its encoding with -Dfencing.encoding or --encoding."));
+                            + ", or name its encoding in the option 'encoding'."));
         }
         return Optional.empty();
     }

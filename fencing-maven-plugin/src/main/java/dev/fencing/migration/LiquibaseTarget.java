@@ -48,7 +48,7 @@ public final class LiquibaseTarget implements MigrationTarget {
     public static List<MigrationTarget> find(List<RootChangelog> roots, Path root) {
         Map<Boolean, List<RootChangelog>> byOrigin = roots.stream()
                 .collect(Collectors.partitioningBy(each -> !each.configured()
-                        && each.file().text().replace("\r", "").startsWith(FIRST_LINES)));
+                        && MigrationTarget.withCurrentHeader(each.file().text()).startsWith(FIRST_LINES)));
         List<RootChangelog> masters = byOrigin.getOrDefault(false, List.of());
         return masters.stream()
                 .filter(master -> master.includes().stream()

@@ -126,7 +126,7 @@ public record PlainScriptTarget(Path path) implements MigrationTarget {
 
     private static String text(Path file) {
         try {
-            return Files.readString(file).replace("\r\n", "\n");
+            return MigrationTarget.withCurrentHeader(Files.readString(file));
         } catch (IOException e) {
             // The file is missing or unreadable. Creating it then succeeds, or reports the reason.
             return "";

@@ -26,6 +26,7 @@ public final class HelpPage {
             "gradle",
             "guards",
             "inputs",
+            "installing",
             "javac",
             "job-queue",
             "jpa",

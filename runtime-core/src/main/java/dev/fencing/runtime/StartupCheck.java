@@ -100,7 +100,7 @@ public final class StartupCheck {
                             Level.WARNING,
                             jobs + " has no index on " + jobs.leaseColumn()
                                     + ". The search for paused workers reads the whole table, and finds them later as it grows."
-                                    + " For the lease table, mvn fencing:migration writes the index. Otherwise run: "
+                                    + " For the lease table, the next migration that Fencing generates has the index. Otherwise run: "
                                     + ddl));
         }
         findings.addAll(checkTriggers(connection, dialect, jobs.name()));

@@ -212,7 +212,7 @@ public final class FencingAutoConfiguration {
         if (!problems.isEmpty()) {
             throw new IllegalStateException("The database is not ready for fencing:" + problems
                     + (isTest || !problems.contains("MissingTable: " + table.name()) ? "" : TEST_SWITCH)
-                    + "\nmvn fencing:migration writes the lease table; the runtime's jar has all table definitions in dev/fencing/runtime/schema."
+                    + "\nThe goal fencing:migration, or in Gradle the task fencingMigration, writes the lease table. The runtime's jar has all table definitions in dev/fencing/runtime/schema."
                     + " Migrations must finish before this check, so do not run them in the background."
                     + " To accept a finding, add its name to fencing.runtime.ignored-findings.");
         }
