@@ -1,6 +1,6 @@
 package dev.fencing.cli;
 
-import dev.fencing.driver.BaselineRun;
+import dev.fencing.baseline.run.BaselineRun;
 import dev.fencing.driver.CheckConfig;
 import java.nio.file.Path;
 import java.util.List;

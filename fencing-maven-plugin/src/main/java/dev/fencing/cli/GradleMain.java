@@ -1,17 +1,17 @@
 package dev.fencing.cli;
 
 import dev.fencing.driver.FrontEnd;
-import dev.fencing.driver.BaselineRun;
+import dev.fencing.baseline.run.BaselineRun;
 import dev.fencing.driver.BuildRun;
 import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.DatabaseRun;
-import dev.fencing.driver.EpochResetRun;
+import dev.fencing.database.run.DatabaseRun;
+import dev.fencing.database.run.EpochResetRun;
 import dev.fencing.driver.FailOn;
-import dev.fencing.driver.JobsRun;
-import dev.fencing.driver.LeaseSettings;
-import dev.fencing.driver.LiveDatabase;
-import dev.fencing.driver.MigrationOptions;
-import dev.fencing.driver.MigrationRun;
+import dev.fencing.database.run.JobsRun;
+import dev.fencing.database.run.LeaseSettings;
+import dev.fencing.database.run.LiveDatabase;
+import dev.fencing.migration.run.MigrationOptions;
+import dev.fencing.migration.run.MigrationRun;
 import dev.fencing.driver.ModuleConfig;
 import dev.fencing.driver.Outputs;
 import dev.fencing.input.file.ReportPath;

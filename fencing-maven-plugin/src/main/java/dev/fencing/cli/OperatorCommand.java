@@ -1,9 +1,9 @@
 package dev.fencing.cli;
 
-import dev.fencing.driver.EpochResetRun;
-import dev.fencing.driver.JobsRun;
-import dev.fencing.driver.LeaseSettings;
-import dev.fencing.driver.LiveDatabase;
+import dev.fencing.database.run.EpochResetRun;
+import dev.fencing.database.run.JobsRun;
+import dev.fencing.database.run.LeaseSettings;
+import dev.fencing.database.run.LiveDatabase;
 import dev.fencing.driver.ModuleConfig;
 import java.io.IOException;
 import java.net.URLClassLoader;

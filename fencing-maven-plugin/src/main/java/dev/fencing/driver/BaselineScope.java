@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides which baseline entries a run has checked. The others must be kept. */
-final class BaselineScope {
+public final class BaselineScope {
 
     private static final Set<Rule> UNREAD = Set.of(Rule.UnparsableSql, Rule.UnreadInput);
 
@@ -84,7 +84,7 @@ final class BaselineScope {
     }
 
     /** Whether, in addition, no other module is responsible for the entry's file. */
-    boolean owns(BaselineEntry entry) {
+    public boolean owns(BaselineEntry entry) {
         return checked(entry) && file(entry).filter(this::isInModule).isPresent();
     }
 

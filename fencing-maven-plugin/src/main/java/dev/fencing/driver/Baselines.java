@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /** Finds a module's baseline: the configured file, or else the nearest default file up to the root of the build. */
-final class Baselines {
+public final class Baselines {
 
     private Baselines() {}
 
@@ -28,7 +28,7 @@ final class Baselines {
     }
 
     /** Reads a baseline, which is empty if the file does not exist. */
-    static Baseline read(Path file) {
+    public static Baseline read(Path file) {
         try {
             return Files.exists(file) ? BaselineFile.load(file) : Baseline.empty();
         } catch (BaselineException malformed) {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /** The modules of a build, each read once, and the tables that they declare under the names that all of them use. */
-final class Build implements AutoCloseable {
+public final class Build implements AutoCloseable {
 
     private final List<LoadedModule> modules = new ArrayList<>();
     private final Map<String, ConfigurationException> failures = new LinkedHashMap<>();
@@ -40,7 +40,7 @@ final class Build implements AutoCloseable {
      *
      * @throws ConfigurationException if one of them has a wrong option
      */
-    static Build complete(List<ModuleConfig> configs) {
+    public static Build complete(List<ModuleConfig> configs) {
         Build build = new Build(configs);
         for (ConfigurationException wrong : build.failures.values()) {
             throw wrong;
@@ -49,11 +49,11 @@ final class Build implements AutoCloseable {
     }
 
     /** Returns the modules in the order in which they were given. */
-    List<LoadedModule> modules() {
+    public List<LoadedModule> modules() {
         return modules;
     }
 
-    List<LoadedModule> checked() {
+    public List<LoadedModule> checked() {
         return modules.stream().filter(each -> each.module().checked()).toList();
     }
 
@@ -62,12 +62,12 @@ final class Build implements AutoCloseable {
         return failures;
     }
 
-    List<Program> programs() {
+    public List<Program> programs() {
         return programs;
     }
 
     /** Returns the modules that use one database. */
-    List<LoadedModule> inGroup(String tableGroup) {
+    public List<LoadedModule> inGroup(String tableGroup) {
         return modules.stream()
                 .filter(each -> each.module().tableGroup().equals(tableGroup))
                 .toList();

@@ -59,7 +59,7 @@ public final class BuildRun {
      *
      * @throws ConfigurationException if one of them cannot be checked
      */
-    static List<CheckedModule> withoutBaseline(List<ModuleConfig> modules, Consumer<String> progress) {
+    public static List<CheckedModule> withoutBaseline(List<ModuleConfig> modules, Consumer<String> progress) {
         BuildRun run = new BuildRun();
         run.check(modules, progress);
         for (ConfigurationException wrong : run.failures.values()) {

@@ -18,9 +18,9 @@ import java.util.Set;
  * @param moduleFolders the folders of the build's modules
  * @param state what the report was computed from
  */
-record CheckedModule(ModuleConfig module, Report report, boolean allPaths, List<Path> moduleFolders, InputState state) {
+public record CheckedModule(ModuleConfig module, Report report, boolean allPaths, List<Path> moduleFolders, InputState state) {
 
-    CheckConfig config() {
+    public CheckConfig config() {
         return module.config();
     }
 
@@ -28,7 +28,7 @@ record CheckedModule(ModuleConfig module, Report report, boolean allPaths, List<
      * Returns the findings of some modules as one report. A baseline applies to them together, because an entry may
      * name another place on a path than its finding does.
      */
-    static Report together(List<CheckedModule> all) {
+    public static Report together(List<CheckedModule> all) {
         Set<Finding> seen = new HashSet<>();
         List<ReportedFinding> findings = all.stream()
                 .flatMap(each -> each.report().findings().stream())
@@ -67,7 +67,7 @@ record CheckedModule(ModuleConfig module, Report report, boolean allPaths, List<
     }
 
     /** Returns the entries that this run has checked, given the report of all modules with their baseline applied. */
-    BaselineScope scope(Report together) {
+    public BaselineScope scope(Report together) {
         return new BaselineScope(config(), suppressedAs(together), allPaths, moduleFolders);
     }
 }

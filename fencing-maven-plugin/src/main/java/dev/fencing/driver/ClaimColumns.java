@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /**
  * Warns about claim tables that lack their declared status or lease column, because their claims would go unrecognised.
  */
-final class ClaimColumns {
+public final class ClaimColumns {
 
     private ClaimColumns() {}
 
@@ -24,7 +24,7 @@ final class ClaimColumns {
      *
      * @param schema the schema after all migrations, or that of a live database
      */
-    static List<String> unknown(Declarations declarations, Schema schema, FrontEnd frontEnd) {
+    public static List<String> unknown(Declarations declarations, Schema schema, FrontEnd frontEnd) {
         List<String> said = new ArrayList<>();
         for (ClaimTable claims : declarations.claims()) {
             for (Table table : schema.tables(claims.name())) {

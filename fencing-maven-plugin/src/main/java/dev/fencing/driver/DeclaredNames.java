@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Gives the tables that entities declare the names that Hibernate gives them. */
-final class DeclaredNames {
+public final class DeclaredNames {
 
     private static final Pattern BOOT = Pattern.compile("spring-boot-\\d.*\\.jar");
     private static final Pattern HIBERNATE_7 = Pattern.compile("hibernate-core-(?:[7-9]|\\d\\d)\\..*\\.jar");
@@ -45,7 +45,7 @@ final class DeclaredNames {
     }
 
     /** Returns the sorted names of the declared tables. */
-    static List<String> sorted(Declarations declarations) {
+    public static List<String> sorted(Declarations declarations) {
         return Stream.concat(
                         declarations.fenced().stream().map(t -> t.name().toString()),
                         declarations.claims().stream().map(t -> t.name().toString()))

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reports the tables that Kotlin, Groovy or Scala code declares, because only Java's annotations are read. */
-final class ForeignDeclarations {
+public final class ForeignDeclarations {
 
     private static final Pattern FILE = Pattern.compile(".*\\.(?:kt|groovy|scala)");
 

@@ -10,7 +10,7 @@ public enum FrontEnd {
     COMMAND_LINE;
 
     /** An option that all front ends have. */
-    enum Option {
+    public enum Option {
         TABLES("tables", "--tables"),
         CLAIM_TABLES("claimTables", "--claim-tables"),
         DIALECT("dialect", "--dialect"),
@@ -39,7 +39,7 @@ public enum FrontEnd {
     }
 
     /** Returns the option as it is typed in a command: {@code -Dfencing.dialect} or {@code --dialect}. */
-    String argument(Option option) {
+    public String argument(Option option) {
         return choose("-D" + name(option), "-P" + name(option), option.flag);
     }
 

@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.Optional;
 
 /** Has the code that sets off a foreign key or a trigger reported, instead of the key or trigger itself. */
-record IndirectCheck(IndirectWrites writes) {
+public record IndirectCheck(IndirectWrites writes) {
 
     /**
      * Finds the foreign keys and triggers in the migrations and the scripts of some modules.
      *
      * @param schema the schema after their migrations
      */
-    static IndirectCheck of(List<LoadedModule> modules, Declarations declared, FenceChecker checker, Schema schema) {
+    public static IndirectCheck of(List<LoadedModule> modules, Declarations declared, FenceChecker checker, Schema schema) {
         if (declared.fenced().stream().allMatch(FencedTable::hasEpochColumn)
                 || modules.stream().allMatch(each -> each.inputs().sources().isEmpty())) {
             return new IndirectCheck(IndirectWrites.NONE);

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A module whose files have been read. Two instances are never equal. */
-final class LoadedModule {
+public final class LoadedModule {
 
     private static final Pattern PACKAGE = Pattern.compile("(?m)^[ \\t]*+package\\s++([^;\\s]++)");
 
@@ -32,7 +32,7 @@ final class LoadedModule {
                 .resolve(inputs, module.config().root(), module.config().folder());
     }
 
-    static Inputs read(CheckConfig config) {
+    public static Inputs read(CheckConfig config) {
         return InputReader.read(
                 Locations.of(config),
                 config.project(),
@@ -41,7 +41,7 @@ final class LoadedModule {
                 DialectOption.of(config.dialect()));
     }
 
-    ModuleConfig module() {
+    public ModuleConfig module() {
         return module;
     }
 
@@ -49,16 +49,16 @@ final class LoadedModule {
         return module.name();
     }
 
-    CheckConfig config() {
+    public CheckConfig config() {
         return module.config();
     }
 
     /** Includes excluded files, because they may declare tables, define constants or change the schema. */
-    Inputs inputs() {
+    public Inputs inputs() {
         return inputs;
     }
 
-    Overrides overrides() {
+    public Overrides overrides() {
         return overrides;
     }
 

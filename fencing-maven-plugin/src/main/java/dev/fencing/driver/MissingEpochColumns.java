@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Finds the declared tables that do not have their epoch column yet. No write to such a table is fenced. */
-final class MissingEpochColumns {
+public final class MissingEpochColumns {
 
     private MissingEpochColumns() {}
 
@@ -32,7 +32,7 @@ final class MissingEpochColumns {
      * @param migrated the schema after all migrations
      * @param scripts consulted for tables that no migration creates, as with Spring Boot's {@code schema.sql}
      */
-    static Set<String> in(CheckResult result, Declarations declarations, Schema migrated, List<SqlSource> scripts) {
+    public static Set<String> in(CheckResult result, Declarations declarations, Schema migrated, List<SqlSource> scripts) {
         Set<String> missing = new HashSet<>();
         result.findings().stream()
                 .filter(finding -> finding.rule() == Rule.EpochColumnMissing)

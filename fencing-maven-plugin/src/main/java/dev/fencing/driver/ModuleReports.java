@@ -1,5 +1,6 @@
 package dev.fencing.driver;
 
+import dev.fencing.guard.check.BrokenGuards;
 import dev.fencing.driver.FrontEnd.Option;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.format.TextFile;

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Modules whose Java sources are analysed together, so that paths are followed from any of them into any other. */
-final class Program implements AutoCloseable {
+public final class Program implements AutoCloseable {
 
     private final List<LoadedModule> own;
     private final List<LoadedModule> read;
@@ -44,11 +44,11 @@ final class Program implements AutoCloseable {
         return own;
     }
 
-    List<LoadedModule> read() {
+    public List<LoadedModule> read() {
         return read;
     }
 
-    List<LoadedModule> checked() {
+    public List<LoadedModule> checked() {
         return own.stream().filter(each -> each.module().checked()).toList();
     }
 
@@ -96,7 +96,7 @@ final class Program implements AutoCloseable {
     }
 
     /** Parses the sources. An excluded file is treated like one of an unchecked module: it is known, but not judged. */
-    JavaSources sources() {
+    public JavaSources sources() {
         if (sources == null) {
             Set<String> judged = new HashSet<>();
             for (LoadedModule module : judged()) {

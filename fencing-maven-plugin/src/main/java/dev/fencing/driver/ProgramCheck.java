@@ -1,5 +1,6 @@
 package dev.fencing.driver;
 
+import dev.fencing.migration.check.MigrationCheck;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.config.Setting;
 import dev.fencing.input.format.TextFile;

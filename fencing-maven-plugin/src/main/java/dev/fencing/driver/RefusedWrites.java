@@ -1,5 +1,8 @@
 package dev.fencing.driver;
 
+import dev.fencing.guard.check.Refused;
+import dev.fencing.guard.check.GuardedRuns;
+import dev.fencing.guard.check.GuardedSession;
 import dev.fencing.guard.GuardDialect;
 import dev.fencing.guard.GuardState;
 import dev.fencing.guard.GuardVersion;

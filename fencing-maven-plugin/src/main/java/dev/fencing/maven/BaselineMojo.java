@@ -1,6 +1,6 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.BaselineRun;
+import dev.fencing.baseline.run.BaselineRun;
 import dev.fencing.driver.ModuleConfig;
 import java.util.List;
 import org.apache.maven.plugins.annotations.Mojo;

@@ -1,7 +1,7 @@
 package dev.fencing.maven;
 
 import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.Dependencies;
+import dev.fencing.guard.run.Dependencies;
 import dev.fencing.driver.TableIndexes;
 import dev.fencing.table.Declarations;
 import java.nio.file.Path;

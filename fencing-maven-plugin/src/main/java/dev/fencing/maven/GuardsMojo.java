@@ -1,7 +1,7 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.GuardRun;
-import dev.fencing.driver.MigrationOptions;
+import dev.fencing.guard.run.GuardRun;
+import dev.fencing.migration.run.MigrationOptions;
 import dev.fencing.driver.Outputs;
 import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.GuardScript;

@@ -1,7 +1,7 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.MigrationOptions;
-import dev.fencing.driver.MigrationRun;
+import dev.fencing.migration.run.MigrationOptions;
+import dev.fencing.migration.run.MigrationRun;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.Dependencies;
-import dev.fencing.driver.Dependencies.Library;
+import dev.fencing.guard.run.Dependencies;
+import dev.fencing.guard.run.Dependencies.Library;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.DatabaseRun;
+import dev.fencing.database.run.DatabaseRun;
 import dev.fencing.driver.FailOn;
 import dev.fencing.report.Report;
 import java.util.ArrayList;

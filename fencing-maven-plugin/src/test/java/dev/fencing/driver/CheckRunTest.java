@@ -1,5 +1,6 @@
 package dev.fencing.driver;
 
+import dev.fencing.baseline.run.BaselineRun;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

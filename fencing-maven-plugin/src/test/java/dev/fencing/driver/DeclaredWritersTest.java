@@ -1,5 +1,6 @@
 package dev.fencing.driver;
 
+import dev.fencing.guard.run.GuardRun;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

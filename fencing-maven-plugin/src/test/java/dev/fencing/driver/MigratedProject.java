@@ -1,9 +1,11 @@
 package dev.fencing.driver;
 
+import dev.fencing.guard.run.Dependencies;
+import dev.fencing.migration.run.MigrationRun;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.driver.Dependencies.Library;
-import dev.fencing.driver.MigrationRun.BuildModule;
+import dev.fencing.guard.run.Dependencies.Library;
+import dev.fencing.migration.run.MigrationRun.BuildModule;
 import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ReportPath;
 import dev.fencing.input.file.ResourceDirectory;

@@ -1,5 +1,7 @@
 package dev.fencing.driver;
 
+import dev.fencing.guard.run.Dependencies;
+import dev.fencing.migration.run.MigrationRun;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,5 +1,7 @@
-package dev.fencing.driver;
+package dev.fencing.guard.run;
 
+import dev.fencing.driver.LoadedModule;
+import dev.fencing.driver.ConfigurationException;
 import dev.fencing.sql.Chars;
 import dev.fencing.guard.GuardedTable;
 import dev.fencing.input.file.Step;
@@ -26,13 +28,13 @@ import java.util.stream.Stream;
  * @param schemas for a dialect, the alternative sequences of migrations or scripts that create the tables
  * @param excluded the paths of the scripts that count only for a table that no other creates
  */
-record RealTables(RealNames names, Function<String, List<List<Step>>> schemas, Set<String> excluded) {
+public record RealTables(RealNames names, Function<String, List<List<Step>>> schemas, Set<String> excluded) {
 
-    static RealTables ofMigrations(RealNames names, List<List<Step>> histories) {
+    public static RealTables ofMigrations(RealNames names, List<List<Step>> histories) {
         return new RealTables(names, dialect -> histories, Set.of());
     }
 
-    static RealTables ofScripts(RealNames names, List<LoadedModule> modules) {
+    public static RealTables ofScripts(RealNames names, List<LoadedModule> modules) {
         List<SqlSource> scripts = modules.stream()
                 .flatMap(each -> each.inputs().scripts().stream())
                 .toList();
@@ -61,7 +63,7 @@ record RealTables(RealNames names, Function<String, List<List<Step>>> schemas, S
     }
 
     /** Returns a message if no statement creates the table on this database. */
-    Optional<String> missing(GuardedTable table, String dialect) {
+    public Optional<String> missing(GuardedTable table, String dialect) {
         return find(table, dialect) instanceof Resolution.Missing missing
                 ? Optional.of(missing.message())
                 : Optional.empty();
@@ -73,7 +75,7 @@ record RealTables(RealNames names, Function<String, List<List<Step>>> schemas, S
      * @param standalone whether the SQL runs outside the migration tool, and so without its default schema
      * @throws ConfigurationException if several tables match
      */
-    GuardedTable place(GuardedTable table, String dialect, boolean standalone) {
+    public GuardedTable place(GuardedTable table, String dialect, boolean standalone) {
         Resolution resolution = find(table, dialect);
         if (resolution instanceof Resolution.Ambiguous ambiguous) {
             throw new ConfigurationException(ambiguous.message() + " Nothing was written.");

@@ -1,6 +1,7 @@
-package dev.fencing.driver;
+package dev.fencing.guard.check;
 
-import dev.fencing.driver.Refused.Runner;
+import dev.fencing.migration.check.MigrationCheck;
+import dev.fencing.guard.check.Refused.Runner;
 import dev.fencing.guard.GuardState;
 import dev.fencing.input.DialectByPath;
 import dev.fencing.input.Inputs;
@@ -26,7 +27,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Follows the migrations and scripts of a module on a database with guards, each in a session of its own. */
-final class GuardedRuns {
+public final class GuardedRuns {
 
     private static final Pattern CALLBACK = Pattern.compile("(?:.*/)?(?:before|after)[A-Z][^/]*");
     private static final Pattern BEFORE_EACH = Pattern.compile("(?:.*/)?beforeEachMigrate(?:__[^/]*)?\\.\\w+");
@@ -41,7 +42,7 @@ final class GuardedRuns {
     private final IdentityHashMap<SqlSource, Optional<ParsedScript>> parsed = new IdentityHashMap<>();
 
     /** @param javaWrites the writes that Java sources are allowed to make */
-    GuardedRuns(Inputs inputs, Declarations declarations, List<WriteSite> javaWrites) {
+    public GuardedRuns(Inputs inputs, Declarations declarations, List<WriteSite> javaWrites) {
         Schema schema = new MigrationCheck(inputs, new FenceChecker(declarations)).schema();
         Set<String> names = new HashSet<>(TableResolver.relevantNames(new DeclaredTables(declarations), schema));
         names.addAll(SessionMarks.WORDS);
@@ -56,7 +57,7 @@ final class GuardedRuns {
     }
 
     /** Runs a migration, and returns the session at its end. */
-    GuardedSession migration(Step step, GuardState guards) {
+    public GuardedSession migration(Step step, GuardState guards) {
         GuardedSession session = run(step, step.texts(), guards);
         javaWrites.stream()
                 .filter(site -> step.javaFiles().contains(site.path())
@@ -68,12 +69,12 @@ final class GuardedRuns {
     }
 
     /** Runs the undo migration or the rollback of a migration. */
-    List<Refused> undo(Step step, GuardState guards) {
+    public List<Refused> undo(Step step, GuardState guards) {
         return run(step, step.undoing(), guards).refused();
     }
 
     /** Runs what can run again in a later deployment, wherever it stands in the history. */
-    List<Refused> repeated(List<Step> history, GuardState guards) {
+    public List<Refused> repeated(List<Step> history, GuardState guards) {
         return history.stream()
                 .filter(this::repeats)
                 .flatMap(step -> migration(step, guards).refused().stream())
@@ -81,12 +82,12 @@ final class GuardedRuns {
     }
 
     /** A Flyway migration without a version is a repeatable one. */
-    boolean repeats(Step step) {
+    public boolean repeats(Step step) {
         return step.isChangeSet() ? step.timing() == Migration.Timing.REPEATED : !versioned.contains(step.name());
     }
 
     /** Runs callbacks, seed data and other scripts, except those whose path names another database. */
-    List<Refused> scripts(List<SqlSource> scripts, GuardState guards) {
+    public List<Refused> scripts(List<SqlSource> scripts, GuardState guards) {
         List<Refused> refused = new ArrayList<>();
         for (SqlSource script : scripts) {
             Runner runner = CALLBACK.matcher(script.path()).matches() ? Runner.FLYWAY : Runner.SCRIPT;

@@ -1,4 +1,4 @@
-package dev.fencing.driver;
+package dev.fencing.guard.check;
 
 import dev.fencing.guard.GuardedTable;
 import dev.fencing.write.Assignment;

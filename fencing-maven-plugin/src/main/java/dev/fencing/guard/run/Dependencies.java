@@ -1,5 +1,7 @@
-package dev.fencing.driver;
+package dev.fencing.guard.run;
 
+import dev.fencing.driver.FrontEnd;
+import dev.fencing.driver.ConfigurationException;
 import dev.fencing.guard.GuardDialect;
 import dev.fencing.guard.UnguardedDialectException;
 import java.nio.file.Path;
@@ -57,7 +59,7 @@ public record Dependencies(List<Library> declared, List<Library> resolved) {
      * @param option the value of {@code fencing.dialect}
      * @throws ConfigurationException if the production database is unknown or has no guards
      */
-    List<String> dialects(String option) {
+    public List<String> dialects(String option) {
         Set<String> dialects = new LinkedHashSet<>(
                 option.strip().equalsIgnoreCase("auto")
                         ? production()
@@ -99,7 +101,7 @@ public record Dependencies(List<Library> declared, List<Library> resolved) {
         return !databases(all().filter(library -> !library.testOnly())).isEmpty();
     }
 
-    boolean usesFlyway() {
+    public boolean usesFlyway() {
         return all().anyMatch(library -> library.groupId().equals("org.flywaydb"));
     }
 

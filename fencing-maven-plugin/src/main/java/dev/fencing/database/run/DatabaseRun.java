@@ -1,5 +1,12 @@
-package dev.fencing.driver;
+package dev.fencing.database.run;
 
+import dev.fencing.driver.MissingEpochColumns;
+import dev.fencing.driver.CheckConfig;
+import dev.fencing.driver.ModuleConfig;
+import dev.fencing.driver.Build;
+import dev.fencing.driver.DeclaredNames;
+import dev.fencing.driver.ConfigurationException;
+import dev.fencing.driver.ClaimColumns;
 import dev.fencing.database.EpochColumns;
 import dev.fencing.database.LiveGuards;
 import dev.fencing.database.LiveSchema;

@@ -1,4 +1,4 @@
-package dev.fencing.driver;
+package dev.fencing.guard.check;
 
 import dev.fencing.guard.GuardDialect;
 import dev.fencing.guard.GuardMode;
@@ -38,13 +38,13 @@ import java.util.stream.Stream;
  * @param result the migrations that drop, disable or change a guard which no later migration restores
  * @param status the tables whose guards are intact but only observe
  */
-record BrokenGuards(CheckResult result, GuardStatus status) {
+public record BrokenGuards(CheckResult result, GuardStatus status) {
 
     private static final String REMEDY =
             "Restore the guards: let Fencing write its next migration. See " + GuardScript.PAGE + ".";
 
     /** Checks each history as it runs on each database. Undo scripts and rollbacks are not part of it. */
-    static BrokenGuards in(Inputs inputs, Declarations declarations) {
+    public static BrokenGuards in(Inputs inputs, Declarations declarations) {
         // Flyway runs these callbacks after every deployment.
         List<SqlSource> afterwards = inputs.scripts().stream()
                 .filter(script -> script.path().matches("(?:.*/)?afterMigrate(?:Applied)?(?:__[^/]*)?\\.\\w+"))

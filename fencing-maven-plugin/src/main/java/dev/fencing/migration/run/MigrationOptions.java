@@ -1,5 +1,7 @@
-package dev.fencing.driver;
+package dev.fencing.migration.run;
 
+import dev.fencing.driver.Shown;
+import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.FrontEnd.Option;
 import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.GuardedTable;

@@ -1,4 +1,4 @@
-package dev.fencing.driver;
+package dev.fencing.guard.check;
 
 import dev.fencing.guard.GuardScript;
 import dev.fencing.rule.Finding;
@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param postgreSql whether these are PostgreSQL's guards; the other databases share one syntax
  * @param observed whether the guards only observe so far
  */
-record Refused(
+public record Refused(
         String path,
         int start,
         int end,
@@ -52,7 +52,7 @@ record Refused(
     }
 
     /** Combines the refusals of one statement on several databases. */
-    static Finding finding(List<Refused> same, boolean ofTest) {
+    public static Finding finding(List<Refused> same, boolean ofTest) {
         Refused first = same.get(0);
         String when = same.stream().allMatch(Refused::observed) ? ", once they enforce" : "";
         return new Finding(
@@ -68,7 +68,7 @@ record Refused(
     }
 
     /** Returns the remedies of these refusals, all in one file. */
-    static String remedy(List<Refused> refusals, boolean ofTest) {
+    public static String remedy(List<Refused> refusals, boolean ofTest) {
         List<String> lines = new ArrayList<>();
         if (ofTest && refusals.stream().anyMatch(each -> each.refusal == Refusal.UNMARKED)) {
             lines.add("In Spring Boot tests, setting fencing.test.allow-fixtures=true is enough.");

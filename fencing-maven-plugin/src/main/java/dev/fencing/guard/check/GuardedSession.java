@@ -1,6 +1,6 @@
-package dev.fencing.driver;
+package dev.fencing.guard.check;
 
-import dev.fencing.driver.Refused.Runner;
+import dev.fencing.guard.check.Refused.Runner;
 import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.GuardState;
 import dev.fencing.guard.GuardedTable;
@@ -29,7 +29,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Follows one migration or script on a database that has guards, and collects the writes that they refuse. */
-final class GuardedSession {
+public final class GuardedSession {
 
     /** The declared tables, and the names through which they can be written. */
     record Tables(Map<TableName, GuardedTable> guarded, TableResolver resolver, Schema schema) {
@@ -63,11 +63,11 @@ final class GuardedSession {
         this.marks = new SessionMarks(runner.isTransactional());
     }
 
-    GuardState guards() {
+    public GuardState guards() {
         return guards;
     }
 
-    List<Refused> refused() {
+    public List<Refused> refused() {
         return List.copyOf(refused);
     }
 

@@ -1,6 +1,11 @@
-package dev.fencing.driver;
+package dev.fencing.guard.run;
 
-import dev.fencing.driver.MigrationRun.BuildModule;
+import dev.fencing.driver.CheckConfig;
+import dev.fencing.driver.LoadedModule;
+import dev.fencing.driver.Build;
+import dev.fencing.driver.DeclaredNames;
+import dev.fencing.driver.ConfigurationException;
+import dev.fencing.migration.run.MigrationRun.BuildModule;
 import dev.fencing.guard.GuardDialect;
 import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.GuardScript;

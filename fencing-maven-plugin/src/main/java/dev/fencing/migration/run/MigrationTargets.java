@@ -1,5 +1,11 @@
-package dev.fencing.driver;
+package dev.fencing.migration.run;
 
+import dev.fencing.driver.CheckConfig;
+import dev.fencing.driver.LoadedModule;
+import dev.fencing.driver.FrontEnd;
+import dev.fencing.guard.run.Dependencies;
+import dev.fencing.driver.DeclaredNames;
+import dev.fencing.driver.ConfigurationException;
 import dev.fencing.guard.GuardedTable;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.MigrationTools;

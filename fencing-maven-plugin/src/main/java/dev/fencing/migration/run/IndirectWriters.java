@@ -1,6 +1,11 @@
-package dev.fencing.driver;
+package dev.fencing.migration.run;
 
-import dev.fencing.driver.MigrationTargets.Loaded;
+import dev.fencing.migration.check.MigrationCheck;
+import dev.fencing.driver.LoadedModule;
+import dev.fencing.driver.ModuleConfig;
+import dev.fencing.driver.BuildRun;
+import dev.fencing.driver.IndirectCheck;
+import dev.fencing.migration.run.MigrationTargets.Loaded;
 import dev.fencing.report.Report;
 import dev.fencing.report.ReportedFinding;
 import dev.fencing.rule.CallPaths;

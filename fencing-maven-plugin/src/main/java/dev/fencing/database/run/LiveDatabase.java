@@ -1,5 +1,6 @@
-package dev.fencing.driver;
+package dev.fencing.database.run;
 
+import dev.fencing.driver.ConfigurationException;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,5 +1,13 @@
-package dev.fencing.driver;
+package dev.fencing.baseline.run;
 
+import dev.fencing.driver.CheckConfig;
+import dev.fencing.driver.BaselineScope;
+import dev.fencing.driver.CheckedModule;
+import dev.fencing.driver.ModuleConfig;
+import dev.fencing.driver.BuildRun;
+import dev.fencing.driver.Baselines;
+import dev.fencing.driver.ConfigurationException;
+import dev.fencing.driver.Outputs;
 import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.baseline.BaselineFile;

@@ -1,4 +1,4 @@
-package dev.fencing.driver;
+package dev.fencing.database.run;
 
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;

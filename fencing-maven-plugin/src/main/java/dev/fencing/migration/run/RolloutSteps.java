@@ -1,5 +1,6 @@
-package dev.fencing.driver;
+package dev.fencing.migration.run;
 
+import dev.fencing.driver.FrontEnd;
 import dev.fencing.driver.FrontEnd.Option;
 import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.ModeTable;

@@ -1,7 +1,17 @@
-package dev.fencing.driver;
+package dev.fencing.migration.run;
 
-import dev.fencing.driver.MigrationTargets.Candidate;
-import dev.fencing.driver.MigrationTargets.Loaded;
+import dev.fencing.driver.CheckConfig;
+import dev.fencing.driver.ForeignDeclarations;
+import dev.fencing.driver.ModuleConfig;
+import dev.fencing.guard.run.RealTables;
+import dev.fencing.driver.RefusedWrites;
+import dev.fencing.driver.FrontEnd;
+import dev.fencing.guard.run.Dependencies;
+import dev.fencing.driver.Build;
+import dev.fencing.driver.Shown;
+import dev.fencing.driver.ConfigurationException;
+import dev.fencing.migration.run.MigrationTargets.Candidate;
+import dev.fencing.migration.run.MigrationTargets.Loaded;
 import dev.fencing.guard.GuardState;
 import dev.fencing.guard.GuardedTable;
 import dev.fencing.input.config.Setting;

@@ -1,4 +1,4 @@
-package dev.fencing.driver;
+package dev.fencing.migration.check;
 
 import dev.fencing.input.Inputs;
 import dev.fencing.input.file.Step;
@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Checks migration histories, and places Java migrations in them. */
-final class MigrationCheck {
+public final class MigrationCheck {
 
     /** Matches a routine, trigger or rule, which still runs after the migration that creates it. */
     private static final Pattern LASTING =
@@ -45,12 +45,12 @@ final class MigrationCheck {
 
     private final String dialect;
 
-    MigrationCheck(Inputs inputs, FenceChecker checker) {
+    public MigrationCheck(Inputs inputs, FenceChecker checker) {
         this(inputs, checker, "auto");
     }
 
     /** @param dialect the value of {@code fencing.dialect} */
-    MigrationCheck(Inputs inputs, FenceChecker checker, String dialect) {
+    public MigrationCheck(Inputs inputs, FenceChecker checker, String dialect) {
         this.dialect = dialect.strip().toLowerCase(Locale.ROOT);
         this.inputs = inputs;
         this.checker = checker;
@@ -71,7 +71,7 @@ final class MigrationCheck {
     }
 
     /** Checks the SQL. A statement in several histories is reported once. */
-    CheckResult sql() {
+    public CheckResult sql() {
         List<Finding> findings = new ArrayList<>();
         List<WriteSite> sites = new ArrayList<>();
         Set<String> reported = new HashSet<>();
@@ -91,7 +91,7 @@ final class MigrationCheck {
     /**
      * Removes from the result of the Java analysis the writes of migrations that run before their table is protected.
      */
-    CheckResult inHistory(CheckResult java) {
+    public CheckResult inHistory(CheckResult java) {
         Map<String, Set<String>> protectedIn = new HashMap<>();
         for (List<Step> history : inputs.histories()) {
             if (history.stream().allMatch(step -> step.javaFiles().isEmpty())) {

@@ -1,4 +1,4 @@
-package dev.fencing.driver;
+package dev.fencing.guard.check;
 
 import dev.fencing.sql.Tokens;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package dev.fencing.driver;
+package dev.fencing.database.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,5 +1,7 @@
-package dev.fencing.driver;
+package dev.fencing.migration.run;
 
+import dev.fencing.driver.Program;
+import dev.fencing.driver.Build;
 import java.util.List;
 import java.util.stream.Stream;
 
