@@ -110,7 +110,10 @@ public @interface FencedJob {
         /**
          * As {@link #WAIT}, but requires a {@link #minInterval}. Unless {@link #maxWait} is set, it throws at once if
          * the run that holds the name is in the same application instance, or the lease is longer than a minute.
+         *
+         * @deprecated Use {@link #WAIT}, which always waits for the run that holds the name.
          */
+        @Deprecated(since = "0.5.0")
         THROW_UNLESS_DONE,
 
         /**

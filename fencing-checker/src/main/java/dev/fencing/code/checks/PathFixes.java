@@ -31,6 +31,8 @@ final class PathFixes {
     private static final String USE_POOL =
             "In a job, use the application's own DataSource, and take each connection inside the job.";
     private static final String HARMLESS = " If a stale run can do no harm, ";
+    private static final String OUTSIDE_REQUESTS =
+            " If it runs outside a web request, as at startup, also set background = true, or the runtime warns.";
     private static final String PARTIAL_VIEW =
             " The compiler sees only this module. If the callers are in other modules,"
                     + " leave this check to the Maven or Gradle plugin, which sees the whole build.";
@@ -114,7 +116,7 @@ final class PathFixes {
     private String notAJob(Step step) {
         WriterAdvice writers = new WriterAdvice(graph);
         return writers.fits(step.member())
-                ? writers.on(step.member(), step.reach(), false)
+                ? writers.on(step.member(), step.reach(), false) + OUTSIDE_REQUESTS
                 : "add @SuppressWarnings(\"UnknownEntryPoint\") to " + PathMessages.name(step.member()) + ". "
                         + SwitchedOff.UNKNOWN_CALLERS;
     }

@@ -20,7 +20,7 @@ import java.util.Set;
 /**
  * Lists, stops or pauses the jobs of a live database, without a running application.
  *
- * @param action {@code list}, {@code stop}, {@code pause} or {@code unpause}
+ * @param action "list", "stop", "pause" or "unpause"
  * @param after the name after which a list goes on
  */
 public record JobsRun(

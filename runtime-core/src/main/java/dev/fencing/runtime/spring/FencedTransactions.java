@@ -91,12 +91,15 @@ public final class FencedTransactions {
      * Returns the fenced transaction that this thread is in. A {@code @FencedJob} method needs it only for its token,
      * or for a {@link LockedLoad}.
      *
-     * @throws IllegalStateException if there is none
+     * @throws IllegalStateException if there is none, as in a job with {@code transactions = EACH}
      */
     public FencedTransaction current() {
         return FencedScope.current()
-                .orElseThrow(() -> new IllegalStateException("This thread is not in a fenced transaction."
-                        + " Call the @FencedJob method from another bean, outside any transaction."))
+                .orElseThrow(() -> new IllegalStateException("This thread is not in a fenced transaction. "
+                        + (CurrentJob.execution().isPresent()
+                                ? "Its job does not run in one, as with transactions = EACH. Take the token from"
+                                        + " CurrentJob.execution(), or begin one with inTransaction."
+                                : "Call the @FencedJob method from another bean, outside any transaction.")))
                 .transaction();
     }
 
