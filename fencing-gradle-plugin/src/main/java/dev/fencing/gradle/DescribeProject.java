@@ -1,7 +1,5 @@
 package dev.fencing.gradle;
 
-import org.gradle.api.provider.Provider;
-import org.gradle.api.file.RegularFile;
 import java.io.File;
 import java.io.IOException;
 import java.io.Writer;
@@ -26,8 +24,10 @@ import org.gradle.api.artifacts.result.ResolvedComponentResult;
 import org.gradle.api.artifacts.result.ResolvedDependencyResult;
 import org.gradle.api.file.ConfigurableFileCollection;
 import org.gradle.api.file.FileCollection;
+import org.gradle.api.file.RegularFile;
 import org.gradle.api.file.RegularFileProperty;
 import org.gradle.api.provider.MapProperty;
+import org.gradle.api.provider.Provider;
 import org.gradle.api.provider.SetProperty;
 import org.gradle.api.specs.Spec;
 import org.gradle.api.tasks.Input;
@@ -101,7 +101,10 @@ public abstract class DescribeProject extends DefaultTask {
         return described;
     }
 
-    /** A project without a build file may only group other projects, and then nothing cleans or ignores its build folder. */
+    /**
+     * A project without a build file may only group other projects, and then nothing cleans or ignores its build
+     * folder.
+     */
     private static Provider<RegularFile> file(Project project) {
         return project.getBuildFile().exists()
                 ? project.getLayout().getBuildDirectory().file("fencing/project.properties")

@@ -1,20 +1,20 @@
 package dev.fencing.cli;
 
-import dev.fencing.driver.FrontEnd;
 import dev.fencing.baseline.run.BaselineRun;
-import dev.fencing.driver.BuildRun;
-import dev.fencing.driver.ConfigurationException;
 import dev.fencing.database.run.DatabaseRun;
 import dev.fencing.database.run.EpochResetRun;
-import dev.fencing.driver.FailOn;
 import dev.fencing.database.run.JobsRun;
 import dev.fencing.database.run.LeaseSettings;
 import dev.fencing.database.run.LiveDatabase;
-import dev.fencing.migration.run.MigrationOptions;
-import dev.fencing.migration.run.MigrationRun;
+import dev.fencing.driver.BuildRun;
+import dev.fencing.driver.ConfigurationException;
+import dev.fencing.driver.FailOn;
+import dev.fencing.driver.FrontEnd;
 import dev.fencing.driver.ModuleConfig;
 import dev.fencing.driver.Outputs;
 import dev.fencing.input.file.ReportPath;
+import dev.fencing.migration.run.MigrationOptions;
+import dev.fencing.migration.run.MigrationRun;
 import dev.fencing.report.BuildReport;
 import dev.fencing.report.ConsoleReport;
 import dev.fencing.report.Coverage;
@@ -102,8 +102,8 @@ final class GradleMain {
                                 LocalDateTime.now(ZoneOffset.UTC))
                         .print(this::print, this::print);
             case "explain" ->
-                print(ExplainCommand.text(build.option("page"))
-                        + "\n\nFor the task that replaces a goal of Maven, see " + FrontEnd.GRADLE.explainCommand("gradle"));
+                print(ExplainCommand.text(build.option("page")) + "\n\nFor the task that replaces a goal of Maven, see "
+                        + FrontEnd.GRADLE.explainCommand("gradle"));
             default -> throw new IllegalArgumentException(command);
         }
         return Main.CLEAN;

@@ -1,8 +1,8 @@
 package dev.fencing.cli;
 
-import dev.fencing.driver.FrontEnd;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.FailOn;
+import dev.fencing.driver.FrontEnd;
 import dev.fencing.driver.Outputs;
 import dev.fencing.report.ConsoleReport;
 import dev.fencing.report.HtmlReport;

@@ -1,7 +1,7 @@
 package dev.fencing.cli;
 
-import dev.fencing.driver.CheckConfig;
 import dev.fencing.database.run.DatabaseRun;
+import dev.fencing.driver.CheckConfig;
 import dev.fencing.driver.FailOn;
 import dev.fencing.report.Report;
 import java.io.IOException;

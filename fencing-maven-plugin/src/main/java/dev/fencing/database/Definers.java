@@ -30,8 +30,7 @@ final class Definers {
     private static final int NO_SUCH_ACCOUNT = 1141;
     private static final Set<Integer> DENIED = Set.of(1044, 1142, 1227);
 
-    private static final String REINSTALL =
-            "install the guards again as an account that will stay.";
+    private static final String REINSTALL = "install the guards again as an account that will stay.";
 
     private Definers() {}
 

@@ -75,7 +75,7 @@ public final class BaselineScope {
     }
 
     /** Whether the run would have matched the entry if its finding still existed. */
-    boolean checked(BaselineEntry entry) {
+    public boolean checked(BaselineEntry entry) {
         return tablesKnown
                 && (allPaths || !OF_PATHS.contains(entry.rule()))
                 && !config.controls().isOff(entry.rule())

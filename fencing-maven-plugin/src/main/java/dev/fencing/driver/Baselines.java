@@ -14,14 +14,14 @@ public final class Baselines {
     private Baselines() {}
 
     /** Returns the file to read. A configured one must exist. */
-    static Path source(CheckConfig config) {
+    public static Path source(CheckConfig config) {
         return config.baseline()
                 .map(name -> Locations.existing(config.frontEnd().name(Option.BASELINE), name, config))
                 .orElseGet(() -> nearest(config));
     }
 
     /** Returns the file to write. */
-    static Path target(CheckConfig config) {
+    public static Path target(CheckConfig config) {
         return config.baseline()
                 .map(name -> Locations.resolved(config.frontEnd().name(Option.BASELINE), name, config.folder()))
                 .orElseGet(() -> nearest(config));

@@ -77,7 +77,7 @@ public final class Build implements AutoCloseable {
         return names.computeIfAbsent(tableGroup, group -> new DeclaredNames(inGroup(group)));
     }
 
-    Declarations declarations(LoadedModule module) {
+    public Declarations declarations(LoadedModule module) {
         return declarations(programs.stream()
                 .filter(each -> each.own().contains(module))
                 .findFirst()
@@ -89,7 +89,7 @@ public final class Build implements AutoCloseable {
      *
      * @throws ConfigurationException if a declaration is invalid, or two of them disagree
      */
-    Declarations declarations(Program program) {
+    public Declarations declarations(Program program) {
         return declarations.computeIfAbsent(
                 program, key -> declaring(() -> names(program.tableGroup()).of(declared(program))));
     }

@@ -74,7 +74,7 @@ public final class BuildRun {
     }
 
     /** Whether {@link #report} returns for a module. */
-    boolean hasReport(String module) {
+    public boolean hasReport(String module) {
         return reports.containsKey(module) && !failures.containsKey(module);
     }
 

@@ -18,7 +18,8 @@ import java.util.Set;
  * @param moduleFolders the folders of the build's modules
  * @param state what the report was computed from
  */
-public record CheckedModule(ModuleConfig module, Report report, boolean allPaths, List<Path> moduleFolders, InputState state) {
+public record CheckedModule(
+        ModuleConfig module, Report report, boolean allPaths, List<Path> moduleFolders, InputState state) {
 
     public CheckConfig config() {
         return module.config();

@@ -17,14 +17,14 @@ public final class ConfigurationException extends RuntimeException {
     }
 
     /** Creates an error whose message names options, which each front end spells differently. */
-    ConfigurationException(Function<FrontEnd, String> message) {
+    public ConfigurationException(Function<FrontEnd, String> message) {
         super(message.apply(FrontEnd.MAVEN));
         onCommandLine = message.apply(FrontEnd.COMMAND_LINE);
         inGradle = message.apply(FrontEnd.GRADLE);
     }
 
     /** Creates an error about an option's value. {@code problem} continues the sentence "The option X". */
-    ConfigurationException(FrontEnd.Option option, String problem) {
+    public ConfigurationException(FrontEnd.Option option, String problem) {
         this(frontEnd -> "The option " + frontEnd.name(option) + " " + problem);
     }
 

@@ -38,7 +38,7 @@ public final class DeclaredNames {
     }
 
     /** Returns the error for a run without tables, with no full stop. */
-    static String nothingDeclared(FrontEnd frontEnd) {
+    public static String nothingDeclared(FrontEnd frontEnd) {
         return "No table is declared, so there is nothing to protect: declare one with @FencedTable"
                 + frontEnd.choose(", in <tables>,", "", "") + " or with " + frontEnd.argument(Option.TABLES)
                 + "=inventory:-:TRANSACTION, or =inventory:writer_epoch for a table with an epoch column";

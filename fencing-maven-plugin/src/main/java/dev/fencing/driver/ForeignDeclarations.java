@@ -34,7 +34,7 @@ public final class ForeignDeclarations {
     private ForeignDeclarations() {}
 
     /** A table that is also declared in Java or in an option is protected, and so is not reported. */
-    static CheckResult in(Inputs inputs, Declarations declarations) {
+    public static CheckResult in(Inputs inputs, Declarations declarations) {
         Set<String> declared = declarations.names().stream()
                 .map(table -> letters(table.name()))
                 .collect(Collectors.toSet());

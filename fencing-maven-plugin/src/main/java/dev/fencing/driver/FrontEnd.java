@@ -34,7 +34,7 @@ public enum FrontEnd {
     }
 
     /** Returns the option's name: {@code fencing.dialect} or {@code --dialect}. */
-    String name(Option option) {
+    public String name(Option option) {
         return choose("fencing." + option.property, option.flag);
     }
 
@@ -53,7 +53,8 @@ public enum FrontEnd {
 
     /** Returns the command that removes fixed findings from the baseline. */
     public String pruneCommand() {
-        return choose("mvn fencing:baseline -Dfencing.prune", "gradle fencingBaseline -Pfencing.prune", "'baseline --prune'");
+        return choose(
+                "mvn fencing:baseline -Dfencing.prune", "gradle fencingBaseline -Pfencing.prune", "'baseline --prune'");
     }
 
     /** Returns the command that checks a live database. */
@@ -67,11 +68,11 @@ public enum FrontEnd {
     }
 
     /** Returns the wording for this front end. */
-    String choose(String buildTool, String commandLine) {
+    public String choose(String buildTool, String commandLine) {
         return choose(buildTool, buildTool, commandLine);
     }
 
-    String choose(String maven, String gradle, String commandLine) {
+    public String choose(String maven, String gradle, String commandLine) {
         return switch (this) {
             case MAVEN -> maven;
             case GRADLE -> gradle;

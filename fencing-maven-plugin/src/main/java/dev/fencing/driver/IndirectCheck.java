@@ -22,7 +22,8 @@ public record IndirectCheck(IndirectWrites writes) {
      *
      * @param schema the schema after their migrations
      */
-    public static IndirectCheck of(List<LoadedModule> modules, Declarations declared, FenceChecker checker, Schema schema) {
+    public static IndirectCheck of(
+            List<LoadedModule> modules, Declarations declared, FenceChecker checker, Schema schema) {
         if (declared.fenced().stream().allMatch(FencedTable::hasEpochColumn)
                 || modules.stream().allMatch(each -> each.inputs().sources().isEmpty())) {
             return new IndirectCheck(IndirectWrites.NONE);

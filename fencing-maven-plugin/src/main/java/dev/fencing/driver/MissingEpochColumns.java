@@ -32,7 +32,8 @@ public final class MissingEpochColumns {
      * @param migrated the schema after all migrations
      * @param scripts consulted for tables that no migration creates, as with Spring Boot's {@code schema.sql}
      */
-    public static Set<String> in(CheckResult result, Declarations declarations, Schema migrated, List<SqlSource> scripts) {
+    public static Set<String> in(
+            CheckResult result, Declarations declarations, Schema migrated, List<SqlSource> scripts) {
         Set<String> missing = new HashSet<>();
         result.findings().stream()
                 .filter(finding -> finding.rule() == Rule.EpochColumnMissing)

@@ -1,7 +1,7 @@
 package dev.fencing.driver;
 
-import dev.fencing.guard.check.BrokenGuards;
 import dev.fencing.driver.FrontEnd.Option;
+import dev.fencing.guard.check.BrokenGuards;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.report.Coverage;

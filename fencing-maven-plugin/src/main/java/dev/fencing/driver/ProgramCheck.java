@@ -1,10 +1,10 @@
 package dev.fencing.driver;
 
-import dev.fencing.migration.check.MigrationCheck;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.config.Setting;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.input.mybatis.MapperStatement;
+import dev.fencing.migration.check.MigrationCheck;
 import dev.fencing.report.Counted;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;

@@ -1,12 +1,12 @@
 package dev.fencing.driver;
 
-import dev.fencing.guard.check.Refused;
-import dev.fencing.guard.check.GuardedRuns;
-import dev.fencing.guard.check.GuardedSession;
 import dev.fencing.guard.GuardDialect;
 import dev.fencing.guard.GuardState;
 import dev.fencing.guard.GuardVersion;
 import dev.fencing.guard.GuardedTable;
+import dev.fencing.guard.check.GuardedRuns;
+import dev.fencing.guard.check.GuardedSession;
+import dev.fencing.guard.check.Refused;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.file.Step;
 import dev.fencing.input.flyway.FlywayLayout;

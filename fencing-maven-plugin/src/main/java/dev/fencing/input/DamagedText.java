@@ -32,8 +32,7 @@ final class DamagedText {
                     file,
                     file.malformed().getAsInt(),
                     "These bytes are not " + file.encoding() + ", so a name may be misread.",
-                    "Save the file as " + file.encoding()
-                            + ", or name its encoding in the option 'encoding'."));
+                    "Save the file as " + file.encoding() + ", or name its encoding in the option 'encoding'."));
         }
         return Optional.empty();
     }

@@ -1,9 +1,9 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.ConfigurationException;
 import dev.fencing.database.run.JobsRun;
 import dev.fencing.database.run.LeaseSettings;
 import dev.fencing.database.run.LiveDatabase;
+import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.ModuleConfig;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.fencing.maven;
 
 import dev.fencing.driver.ConfigurationException;
-import dev.fencing.guard.run.Dependencies;
 import dev.fencing.driver.TableIndexes;
+import dev.fencing.guard.run.Dependencies;
 import dev.fencing.table.Declarations;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;

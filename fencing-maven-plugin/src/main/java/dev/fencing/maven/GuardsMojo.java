@@ -1,10 +1,10 @@
 package dev.fencing.maven;
 
-import dev.fencing.guard.run.GuardRun;
-import dev.fencing.migration.run.MigrationOptions;
 import dev.fencing.driver.Outputs;
 import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.GuardScript;
+import dev.fencing.guard.run.GuardRun;
+import dev.fencing.migration.run.MigrationOptions;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

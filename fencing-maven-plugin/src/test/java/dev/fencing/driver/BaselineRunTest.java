@@ -1,10 +1,10 @@
 package dev.fencing.driver;
 
-import dev.fencing.baseline.run.BaselineRun;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fencing.baseline.BaselineFile;
+import dev.fencing.baseline.run.BaselineRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

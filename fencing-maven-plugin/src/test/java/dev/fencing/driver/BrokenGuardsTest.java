@@ -1,8 +1,8 @@
 package dev.fencing.driver;
 
-import dev.fencing.guard.run.GuardRun;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.guard.run.GuardRun;
 import dev.fencing.report.ReportedFinding;
 import dev.fencing.rule.Rule;
 import java.io.IOException;

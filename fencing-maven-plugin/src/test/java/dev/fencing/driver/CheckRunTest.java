@@ -1,9 +1,9 @@
 package dev.fencing.driver;
 
-import dev.fencing.baseline.run.BaselineRun;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fencing.baseline.run.BaselineRun;
 import dev.fencing.report.Coverage;
 import dev.fencing.report.Report;
 import dev.fencing.report.WriteStatus;

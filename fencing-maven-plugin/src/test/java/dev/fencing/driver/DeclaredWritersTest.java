@@ -1,9 +1,9 @@
 package dev.fencing.driver;
 
-import dev.fencing.guard.run.GuardRun;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fencing.guard.run.GuardRun;
 import dev.fencing.report.Report;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package dev.fencing.driver;
 
-import dev.fencing.migration.run.MigrationOptions;
-import dev.fencing.migration.run.MigrationRun;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fencing.migration.run.MigrationOptions;
+import dev.fencing.migration.run.MigrationRun;
 import dev.fencing.migration.run.MigrationRun.BuildModule;
 import java.io.IOException;
 import java.util.ArrayList;

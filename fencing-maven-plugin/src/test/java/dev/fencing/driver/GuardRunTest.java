@@ -1,10 +1,10 @@
 package dev.fencing.driver;
 
-import dev.fencing.guard.run.GuardRun;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fencing.guard.GuardScript;
+import dev.fencing.guard.run.GuardRun;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,10 +1,10 @@
 package dev.fencing.driver;
 
-import dev.fencing.migration.run.MigrationRun;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.PATH;
 
+import dev.fencing.migration.run.MigrationRun;
 import dev.fencing.migration.run.MigrationRun.BuildModule;
 import java.io.IOException;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.fencing.driver;
 
-import dev.fencing.baseline.run.BaselineRun;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.baseline.run.BaselineRun;
 import dev.fencing.report.WriteStatus;
 import java.io.IOException;
 import java.util.Map;

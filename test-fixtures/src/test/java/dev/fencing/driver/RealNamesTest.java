@@ -1,7 +1,5 @@
 package dev.fencing.driver;
 
-import dev.fencing.guard.run.Dependencies;
-import dev.fencing.migration.run.MigrationRun;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,7 +8,9 @@ import dev.fencing.fixtures.database.H2Server;
 import dev.fencing.fixtures.database.MariaDbServer;
 import dev.fencing.fixtures.database.PostgreSqlServer;
 import dev.fencing.fixtures.projects.RealTools;
+import dev.fencing.guard.run.Dependencies;
 import dev.fencing.input.names.Resolution;
+import dev.fencing.migration.run.MigrationRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDateTime;

@@ -26,6 +26,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -123,7 +124,7 @@ public final class Demand {
         return triggers.isEmpty() && !declarative ? Optional.empty() : Optional.of(member -> holds(member, triggers));
     }
 
-    private static boolean holds(Span member, TreeSet<Integer> positions) {
+    private static boolean holds(Span member, NavigableSet<Integer> positions) {
         Integer next = positions.ceiling(member.start());
         return next != null && next <= member.end();
     }
@@ -157,7 +158,7 @@ public final class Demand {
     }
 
     /** A private helper is checked through its callers. */
-    private void addCallersOfPrivate(SourceFile file, List<Known> types, TreeSet<Integer> triggers) {
+    private void addCallersOfPrivate(SourceFile file, List<Known> types, NavigableSet<Integer> triggers) {
         Deque<Member> pending = new ArrayDeque<>();
         types.forEach(in -> in.type().methods().stream()
                 .filter(method -> method.isPrivate() && holds(method.span(), triggers))

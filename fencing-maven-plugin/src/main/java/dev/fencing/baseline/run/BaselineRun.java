@@ -1,17 +1,17 @@
 package dev.fencing.baseline.run;
 
-import dev.fencing.driver.CheckConfig;
-import dev.fencing.driver.BaselineScope;
-import dev.fencing.driver.CheckedModule;
-import dev.fencing.driver.ModuleConfig;
-import dev.fencing.driver.BuildRun;
-import dev.fencing.driver.Baselines;
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.Outputs;
 import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.baseline.BaselineFile;
+import dev.fencing.driver.BaselineScope;
+import dev.fencing.driver.Baselines;
+import dev.fencing.driver.BuildRun;
+import dev.fencing.driver.CheckConfig;
+import dev.fencing.driver.CheckedModule;
+import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.FrontEnd.Option;
+import dev.fencing.driver.ModuleConfig;
+import dev.fencing.driver.Outputs;
 import dev.fencing.report.AcceptedFindings;
 import dev.fencing.report.Counted;
 import dev.fencing.report.Coverage;

@@ -1,15 +1,15 @@
 package dev.fencing.database.run;
 
-import dev.fencing.driver.MissingEpochColumns;
-import dev.fencing.driver.CheckConfig;
-import dev.fencing.driver.ModuleConfig;
-import dev.fencing.driver.Build;
-import dev.fencing.driver.DeclaredNames;
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.ClaimColumns;
 import dev.fencing.database.EpochColumns;
 import dev.fencing.database.LiveGuards;
 import dev.fencing.database.LiveSchema;
+import dev.fencing.driver.Build;
+import dev.fencing.driver.CheckConfig;
+import dev.fencing.driver.ClaimColumns;
+import dev.fencing.driver.ConfigurationException;
+import dev.fencing.driver.DeclaredNames;
+import dev.fencing.driver.MissingEpochColumns;
+import dev.fencing.driver.ModuleConfig;
 import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.ObservedWrites;
 import dev.fencing.report.Counted;

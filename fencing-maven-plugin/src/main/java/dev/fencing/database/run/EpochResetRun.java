@@ -1,8 +1,8 @@
 package dev.fencing.database.run;
 
-import dev.fencing.driver.ModuleConfig;
 import dev.fencing.driver.Build;
 import dev.fencing.driver.ConfigurationException;
+import dev.fencing.driver.ModuleConfig;
 import dev.fencing.runtime.Arbiter;
 import dev.fencing.runtime.EpochReset;
 import dev.fencing.runtime.FencedRows;

@@ -1,7 +1,7 @@
 package dev.fencing.database.run;
 
-import dev.fencing.driver.FrontEnd;
 import dev.fencing.driver.ConfigurationException;
+import dev.fencing.driver.FrontEnd;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.SQLException;

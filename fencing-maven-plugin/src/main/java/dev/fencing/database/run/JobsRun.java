@@ -1,7 +1,7 @@
 package dev.fencing.database.run;
 
-import dev.fencing.driver.ModuleConfig;
 import dev.fencing.driver.ConfigurationException;
+import dev.fencing.driver.ModuleConfig;
 import dev.fencing.runtime.Arbiter;
 import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.JobOperations;

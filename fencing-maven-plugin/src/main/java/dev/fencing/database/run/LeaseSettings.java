@@ -1,8 +1,8 @@
 package dev.fencing.database.run;
 
+import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.LoadedModule;
 import dev.fencing.driver.ModuleConfig;
-import dev.fencing.driver.ConfigurationException;
 import dev.fencing.input.MigrationTools;
 import dev.fencing.input.config.Setting;
 import dev.fencing.migration.LeaseTable;

@@ -1,11 +1,11 @@
 package dev.fencing.guard.check;
 
-import dev.fencing.migration.check.MigrationCheck;
-import dev.fencing.guard.check.Refused.Runner;
 import dev.fencing.guard.GuardState;
+import dev.fencing.guard.check.Refused.Runner;
 import dev.fencing.input.DialectByPath;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.file.Step;
+import dev.fencing.migration.check.MigrationCheck;
 import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Migration;
 import dev.fencing.rule.WriteSite;

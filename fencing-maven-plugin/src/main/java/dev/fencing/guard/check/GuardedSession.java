@@ -1,10 +1,10 @@
 package dev.fencing.guard.check;
 
-import dev.fencing.guard.check.Refused.Runner;
 import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.GuardState;
 import dev.fencing.guard.GuardedTable;
 import dev.fencing.guard.ScriptedGuard;
+import dev.fencing.guard.check.Refused.Runner;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.context.DeclaredTables;
 import dev.fencing.rule.context.TableResolver;

@@ -1,7 +1,7 @@
 package dev.fencing.guard.run;
 
-import dev.fencing.driver.FrontEnd;
 import dev.fencing.driver.ConfigurationException;
+import dev.fencing.driver.FrontEnd;
 import dev.fencing.guard.GuardDialect;
 import dev.fencing.guard.UnguardedDialectException;
 import java.nio.file.Path;
@@ -67,8 +67,9 @@ public record Dependencies(List<Library> declared, List<Library> resolved) {
         try {
             dialects.forEach(GuardDialect::named);
         } catch (UnguardedDialectException unsupported) {
-            throw new ConfigurationException(frontEnd -> unsupported.getMessage() + " Set " + frontEnd.argument(FrontEnd.Option.DIALECT)
-                    + ", or write your own triggers as described by " + frontEnd.explainCommand("guards") + ".");
+            throw new ConfigurationException(frontEnd -> unsupported.getMessage() + " Set "
+                    + frontEnd.argument(FrontEnd.Option.DIALECT) + ", or write your own triggers as described by "
+                    + frontEnd.explainCommand("guards") + ".");
         }
         if (databases(all()).contains(H2)) {
             dialects.add(H2);

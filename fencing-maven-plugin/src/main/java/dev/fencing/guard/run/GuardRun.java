@@ -1,16 +1,16 @@
 package dev.fencing.guard.run;
 
-import dev.fencing.driver.CheckConfig;
-import dev.fencing.driver.LoadedModule;
 import dev.fencing.driver.Build;
-import dev.fencing.driver.DeclaredNames;
+import dev.fencing.driver.CheckConfig;
 import dev.fencing.driver.ConfigurationException;
-import dev.fencing.migration.run.MigrationRun.BuildModule;
+import dev.fencing.driver.DeclaredNames;
+import dev.fencing.driver.LoadedModule;
 import dev.fencing.guard.GuardDialect;
 import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.GuardScript;
 import dev.fencing.guard.GuardedTable;
 import dev.fencing.input.names.RealNames;
+import dev.fencing.migration.run.MigrationRun.BuildModule;
 import dev.fencing.table.Declarations;
 import java.nio.file.Path;
 import java.util.List;

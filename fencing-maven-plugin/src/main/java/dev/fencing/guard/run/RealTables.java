@@ -1,8 +1,7 @@
 package dev.fencing.guard.run;
 
-import dev.fencing.driver.LoadedModule;
 import dev.fencing.driver.ConfigurationException;
-import dev.fencing.sql.Chars;
+import dev.fencing.driver.LoadedModule;
 import dev.fencing.guard.GuardedTable;
 import dev.fencing.input.file.Step;
 import dev.fencing.input.flyway.FlywayLayout;
@@ -10,6 +9,7 @@ import dev.fencing.input.names.RealName;
 import dev.fencing.input.names.RealNames;
 import dev.fencing.input.names.Resolution;
 import dev.fencing.migration.MigrationTarget;
+import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Identifier;
 import dev.fencing.table.Spelling;
@@ -116,7 +116,8 @@ public record RealTables(RealNames names, Function<String, List<List<Step>>> sch
 
     private static boolean isGenerated(SqlSource script) {
         Chars text = script.text().chars();
-        return MigrationTarget.withCurrentHeader(text.substring(0, Math.min(text.length(), 2 * MigrationTarget.HEADER.length())))
+        return MigrationTarget.withCurrentHeader(
+                        text.substring(0, Math.min(text.length(), 2 * MigrationTarget.HEADER.length())))
                 .startsWith(MigrationTarget.HEADER);
     }
 

@@ -57,12 +57,12 @@ public final class MigrationCheck {
     }
 
     /** Returns the schema after all migrations. */
-    Schema schema() {
+    public Schema schema() {
         return after(Schema.unknown());
     }
 
     /** The same on top of another module's schema. */
-    Schema after(Schema before) {
+    public Schema after(Schema before) {
         Schema schema = before;
         for (List<Step> history : inputs.histories()) {
             schema = checker.knowing(schema).schemaAfter(migrations(history));

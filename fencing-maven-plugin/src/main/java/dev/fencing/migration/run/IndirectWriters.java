@@ -1,10 +1,10 @@
 package dev.fencing.migration.run;
 
-import dev.fencing.migration.check.MigrationCheck;
-import dev.fencing.driver.LoadedModule;
-import dev.fencing.driver.ModuleConfig;
 import dev.fencing.driver.BuildRun;
 import dev.fencing.driver.IndirectCheck;
+import dev.fencing.driver.LoadedModule;
+import dev.fencing.driver.ModuleConfig;
+import dev.fencing.migration.check.MigrationCheck;
 import dev.fencing.migration.run.MigrationTargets.Loaded;
 import dev.fencing.report.Report;
 import dev.fencing.report.ReportedFinding;

@@ -1,8 +1,8 @@
 package dev.fencing.migration.run;
 
-import dev.fencing.driver.Shown;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.FrontEnd.Option;
+import dev.fencing.driver.Shown;
 import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.GuardedTable;
 import dev.fencing.migration.ModeChoice;

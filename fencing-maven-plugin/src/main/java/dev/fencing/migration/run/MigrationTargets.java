@@ -1,12 +1,12 @@
 package dev.fencing.migration.run;
 
 import dev.fencing.driver.CheckConfig;
-import dev.fencing.driver.LoadedModule;
-import dev.fencing.driver.FrontEnd;
-import dev.fencing.guard.run.Dependencies;
-import dev.fencing.driver.DeclaredNames;
 import dev.fencing.driver.ConfigurationException;
+import dev.fencing.driver.DeclaredNames;
+import dev.fencing.driver.FrontEnd;
+import dev.fencing.driver.LoadedModule;
 import dev.fencing.guard.GuardedTable;
+import dev.fencing.guard.run.Dependencies;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.MigrationTools;
 import dev.fencing.input.file.ReportPath;
