@@ -3,7 +3,7 @@ package dev.fencing.sql;
 import java.util.Locale;
 
 /**
- * The size limits of the analysis. SQL that exceeds one is skipped and reported. {@code docs/limits.md} lists them for
+ * The size limits of the analysis. SQL that exceeds one is skipped and reported. {@code docs/maintainers/analysis-limits.md} lists them for
  * users.
  */
 public enum Limit {
