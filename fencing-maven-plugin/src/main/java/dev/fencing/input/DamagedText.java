@@ -32,7 +32,8 @@ final class DamagedText {
                     file,
                     file.malformed().getAsInt(),
                     "These bytes are not " + file.encoding() + ", so a name may be misread.",
-                    "Save the file as " + file.encoding() + ", or name its encoding in the option 'encoding'."));
+                    "Save the file as " + file.encoding()
+                            + ", or name its encoding in fencing.encoding or --encoding."));
         }
         return Optional.empty();
     }

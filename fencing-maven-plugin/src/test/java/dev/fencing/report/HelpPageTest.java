@@ -47,7 +47,7 @@ class HelpPageTest {
         "monitoring, Monitoring",
         "named-leases, Named leases",
         "non-job-writers, @NonJobWriter",
-        "operations, Jobs that hang",
+        "operations, Stop",
         "pools, Connection pools",
         "reports, Reports",
         "Schedulers, Schedulers",

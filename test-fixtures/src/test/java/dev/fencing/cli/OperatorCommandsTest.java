@@ -70,6 +70,10 @@ final class OperatorCommandsTest {
                         .hasSize(51);
                 assertThat(run(server, "jobs", "--action", "stop", "--job", "tidi", "src"))
                         .startsWith("1 The lease table has no such name");
+                assertThat(run(server, "jobs", "--action", "pause", "--job", "tidi", "--reason", "x", "--stop", "src"))
+                        .startsWith("1 The lease table has no such name");
+                assertThat(run(server, "jobs", "--action", "unpause", "--job", "tidi", "src"))
+                        .startsWith("1 The lease table has no such name");
                 assertThat(run(server, "jobs", "--action", "stop", "--job", "tidy", "src"))
                         .startsWith("0 The job tidy has been stopped");
                 assertThat(run(server, "jobs", "--action", "pause", "--job", "tidy", "src"))

@@ -48,8 +48,14 @@ public record JobsRun(
             if (action.equals("list")) {
                 return new Result(true, list(jobs));
             }
+            // No declaration vouches for the name, and a misspelt one must not look like a success. Only a plain
+            // pause makes sense for a job that has never run.
+            if ((stops || action.equals("stop") || action.equals("unpause"))
+                    && jobs.status(List.of(name())).get(0).state() == JobStatus.State.NEVER_RUN) {
+                return new Result(false, List.of("The lease table has no such name. List the jobs, and check it."));
+            }
             JobOperations.Result result = switch (action) {
-                case "stop" -> stop(jobs);
+                case "stop" -> jobs.stop(name());
                 case "pause" ->
                     jobs.pause(
                             name(),
@@ -67,13 +73,6 @@ public record JobsRun(
         } catch (SQLException | IllegalArgumentException | UnsupportedDatabaseException refused) {
             throw database.refusal("Cannot " + action + " the jobs", refused);
         }
-    }
-
-    /** No declaration vouches for the name, and a misspelt one must not look like a successful stop. */
-    private JobOperations.Result stop(JobOperations jobs) throws SQLException {
-        return jobs.status(List.of(name())).get(0).state() == JobStatus.State.NEVER_RUN
-                ? new JobOperations.Result(false, "The lease table has no such name. List the jobs, and check it.")
-                : jobs.stop(name());
     }
 
     /** The names that need attention come first, since a name for each message can fill many pages. */

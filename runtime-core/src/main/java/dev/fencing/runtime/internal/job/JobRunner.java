@@ -125,7 +125,7 @@ public final class JobRunner<E> {
         if (row.isPaused() || row.state() == LeaseRow.State.HELD) {
             return new Operator.Answer(false, job + (row.isPaused() ? " is paused." : " is already running."));
         }
-        Resumption call = Resumption.byOperator(name);
+        Resumption call = Resumption.byOperator(name, row);
         chosen.get(0).timer().callAgain(call);
         Deadline end = Deadline.after(START_WAIT);
         int round = 0;
@@ -134,14 +134,15 @@ public final class JobRunner<E> {
         }
         if (call.hasReachedName()) {
             return new Operator.Answer(
-                    call.hasClaimed(), job + (call.hasClaimed() ? " has started." : " is running or paused."));
+                    call.hasClaimed(),
+                    job + (call.hasClaimed() ? " has started." : " has been started or paused by someone else."));
         }
         return new Operator.Answer(
                 !call.hasEnded(),
                 job
                         + (call.hasEnded()
                                 ? " has been called, but has not reached its lease so far. An aspect may have stopped or queued the call."
-                                : " has been handed to the scheduler, which is busy."));
+                                : " has been handed to the scheduler, which is busy. It runs once when the scheduler is free, unless it has run by then or is paused."));
     }
 
     /** Whether an operator has stopped or paused the name since its last claim. */

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -31,6 +32,9 @@ public final class Resumption {
     /** Empty if an operator has asked for the run. */
     private final Optional<Standby> standby;
 
+    /** The name's epoch when an operator asked for the run. Any later claim makes that request obsolete. */
+    private final OptionalLong requestedAt;
+
     private final Map<JobId, Run.Claimed> claims = new ConcurrentHashMap<>();
     private volatile boolean hasReachedName;
     private volatile boolean hasEnded;
@@ -39,12 +43,23 @@ public final class Resumption {
     private volatile Optional<Start> start = Optional.empty();
 
     Resumption(JobId name, Optional<Standby> standby) {
-        this.name = name;
-        this.standby = standby;
+        this(name, standby, OptionalLong.empty());
     }
 
+    private Resumption(JobId name, Optional<Standby> standby, OptionalLong requestedAt) {
+        this.name = name;
+        this.standby = standby;
+        this.requestedAt = requestedAt;
+    }
+
+    /** Returns a call that is made at once. */
     public static Resumption byOperator(JobId name) {
         return new Resumption(name, Optional.empty());
+    }
+
+    /** Returns a call that may wait for a scheduler. */
+    static Resumption byOperator(JobId name, LeaseRow row) {
+        return new Resumption(name, Optional.empty(), OptionalLong.of(row.epoch()));
     }
 
     boolean hasClaimed() {
@@ -103,19 +118,23 @@ public final class Resumption {
     }
 
     /** The run continues an unfinished one of the job, and leaves the end of a minimum interval where it was. */
-    private static Optional<Run.Claimed> acquireForOperator(NameClaimer names, JobSpec job, JobId wanted, LeaseRow row)
+    private Optional<Run.Claimed> acquireForOperator(NameClaimer names, JobSpec job, JobId wanted, LeaseRow row)
             throws SQLException {
         Duration rest = row.sinceDue().isNegative() ? row.sinceDue().negated() : Duration.ZERO;
         Run next = row.isUnfinished() && row.worker().isBegunBy(job.owner())
                 ? Run.following(row, job, Instant.now())
                 : new Run(Instant.now(), 1);
         Run run = new Run(next.firstStart(), next.attempt(), true);
-        Optional<Run.Claimed> claimed = row.isPaused() || (!rest.isZero() && !names.endInterval(wanted, row))
+        Optional<Run.Claimed> claimed = row.isPaused()
+                        || row.epoch() != requestedAt.orElse(row.epoch())
+                        || (!rest.isZero() && !names.endInterval(wanted, row))
                 ? Optional.empty()
                 : run.claimed(run.acquire(names, job.withMinInterval(rest), wanted));
         if (claimed.isEmpty()) {
             LOGGER.log(
-                    Level.INFO, "Not running the job " + wanted.printable() + " now, because it is running or paused.");
+                    Level.INFO,
+                    "Not running the job " + wanted.printable()
+                            + " now, because it is paused, or has started since the request.");
         }
         return claimed;
     }
