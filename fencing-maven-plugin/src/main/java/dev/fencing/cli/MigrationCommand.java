@@ -1,10 +1,10 @@
 package dev.fencing.cli;
 
 import dev.fencing.driver.CheckConfig;
+import dev.fencing.guard.run.BuildModule;
 import dev.fencing.guard.run.Dependencies;
 import dev.fencing.migration.run.MigrationOptions;
 import dev.fencing.migration.run.MigrationRun;
-import dev.fencing.migration.run.MigrationRun.BuildModule;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;

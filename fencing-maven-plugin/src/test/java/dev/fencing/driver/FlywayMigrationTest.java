@@ -3,12 +3,12 @@ package dev.fencing.driver;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fencing.guard.run.BuildModule;
 import dev.fencing.guard.run.Dependencies;
 import dev.fencing.guard.run.Dependencies.Library;
 import dev.fencing.input.file.ReportPath;
 import dev.fencing.migration.LeaseTable;
 import dev.fencing.migration.run.MigrationRun;
-import dev.fencing.migration.run.MigrationRun.BuildModule;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,13 +2,13 @@ package dev.fencing.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.guard.run.BuildModule;
 import dev.fencing.guard.run.Dependencies;
 import dev.fencing.guard.run.Dependencies.Library;
 import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ReportPath;
 import dev.fencing.input.file.ResourceDirectory;
 import dev.fencing.migration.run.MigrationRun;
-import dev.fencing.migration.run.MigrationRun.BuildModule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

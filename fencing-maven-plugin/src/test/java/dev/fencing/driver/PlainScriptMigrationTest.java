@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.PATH;
 
+import dev.fencing.guard.run.BuildModule;
 import dev.fencing.migration.run.MigrationRun;
-import dev.fencing.migration.run.MigrationRun.BuildModule;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

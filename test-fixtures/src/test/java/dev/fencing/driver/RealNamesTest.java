@@ -8,6 +8,7 @@ import dev.fencing.fixtures.database.H2Server;
 import dev.fencing.fixtures.database.MariaDbServer;
 import dev.fencing.fixtures.database.PostgreSqlServer;
 import dev.fencing.fixtures.projects.RealTools;
+import dev.fencing.guard.run.BuildModule;
 import dev.fencing.guard.run.Dependencies;
 import dev.fencing.input.names.Resolution;
 import dev.fencing.migration.run.MigrationRun;
@@ -209,7 +210,7 @@ final class RealNamesTest {
                 .withEntity("PriceList", "@Entity @Table(name = \"`PriceList`\")")
                 .with("~/db/migration/V1__init.sql", "CREATE TABLE " + table + " (id BIGINT PRIMARY KEY);");
         MigrationRun.of(
-                List.of(new MigrationRun.BuildModule(
+                List.of(new BuildModule(
                         project.config().withDialect("h2"), () -> new Dependencies(List.of(), List.of()))),
                 LocalDateTime.of(2030, 2, 3, 4, 5));
         DataSource database = new DriverManagerDataSource("jdbc:h2:" + folder.resolve("shop") + options);

@@ -10,7 +10,6 @@ import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.GuardScript;
 import dev.fencing.guard.GuardedTable;
 import dev.fencing.input.names.RealNames;
-import dev.fencing.migration.run.MigrationRun.BuildModule;
 import dev.fencing.table.Declarations;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,16 +1,14 @@
 package dev.fencing.migration.run;
 
 import dev.fencing.driver.Build;
-import dev.fencing.driver.CheckConfig;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.ForeignDeclarations;
 import dev.fencing.driver.FrontEnd;
-import dev.fencing.driver.ModuleConfig;
 import dev.fencing.driver.RefusedWrites;
 import dev.fencing.driver.Shown;
 import dev.fencing.guard.GuardState;
 import dev.fencing.guard.GuardedTable;
-import dev.fencing.guard.run.Dependencies;
+import dev.fencing.guard.run.BuildModule;
 import dev.fencing.guard.run.RealTables;
 import dev.fencing.input.config.Setting;
 import dev.fencing.input.file.FileTree;
@@ -45,15 +43,6 @@ import java.util.stream.Stream;
 
 /** Writes the migrations that the declared tables of a build still need. */
 public final class MigrationRun {
-
-    /** A module of the build. Its dependencies are resolved only if they are needed. */
-    public record BuildModule(ModuleConfig module, Supplier<Dependencies> dependencies) {
-
-        /** Creates a module that shares its declarations with no other. */
-        public BuildModule(CheckConfig config, Supplier<Dependencies> dependencies) {
-            this(ModuleConfig.alone(config), dependencies);
-        }
-    }
 
     /**
      * The outcome.

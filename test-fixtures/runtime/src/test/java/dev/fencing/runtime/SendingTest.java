@@ -29,7 +29,6 @@ class SendingTest {
             pg    | UPDATE t SET a = 1               | SINGLE           | IN_TRANSACTION        | IN_TRANSACTION  | IN_TRANSACTION
             pg    | UPDATE t SET a = 1               | BATCH            | IN_TRANSACTION        | IN_TRANSACTION  | IN_TRANSACTION
             pg    | UPDATE t SET a = 1               | SINGLE           | AUTO_COMMIT           | OWN_TRANSACTION | OWN_TRANSACTION
-            pg    | UPDATE t SET a = 1               | COUNT_ONLY       | AUTO_COMMIT           | ONE_ROUND_TRIP  | ONE_ROUND_TRIP
             pg    | UPDATE t SET a = 1               | BATCH            | AUTO_COMMIT           | MARKED_SESSION  | OWN_TRANSACTION
             pg    | UPDATE t SET a = 1               | SINGLE           | AUTO_COMMIT_READ_ONLY | MARKED_SESSION  | OWN_TRANSACTION
             pg    | SELECT s.pay()                   | FETCHED_IN_PARTS | AUTO_COMMIT           | OWN_TRANSACTION | OWN_TRANSACTION

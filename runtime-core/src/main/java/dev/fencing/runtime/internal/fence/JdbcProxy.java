@@ -13,7 +13,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Wrapper;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import javax.sql.DataSource;
@@ -156,11 +155,8 @@ public final class JdbcProxy {
             switch (name) {
                 case "createStatement", "prepareStatement", "prepareCall" -> {
                     String sql = arguments != null && arguments[0] instanceof String text ? text : null;
-                    boolean mayCount = !name.equals("prepareCall")
-                            && (arguments == null || arguments.length == 1)
-                            && (ThreadScope.isInJob() || ThreadScope.isNonJobWriter());
                     return call.proceed() instanceof Statement statement
-                            ? Proxies.create(method.getReturnType(), new StatementHandler(statement, sql, mayCount))
+                            ? Proxies.create(method.getReturnType(), new StatementHandler(statement, sql))
                             : null;
                 }
                 case "commit" -> fence.commit(call);
@@ -196,9 +192,9 @@ public final class JdbcProxy {
 
         private @Nullable Object rowsView;
 
-        StatementHandler(Statement target, @Nullable String preparedSql, boolean mayCount) {
+        StatementHandler(Statement target, @Nullable String preparedSql) {
             super(target);
-            this.statement = new SentStatement(target, preparedSql, mayCount);
+            this.statement = new SentStatement(target, preparedSql);
         }
 
         @Override
@@ -206,26 +202,20 @@ public final class JdbcProxy {
         Object handle(Object proxy, Method method, Object[] arguments) throws SQLException {
             switch (method.getName()) {
                 case "execute", "executeQuery", "executeUpdate", "executeLargeUpdate" -> {
-                    StatementCall call =
-                            statement.call(method.getName(), arguments, () -> Proxies.call(target, method, arguments));
+                    StatementCall call = statement.call(
+                            arguments == null ? null : (String) arguments[0],
+                            () -> Proxies.call(target, method, arguments));
                     return wrap(proxy, method.getReturnType(), fence.execute(call));
                 }
                 case "executeBatch", "executeLargeBatch" -> {
                     return fence.execute(statement.batch(() -> Proxies.call(target, method, arguments)));
-                }
-                case "getUpdateCount", "getLargeUpdateCount" -> {
-                    return statement.updateCount(Objects.requireNonNull(Proxies.call(target, method, arguments)));
-                }
-                case "cancel", "close" -> {
-                    statement.cancel();
-                    return Proxies.call(target, method, arguments);
                 }
                 case "getWarnings" -> {
                     return statement.warnings();
                 }
                 default -> {
                     Object result = super.handle(proxy, method, arguments);
-                    statement.after(method, arguments);
+                    statement.after(method.getName(), arguments);
                     return result;
                 }
             }
@@ -279,7 +269,7 @@ public final class JdbcProxy {
                 Class<?> type = own instanceof CallableStatement
                         ? CallableStatement.class
                         : own instanceof PreparedStatement ? PreparedStatement.class : Statement.class;
-                statement = Proxies.create(type, new StatementHandler(own, null, false));
+                statement = Proxies.create(type, new StatementHandler(own, null));
             }
             return own == null ? null : statement;
         }

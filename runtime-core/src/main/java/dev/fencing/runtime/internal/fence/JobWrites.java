@@ -237,10 +237,9 @@ final class JobWrites {
         if (mode != Sending.Mode.IN_TRANSACTION) {
             forgetEndedTransaction();
         }
-        Sending.Form form = call.form(session, mode);
-        Sending way = Sending.choose(kind, sql.wrapping(), form, mode, true, session.dialect());
+        Sending way = Sending.choose(kind, sql.wrapping(), call.form(), mode, true, session.dialect());
         if (way == Sending.MARKED_SESSION && !protect(job, call)) {
-            way = Sending.choose(kind, sql.wrapping(), form, mode, false, session.dialect());
+            way = Sending.choose(kind, sql.wrapping(), call.form(), mode, false, session.dialect());
         }
         return send(way, job, kind, call);
     }
@@ -264,10 +263,6 @@ final class JobWrites {
             }
             case BEFORE_THE_MARK -> transaction.fenceAfter(job, call);
             case OWN_TRANSACTION -> alone(job, kind, call.through(() -> transaction.execute(call.whole())));
-            case ONE_ROUND_TRIP ->
-                sendsAtOnce(job, call.counting())
-                        ? call.counting().countedResult()
-                        : send(Sending.OWN_TRANSACTION, job, kind, call);
             case MARKED_SESSION -> {
                 transaction.mayHaveEnded();
                 reader = null;
@@ -284,15 +279,6 @@ final class JobWrites {
             }
             case REFUSED -> throw Refusals.ownTransactions(null);
         };
-    }
-
-    private boolean sendsAtOnce(RunningJob job, SentStatement statement) throws SQLException {
-        job.requireRunning();
-        Optional<OneRoundTrip> trip = job.oneRoundTrip();
-        return trip.isPresent()
-                && !isActive()
-                && !session.settings().mayHaveOwnIsolation()
-                && trip.get().send(session, statement.counter());
     }
 
     /** In a failed transaction, marking fails as the call would. A batch must report that in its own way. */

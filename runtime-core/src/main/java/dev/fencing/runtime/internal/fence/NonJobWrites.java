@@ -26,9 +26,6 @@ final class NonJobWrites {
     /** Unlike a query, this takes no snapshot. */
     private static final String SET_LOCAL = "SET LOCAL fencing.non_job = 'on'";
 
-    private static final CountingWrite.Part BEGIN_DECLARED = new CountingWrite.Part("BEGIN;" + SET_LOCAL, List.of());
-    private static final CountingWrite.Part COMMIT = new CountingWrite.Part("COMMIT", List.of());
-
     /** Selects nothing behind a proxy, and otherwise whether the flag was set before. */
     private static final String SET_SESSION = """
             SELECT CASE WHEN current_setting('fencing.non_job', true) = 'on' THEN 1 ELSE 0 END,
@@ -106,10 +103,6 @@ final class NonJobWrites {
         if (isInTransaction) {
             setInTransaction();
             return follow(sql.kind(), call);
-        }
-        if (!isUnwrapped && call.form(session, mode) == Sending.Form.COUNT_ONLY) {
-            call.counting().counter().send(session, BEGIN_DECLARED, COMMIT);
-            return call.counting().countedResult();
         }
         if (sql.wrapping() != Wrapping.POSSIBLE && sql.wrapping() != Wrapping.MUST_COME_FIRST) {
             return call.proceed(); // a guard refuses it if it writes a protected table

@@ -5,10 +5,8 @@ import dev.fencing.runtime.internal.renewal.KeptClaim;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** An execution whose commits a {@code FencingDataSource} fences, on its own thread and those that it is carried to. */
 public final class RunningJob {
@@ -19,7 +17,6 @@ public final class RunningJob {
     private final List<RunningJob> withEnclosing;
     private final JobSessions sessions = new JobSessions();
     private volatile boolean hasEnded;
-    private volatile @Nullable OneRoundTrip oneRoundTrip;
 
     /** The isolation level of a connection whose borrower has not chosen one. Asking for it takes a round trip. */
     private volatile OptionalInt poolIsolation = OptionalInt.empty();
@@ -57,14 +54,6 @@ public final class RunningJob {
     /** The jobs that enclose this one, outermost first, and then this one. */
     List<RunningJob> withEnclosing() {
         return withEnclosing;
-    }
-
-    /** Returns empty if other jobs enclose this one, since their claims must be checked too. */
-    Optional<OneRoundTrip> oneRoundTrip() {
-        if (oneRoundTrip == null && enclosing.isEmpty()) {
-            oneRoundTrip = new OneRoundTrip(claim);
-        }
-        return Optional.ofNullable(oneRoundTrip);
     }
 
     JobSessions sessions() {

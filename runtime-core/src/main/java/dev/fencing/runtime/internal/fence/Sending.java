@@ -12,8 +12,6 @@ public enum Sending {
     BEFORE_THE_MARK,
     /** Gives a statement of auto-commit mode a fenced transaction of its own. */
     OWN_TRANSACTION,
-    /** As {@link #OWN_TRANSACTION}, but sends the whole transaction at once if the session and the claim allow it. */
-    ONE_ROUND_TRIP,
     /** Marks the session, checks the claim, and sends the call as it is. */
     MARKED_SESSION,
     /** Locks the claim in the open transaction first. That protects the call up to its first commit. */
@@ -28,8 +26,6 @@ public enum Sending {
     /** How the driver runs the call. */
     public enum Form {
         SINGLE,
-        /** It returns only a count, and can be sent in one string with other statements. */
-        COUNT_ONLY,
         /** It has a fetch size, so the driver may leave rows on the server. */
         FETCHED_IN_PARTS,
         /** Its statements commit one by one or in groups in auto-commit mode. */
@@ -77,7 +73,7 @@ public enum Sending {
     private static Sending inAutoCommit(
             StatementKind kind, Wrapping wrapping, Form form, Mode mode, boolean canMarkSession, Dialect dialect) {
         if (kind.isPlain() && isUnchangedByTransaction(kind, form, mode, dialect)) {
-            return form == Form.COUNT_ONLY ? ONE_ROUND_TRIP : OWN_TRANSACTION;
+            return OWN_TRANSACTION;
         }
         if (canMarkSession) {
             return MARKED_SESSION;

@@ -2,7 +2,6 @@ package dev.fencing.runtime.internal.fence;
 
 import dev.fencing.runtime.internal.jdbc.Dialect;
 import java.sql.SQLException;
-import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -32,23 +31,11 @@ record StatementCall(
         return shapes.apply(dialect);
     }
 
-    /** @param mode only in auto-commit mode is it worth finding out whether the call returns only a count */
-    Sending.Form form(Session session, Sending.Mode mode) throws SQLException {
+    Sending.Form form() throws SQLException {
         if (isBatch) {
             return Sending.Form.BATCH;
         }
-        if (mode == Sending.Mode.AUTO_COMMIT
-                && statement != null
-                && shape(session.dialect()).kind() == StatementKind.WRITE
-                && statement.canCount(session)) {
-            return Sending.Form.COUNT_ONLY;
-        }
         return statement != null && statement.mayStream() ? Sending.Form.FETCHED_IN_PARTS : Sending.Form.SINGLE;
-    }
-
-    /** Returns the statement of a call whose form is {@link Sending.Form#COUNT_ONLY}. */
-    SentStatement counting() {
-        return Objects.requireNonNull(statement);
     }
 
     /** Returns the call in a form whose result and warnings outlast the statements that follow it. */

@@ -32,11 +32,6 @@ public final class Failures {
                         || UNKNOWN_OUTCOME_STATES.stream().anyMatch(cause.getSQLState()::startsWith));
     }
 
-    /** Whether PostgreSQL has answered that another session has ended this one. */
-    public static boolean isSessionEnded(SQLException failure) {
-        return "57P01".equals(failure.getSQLState());
-    }
-
     /** Whether a lock wait timed out: 55P03 on PostgreSQL, 1205 on MySQL and MariaDB, 50200 on H2. */
     public static boolean isLockTimeout(Throwable failure) {
         return sqlCauses(failure)

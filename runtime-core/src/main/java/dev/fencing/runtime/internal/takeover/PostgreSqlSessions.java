@@ -51,21 +51,17 @@ final class PostgreSqlSessions implements Sessions {
      */
     private static final String MARK = """
             SELECT CASE WHEN current_setting('transaction_read_only') = 'on' THEN txid_current_if_assigned()
-                        ELSE txid_current() END AS id,
+                        ELSE txid_current() END,
                    CAST(date_part('epoch', pg_postmaster_start_time()) * 1000 AS bigint),
                    CAST(date_part('epoch', now()) * 1000 AS bigint),
-                   current_setting('transaction_isolation') AS level,
-                   %s AS may_lock,
+                   current_setting('transaction_isolation'),
+                   %s,
                    set_config('fencing.epoch', CAST(? AS text), true),
                    CASE WHEN pg_try_advisory_lock(job) THEN CAST(pg_advisory_unlock(job) AS text)
                         WHEN current_setting('lock_timeout') = '0' THEN set_config('lock_timeout', ?, true) END,
                    pg_advisory_xact_lock_shared(job), pg_advisory_xact_lock_shared(%2$s)
               FROM (SELECT jobs, %2$s AS job FROM (SELECT {oid} AS jobs OFFSET 0) AS found OFFSET 0) AS mark
             """.formatted(MAY_LOCK, KEY.replace("{oid}", "jobs"));
-
-    /** The planner keeps the unused columns of {@link #MARK}, because their functions are volatile. */
-    private static final String INLINE_MARK =
-            "SELECT id IS NOT NULL AND level = 'read committed' AND may_lock AS suitable FROM (" + MARK + ") AS marked";
 
     /**
      * As {@link #MARK}, for the session and with the unchecked mark. A proxy such as PgBouncer gives the driver a
@@ -160,16 +156,6 @@ final class PostgreSqlSessions implements Sessions {
     @Override
     public Marked mark(Connection connection, ClaimMark claim, int lockWaitSeconds, int depth) throws SQLException {
         return markTransaction(connection, claim, lockWaitSeconds);
-    }
-
-    @Override
-    public Optional<Inline> inlineMark(ClaimMark claim, int lockWaitSeconds) {
-        return Optional.of(new Inline(sql(INLINE_MARK, claim), markParameters(claim, lockWaitSeconds)));
-    }
-
-    @Override
-    public void passGate(Connection connection, ClaimMark claim) throws SQLException {
-        Jdbc.exists(connection, sql(PASS_GATE, claim), claim.key("gate"));
     }
 
     @Override
@@ -280,7 +266,7 @@ final class PostgreSqlSessions implements Sessions {
     private static Marked markTransaction(Connection connection, ClaimMark claim, int lockWaitSeconds)
             throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql(MARK, claim))) {
-            Jdbc.bind(statement, markParameters(claim, lockWaitSeconds).toArray());
+            Jdbc.bind(statement, claim.epoch(), lockWaitSeconds + "s", epochKey(claim, "epoch"), claim.key("job"));
             try (ResultSet row = statement.executeQuery()) {
                 row.next();
                 return new Transaction(
@@ -294,10 +280,6 @@ final class PostgreSqlSessions implements Sessions {
                         row.getBoolean(5));
             }
         }
-    }
-
-    private static List<Object> markParameters(ClaimMark claim, int lockWaitSeconds) {
-        return List.of(claim.epoch(), lockWaitSeconds + "s", epochKey(claim, "epoch"), claim.key("job"));
     }
 
     private static long epochKey(ClaimMark claim, String purpose) {

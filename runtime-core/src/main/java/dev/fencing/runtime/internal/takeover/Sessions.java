@@ -45,14 +45,6 @@ public interface Sessions {
         return Optional.empty();
     }
 
-    /** Returns a query that does what {@link #mark} does, if it can share a round trip with other statements. */
-    default Optional<Inline> inlineMark(ClaimMark claim, int lockWaitSeconds) {
-        return Optional.empty();
-    }
-
-    /** After a transaction with an {@link #inlineMark}, waits for a worker that may be about to end the session. */
-    default void passGate(Connection connection, ClaimMark claim) throws SQLException {}
-
     /** Returns the sessions with the unchecked mark of this claim or an older one. */
     default List<Long> uncheckedSessions(Connection connection, ClaimMark claim) throws SQLException {
         return List.of();
@@ -112,13 +104,6 @@ public interface Sessions {
     default boolean recordsOutcomes() {
         return false;
     }
-
-    /**
-     * A mark from {@link Sessions#inlineMark}.
-     *
-     * @param query its column {@code suitable} says whether the transaction can simply lock the job's row later
-     */
-    record Inline(String query, List<Object> parameters) {}
 
     /**
      * A mark from {@link Sessions#markSession}.
