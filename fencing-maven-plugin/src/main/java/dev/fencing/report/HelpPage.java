@@ -32,6 +32,7 @@ public final class HelpPage {
             "jpa",
             "limits",
             "listeners",
+            "maintainers/analysis-limits",
             "maintainers/architecture",
             "maintainers/benchmarks",
             "maintainers/corpus",

@@ -68,8 +68,11 @@ class FencingDataSourceTest {
 
     @AfterEach
     void stop() {
-        keeper.close();
-        pool.close();
+        // The profile "servers" skips the other databases before they are started.
+        if (keeper != null) {
+            keeper.close();
+            pool.close();
+        }
     }
 
     @ParameterizedTest
