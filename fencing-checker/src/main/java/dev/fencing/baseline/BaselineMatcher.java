@@ -3,6 +3,7 @@ package dev.fencing.baseline;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
+import dev.fencing.sql.Chars;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -97,13 +98,33 @@ public final class BaselineMatcher {
     /** Takes the entry for the place at which a finding is shown, and returns whether that settles the finding. */
     private boolean takeOwn(Fingerprint fingerprint) {
         Finding finding = fingerprint.finding();
-        Optional<BaselineEntry> entry = take(fingerprint);
+        Optional<BaselineEntry> entry = take(fingerprint).or(() -> takeOfKotlinString(finding));
         if (finding.paths().isPresent()) {
             entry.ifPresent(each -> taken.put(List.of(place(finding), rules(finding)), entry));
             return false;
         }
         entry.ifPresent(each -> needed.add(each.withCount(1)));
         return entry.isPresent();
+    }
+
+    /** Without its classes, a Kotlin string is reported for what its SQL lacks, and not for where it runs. */
+    private Optional<BaselineEntry> takeOfKotlinString(Finding finding) {
+        if (!finding.path().endsWith(".kt")
+                || finding.rule() != Rule.UnfencedWrite
+                || finding.statement().isEmpty()
+                || finding.paths().isPresent()) {
+            return Optional.empty();
+        }
+        Fingerprints file = new Fingerprints(finding.path(), Chars.of(""));
+        return Stream.of(Rule.values())
+                .flatMap(
+                        rule -> take(
+                                names.apply(finding.path()),
+                                rule,
+                                file.of(finding.as(rule)).current(),
+                                BaselineEntry.CURRENT)
+                                .stream())
+                .findFirst();
     }
 
     /** Returns how many of an entry's findings have not been matched. */

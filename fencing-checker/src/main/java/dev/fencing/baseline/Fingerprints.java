@@ -38,6 +38,14 @@ public final class Fingerprints {
 
     /** Returns the tokens of the Java statement at a finding. */
     Stream<String> statement(Finding finding) {
+        if (finding.path().endsWith(".kt")) {
+            // A finding in Kotlin covers the rest of its line.
+            int end = Math.min(finding.end(), text.length());
+            return WORD.matcher(text)
+                    .region(Math.min(finding.start(), end), end)
+                    .results()
+                    .map(MatchResult::group);
+        }
         return java.stream().flatMap(tokens -> tokens.statement(finding.start(), finding.end()));
     }
 

@@ -26,6 +26,7 @@ import org.gradle.api.file.ConfigurableFileCollection;
 import org.gradle.api.file.FileCollection;
 import org.gradle.api.file.RegularFile;
 import org.gradle.api.file.RegularFileProperty;
+import org.gradle.api.file.SourceDirectorySet;
 import org.gradle.api.provider.MapProperty;
 import org.gradle.api.provider.Provider;
 import org.gradle.api.provider.SetProperty;
@@ -119,7 +120,17 @@ public abstract class DescribeProject extends DefaultTask {
         SourceSet main = sets.getByName(SourceSet.MAIN_SOURCE_SET_NAME);
         TaskProvider<JavaCompile> compiler = project.getTasks().named(main.getCompileJavaTaskName(), JavaCompile.class);
         getLayout().putAll(project.provider(() -> layout(main, compiler.get())));
-        // Nothing needs to be compiled, but a compilation may generate files in the source folders.
+        if (main.getExtensions().findByName("kotlin") instanceof SourceDirectorySet kotlin && hasKotlin(kotlin)) {
+            // Kotlin is checked from its classes.
+            dependsOn(project.getTasks().named("compileKotlin"));
+            getLayout()
+                    .put(
+                            "classes",
+                            project.provider(() ->
+                                    lines(main.getOutput().getClassesDirs().getFiles())));
+            getLayout().put("kotlinSources", project.provider(() -> lines(kotlin.getSrcDirs())));
+        }
+        // Java need not be compiled, but a compilation may generate files in the source folders.
         mustRunAfter(project.getTasks().named(main.getClassesTaskName()));
         for (String name :
                 List.of(main.getCompileClasspathConfigurationName(), main.getRuntimeClasspathConfigurationName())) {
@@ -140,6 +151,10 @@ public abstract class DescribeProject extends DefaultTask {
                                 .componentFilter(id -> id instanceof ModuleComponentIdentifier library
                                         && library.getModule().equals("h2")))
                         .getFiles());
+    }
+
+    private static boolean hasKotlin(SourceDirectorySet sources) {
+        return !sources.matching(files -> files.include("**/*.kt")).isEmpty();
     }
 
     private static Map<String, String> layout(SourceSet main, JavaCompile compiler) {

@@ -103,6 +103,7 @@ final class GradleBuild {
         return Stream.of(
                         flat(projects, GradleProject::places).stream(),
                         flat(projects, GradleProject::resources).stream(),
+                        flat(projects, GradleProject::classes).stream(),
                         projects.stream().flatMap(project -> SETTINGS.stream().map(project.folder()::resolve)),
                         PATH_OPTIONS.stream()
                                 .flatMap(option -> list(option).stream().map(name -> path(option, name))),
@@ -135,7 +136,8 @@ final class GradleBuild {
                         project.sources(),
                         flat(projects, GradleProject::resources),
                         Map.of(),
-                        List.of()),
+                        List.of(),
+                        project.classes()),
                 new TableIndexes(List.of(), project.libraries()),
                 option("dialect").orElse("auto"),
                 project.release(),

@@ -41,7 +41,8 @@ record GradleProject(Properties request, String prefix) {
 
     /** Leaves out generated sources, which come from tools or from sources that are read elsewhere. */
     List<Path> sources() {
-        return paths("sources").stream()
+        return Stream.concat(paths("sources").stream(), paths("kotlinSources").stream())
+                .distinct()
                 .filter(source -> !source.startsWith(output()))
                 .toList();
     }
@@ -56,6 +57,11 @@ record GradleProject(Properties request, String prefix) {
         return Stream.concat(sources().stream(), UsualPlaces.OTHER.stream().map(folder()::resolve))
                 .distinct()
                 .toList();
+    }
+
+    /** Returns its class folders if it has Kotlin code. */
+    List<Path> classes() {
+        return paths("classes");
     }
 
     List<Path> libraries() {
@@ -89,7 +95,8 @@ record GradleProject(Properties request, String prefix) {
 
     private static boolean containsJava(Path folder) {
         try (Stream<Path> files = Files.walk(folder)) {
-            return files.anyMatch(file -> file.toString().endsWith(".java"));
+            return files.anyMatch(
+                    file -> file.toString().endsWith(".java") || file.toString().endsWith(".kt"));
         } catch (IOException | UncheckedIOException missingOrUnreadable) {
             // The check reports what it cannot read.
             return false;

@@ -155,7 +155,7 @@ final class InputOptions {
                 List.of(),
                 List.of(),
                 List.of(),
-                project,
+                project.withClasses(libraries(folder)),
                 new TableIndexes(List.of(), libraries(folder)),
                 dialect,
                 release.map(OptionalInt::of).orElse(OptionalInt.empty()),

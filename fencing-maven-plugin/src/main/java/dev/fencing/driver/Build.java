@@ -1,5 +1,6 @@
 package dev.fencing.driver;
 
+import dev.fencing.source.KotlinCompilation;
 import dev.fencing.table.DeclarationException;
 import dev.fencing.table.Declarations;
 import java.util.ArrayList;
@@ -20,16 +21,20 @@ public final class Build implements AutoCloseable {
 
     /** Reads the modules. One with a wrong option is not checked, but still counts for the others. */
     Build(List<ModuleConfig> configs) {
+        KotlinCompilation kotlin = new KotlinCompilation(configs.stream()
+                .flatMap(each -> each.config().project().classes().stream())
+                .distinct()
+                .toList());
         for (ModuleConfig module : configs) {
             try {
-                modules.add(new LoadedModule(module));
+                modules.add(new LoadedModule(module, kotlin));
             } catch (ConfigurationException wrong) {
                 if (configs.size() == 1) {
                     throw wrong;
                 } else if (module.checked()) {
                     failures.put(module.name(), wrong);
                 }
-                modules.add(new LoadedModule(module.withDefaultInputs()));
+                modules.add(new LoadedModule(module.withDefaultInputs(), kotlin));
             }
         }
         this.programs = declaring(() -> Programs.of(modules));

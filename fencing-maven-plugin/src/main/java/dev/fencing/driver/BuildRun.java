@@ -11,10 +11,12 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -25,6 +27,8 @@ public final class BuildRun {
     private final List<CheckedModule> checked = new ArrayList<>();
     private final Map<String, ConfigurationException> failures = new LinkedHashMap<>();
     private final Map<String, Report> reports = new HashMap<>();
+
+    private final Set<String> withUnreadKotlin = new HashSet<>();
 
     private BuildRun() {}
 
@@ -100,6 +104,10 @@ public final class BuildRun {
         if (report == null || failures.containsKey(module.name())) {
             return false;
         }
+        // The Kotlin code that it has or uses may have been compiled since.
+        if (withUnreadKotlin.contains(module.name()) || module.uses().stream().anyMatch(withUnreadKotlin::contains)) {
+            return false;
+        }
         // Generated classes can declare tables, or explain code that was reported as unknown.
         List<Path> built = module.config().declaring().built();
         boolean needsClasses =
@@ -161,6 +169,9 @@ public final class BuildRun {
         LocalDate today = LocalDate.now(ZoneId.systemDefault());
         try (Build build = new Build(modules)) {
             failures.putAll(build.failures());
+            build.modules().stream()
+                    .filter(each -> each.inputs().unread().stream().anyMatch(part -> KotlinFiles.isKotlin(part.path())))
+                    .forEach(each -> withUnreadKotlin.add(each.name()));
             for (Program program : build.programs()) {
                 if (!program.checked().isEmpty()) {
                     Map<LoadedModule, ProgramCheck.Found> found =

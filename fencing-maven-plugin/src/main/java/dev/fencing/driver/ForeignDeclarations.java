@@ -1,6 +1,7 @@
 package dev.fencing.driver;
 
 import dev.fencing.input.Inputs;
+import dev.fencing.input.format.TextFile;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
@@ -17,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reports the tables that Kotlin, Groovy or Scala code declares, because only Java's annotations are read. */
+/** Reports the tables that Groovy, Scala or uncompiled Kotlin code declares, because its annotations are not read. */
 public final class ForeignDeclarations {
 
     private static final Pattern FILE = Pattern.compile(".*\\.(?:kt|groovy|scala)");
@@ -31,6 +32,9 @@ public final class ForeignDeclarations {
             Pattern.compile("@(?:[\\w.]{0,80}\\.)?Table\\s*+\\((?:[^()]{0,500}?\\bname\\s*+=)?\\s*+\"([^\"]++)\"");
     private static final Pattern TYPE = Pattern.compile("(?<!:)\\b(?:class|object|interface|trait)\\s++(\\w++)");
 
+    static final String COMPILE =
+            "Compile the Kotlin code first: run mvn compile, or add its class folder to --class-path.";
+
     private ForeignDeclarations() {}
 
     /** A table that is also declared in Java or in an option is protected, and so is not reported. */
@@ -38,9 +42,11 @@ public final class ForeignDeclarations {
         Set<String> declared = declarations.names().stream()
                 .map(table -> letters(table.name()))
                 .collect(Collectors.toSet());
+        Set<String> analysed = inputs.sources().stream().map(TextFile::path).collect(Collectors.toSet());
         return new CheckResult(
                 inputs.texts().entrySet().stream()
                         .filter(file -> FILE.matcher(file.getKey()).matches())
+                        .filter(file -> !analysed.contains(file.getKey()))
                         .sorted(Map.Entry.comparingByKey())
                         .flatMap(file -> in(file.getKey(), file.getValue(), declared))
                         .toList(),
@@ -62,9 +68,16 @@ public final class ForeignDeclarations {
                         found.start(),
                         found.end(),
                         Optional.empty(),
-                        "This @" + found.group(1) + " is not in Java, so its table is neither checked nor guarded.",
-                        Optional.of("Declare the table on a Java class or in package-info.java too, or in fencing."
-                                + (found.group(1).equals("FencedTable") ? "tables." : "claimTables."))));
+                        "This @" + found.group(1)
+                                + (KotlinFiles.isKotlin(path) ? " has no current class file" : " is not in Java")
+                                + ", so its table is neither checked nor guarded.",
+                        Optional.of(
+                                KotlinFiles.isKotlin(path)
+                                        ? COMPILE
+                                        : "Declare the table on a Java class or in package-info.java too, or in fencing."
+                                                + (found.group(1).equals("FencedTable")
+                                                        ? "tables."
+                                                        : "claimTables."))));
     }
 
     /** Returns the name in the annotation, else that in the class's {@code @Table}, else that of the class. */

@@ -122,8 +122,14 @@ final class InputAccount {
                 Kind.MAPPER,
                 files(inputs.mappers().stream(), excluded),
                 Kind.JAVA,
-                files(inputs.sources().stream().map(file -> file.path()), excluded)
+                files(
+                                inputs.sources().stream()
+                                        .map(file -> file.path())
+                                        .filter(path -> !KotlinFiles.isKotlin(path)),
+                                excluded)
                         - files(unparsedSources.stream(), excluded),
+                Kind.KOTLIN,
+                files(inputs.sources().stream().map(file -> file.path()).filter(KotlinFiles::isKotlin), excluded),
                 Kind.OTHER,
                 files(inputs.lookedUp().stream().map(SqlSource::path), excluded));
     }

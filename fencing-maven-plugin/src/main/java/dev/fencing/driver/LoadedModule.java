@@ -5,6 +5,8 @@ import dev.fencing.input.InputReader;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.report.Overrides;
+import dev.fencing.source.KotlinCompilation;
+import dev.fencing.sql.Chars;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableOptions;
 import java.nio.file.Path;
@@ -19,14 +21,16 @@ public final class LoadedModule {
     private static final Pattern PACKAGE = Pattern.compile("(?m)^[ \\t]*+package\\s++([^;\\s]++)");
 
     private final ModuleConfig module;
+    private final KotlinFiles kotlin;
     private final Inputs inputs;
     private final Overrides overrides;
     private @Nullable Map<String, Path> classes;
 
     /** @throws ConfigurationException if an option is invalid */
-    LoadedModule(ModuleConfig module) {
+    LoadedModule(ModuleConfig module, KotlinCompilation compilation) {
         this.module = module;
-        this.inputs = read(module.config());
+        this.kotlin = KotlinFiles.of(module.config(), read(module.config()), compilation);
+        this.inputs = kotlin.inputs();
         this.overrides = module.config()
                 .controls()
                 .resolve(inputs, module.config().root(), module.config().folder());
@@ -56,6 +60,15 @@ public final class LoadedModule {
     /** Includes excluded files, because they may declare tables, define constants or change the schema. */
     public Inputs inputs() {
         return inputs;
+    }
+
+    KotlinFiles kotlin() {
+        return kotlin;
+    }
+
+    /** Returns the text of a source as its author sees it, which for Kotlin is not the one that is analysed. */
+    Chars text(TextFile source) {
+        return inputs.texts().getOrDefault(source.path(), source.chars());
     }
 
     public Overrides overrides() {

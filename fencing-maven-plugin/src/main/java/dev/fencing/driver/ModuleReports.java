@@ -42,7 +42,7 @@ final class ModuleReports {
         this.declarations = build.declarations(program);
         this.today = today;
         for (LoadedModule module : program.read()) {
-            module.inputs().sources().forEach(file -> texts.put(program.path(module, file), file.chars()));
+            module.inputs().sources().forEach(file -> texts.put(program.path(module, file), module.text(file)));
         }
     }
 
@@ -136,8 +136,10 @@ final class ModuleReports {
     private void requireSomething(LoadedModule module, Coverage coverage, CheckResult foreign) {
         if (declarations.isEmpty()) {
             String unread = foreign.findings().stream()
-                    .map(finding ->
-                            " The declaration in " + finding.path() + " is not read, because it is not in Java.")
+                    .map(finding -> " The declaration in " + finding.path()
+                            + (KotlinFiles.isKotlin(finding.path())
+                                    ? " is not read. " + ForeignDeclarations.COMPILE
+                                    : " is not read, because it is not in Java."))
                     .findFirst()
                     .orElse("");
             throw new ConfigurationException(

@@ -118,12 +118,15 @@ final class ProgramCheck {
         FenceChecker ofCode = indirect.inform(checker.knowing(shared));
         mappers.add(new MapperCheck(ofCode, declarations, methods, Set.of()).check(List.of(), otherStatements()));
         JavaSources.Checked java = java(ofCode, mappers);
-        CheckResult inJava = MapperCheck.continuePaths(java.result(), mappers, this::text);
+        KotlinFindings kotlin = new KotlinFindings(program);
+        CheckResult inJava = kotlin.moved(MapperCheck.continuePaths(java.result(), mappers, this::text));
         Map<LoadedModule, Found> found = new LinkedHashMap<>();
         results.forEach((module, own) -> {
             Set<String> paths =
                     module.inputs().sources().stream().map(TextFile::path).collect(Collectors.toSet());
-            own.add(migrations(module, checker).inHistory(in(paths, inJava)));
+            KotlinComments comments = new KotlinComments(
+                    module, sources.checkLookedUp(module.kotlin().strings(), declarations, ofCode, today));
+            own.add(migrations(module, checker).inHistory(comments.apply(in(paths, inJava))));
             found.put(
                     module,
                     new Found(
@@ -132,6 +135,7 @@ final class ProgramCheck {
                                     module.inputs().texts()),
                             java.entryPoints().stream()
                                     .filter(each -> paths.contains(each.path()))
+                                    .map(kotlin::moved)
                                     .toList(),
                             schema(module)));
         });

@@ -70,6 +70,25 @@ public record Inputs(
                 .toList();
     }
 
+    /** Returns a copy with other sources, and with what then remains to be looked up or is unread. */
+    public Inputs withCode(List<TextFile> code, List<SqlSource> strings, List<UnreadPart> parts) {
+        return new Inputs(
+                histories,
+                scripts,
+                statements,
+                entityWrites,
+                strings,
+                mapped,
+                mappers,
+                code,
+                analysed,
+                excluded,
+                parts,
+                texts,
+                tools,
+                names);
+    }
+
     /** Returns a copy whose {@link #scripts()} omit those from the files with these paths. */
     public Inputs withoutScripts(Set<String> paths) {
         return new Inputs(

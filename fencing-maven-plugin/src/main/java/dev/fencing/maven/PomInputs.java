@@ -80,6 +80,9 @@ public final class PomInputs {
                 properties,
                 Stream.of("flyway", "liquibase")
                         .flatMap(tool -> settings(pom, tool, properties))
+                        .toList(),
+                Stream.ofNullable(pom.getBuild().getOutputDirectory())
+                        .map(folder(pom)::resolve)
                         .toList());
     }
 

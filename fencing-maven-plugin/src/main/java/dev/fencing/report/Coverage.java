@@ -35,6 +35,7 @@ public record Coverage(
         SCRIPT("SQL script"),
         MAPPER("mapper file"),
         JAVA("Java file"),
+        KOTLIN("Kotlin file"),
         OTHER("other file"),
         DEFINITION("database definition");
 

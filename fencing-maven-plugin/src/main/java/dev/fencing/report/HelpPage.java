@@ -30,6 +30,7 @@ public final class HelpPage {
             "javac",
             "job-queue",
             "jpa",
+            "kotlin",
             "limits",
             "listeners",
             "maintainers/analysis-limits",

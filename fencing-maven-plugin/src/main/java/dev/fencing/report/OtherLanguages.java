@@ -21,7 +21,10 @@ public final class OtherLanguages {
     public static Optional<String> warning(String module, List<String> unreadPaths) {
         return counted(unreadPaths.stream())
                 .map(files -> "In " + module + ", only the SQL strings of " + files
-                        + " were checked. Jobs, entities and repository calls in such files may write unfenced.");
+                        + " were checked. Jobs, entities and repository calls in such files may write unfenced."
+                        + (files.contains("Kotlin")
+                                ? " Kotlin is checked from its classes: compile it first, and on the command line pass --class-path."
+                                : ""));
     }
 
     /** Returns the sentence for the summary. */

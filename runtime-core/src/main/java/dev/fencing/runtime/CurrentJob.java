@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,18 +60,7 @@ public final class CurrentJob {
     public static Runnable carry(Runnable task) {
         Objects.requireNonNull(task);
         Optional<RunningJob> job = ThreadScope.currentJob();
-        if (job.isEmpty()) {
-            return task;
-        }
-        CurrentRun run = CurrentRun.get();
-        return () -> {
-            ThreadScope scope = ThreadScope.inJob(job.get());
-            CurrentRun.Scope inRun = run.enter();
-            try (scope;
-                    inRun) {
-                task.run();
-            }
-        };
+        return job.isEmpty() ? task : inJob(job.get(), CurrentRun.get(), task);
     }
 
     /** As {@link #carry(Runnable)}, for a task with a result. */
@@ -93,6 +83,19 @@ public final class CurrentJob {
     }
 
     /**
+     * Returns an executor that runs each task on another executor, as {@link #carry(Runnable)} would. It belongs to the
+     * job that calls this method, whichever thread later gives it a task, so a Kotlin coroutine stays in the job after
+     * it has been suspended. Outside a job, this returns the executor itself.
+     */
+    @CheckReturnValue
+    public static Executor executor(Executor threads) {
+        Objects.requireNonNull(threads);
+        Optional<RunningJob> job = ThreadScope.currentJob();
+        CurrentRun run = CurrentRun.get();
+        return job.isEmpty() ? threads : task -> threads.execute(inJob(job.get(), run, Objects.requireNonNull(task)));
+    }
+
+    /**
      * Runs a task on this thread without the fence, so that a job can record a failure after it has lost its lease. The
      * task must use a transaction of its own, because one that is already open stays fenced. Guards refuse its writes
      * to fenced tables.
@@ -108,5 +111,16 @@ public final class CurrentJob {
                 Thread.currentThread().interrupt();
             }
         }
+    }
+
+    private static Runnable inJob(RunningJob job, CurrentRun run, Runnable task) {
+        return () -> {
+            ThreadScope scope = ThreadScope.inJob(job);
+            CurrentRun.Scope inRun = run.enter();
+            try (scope;
+                    inRun) {
+                task.run();
+            }
+        };
     }
 }

@@ -3,6 +3,7 @@ package dev.fencing.code.checks;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.execution.DeclaredTransactions;
 import dev.fencing.code.library.Frameworks;
+import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.tree.Method;
@@ -57,6 +58,10 @@ record InvalidJobCheck(CallGraph graph, JobSettings job) {
             return refuse(
                     "Spring calls it without the proxy when it creates or destroys the bean",
                     "To run a job at startup, use a @FencedJob method with @EventListener(ApplicationReadyEvent.class).");
+        } else if (method.parameters().stream().anyMatch(each -> KotlinLibrary.isContinuation(each.type()))) {
+            return refuse(
+                    "it is a suspend function, which could go on after the job has ended",
+                    "Remove suspend, and call the suspending code in runBlocking { … }.");
         } else if (new JobAdvice(graph).hasDeferredResult(member)) {
             return refuse(
                     "its result could do work after the job has ended",

@@ -91,6 +91,16 @@ final class Bytecode {
         });
     }
 
+    /** Returns the content after the constants. */
+    ByteBuffer declarations() {
+        return bytes.slice(header, bytes.limit() - header);
+    }
+
+    /** Returns the content from a constant on. */
+    ByteBuffer at(int constant) {
+        return bytes.slice(constants[constant], bytes.limit() - constants[constant]);
+    }
+
     String name() {
         return owner;
     }
@@ -275,16 +285,16 @@ final class Bytecode {
         };
     }
 
-    private String text(int constant) {
+    String text(int constant) {
         return new String(bytes.array(), constants[constant] + 2, operand(constant, 0), StandardCharsets.UTF_8);
     }
 
     /** The slot after a long or double has no constant. */
-    private int tag(int constant) {
+    int tag(int constant) {
         return constants[constant] == 0 ? 0 : bytes.get(constants[constant] - 1);
     }
 
-    private int operand(int constant, int offset) {
+    int operand(int constant, int offset) {
         return bytes.getChar(constants[constant] + offset);
     }
 

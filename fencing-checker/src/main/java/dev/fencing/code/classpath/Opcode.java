@@ -10,45 +10,45 @@ import java.util.List;
  * @param operand a local variable, a constant, or the dimensions of a new array
  * @param targets the offsets to which it may jump
  */
-record Opcode(int code, int operand, List<Integer> targets) {
+public record Opcode(int code, int operand, List<Integer> targets) {
 
-    static final int ACONST_NULL = 1;
-    static final int LDC = 18;
-    static final int LDC_W = 19;
-    static final int ALOAD = 25;
-    static final int ALOAD_0 = 42;
-    static final int AALOAD = 50;
-    static final int ASTORE = 58;
-    static final int ASTORE_0 = 75;
-    static final int IASTORE = 79;
-    static final int SASTORE = 86;
-    static final int DUP = 89;
-    static final int DUP2_X2 = 94;
-    static final int SWAP = 95;
-    static final int IINC = 132;
-    static final int IFEQ = 153;
-    static final int GOTO = 167;
-    static final int TABLESWITCH = 170;
-    static final int LOOKUPSWITCH = 171;
-    static final int ARETURN = 176;
-    static final int RETURN = 177;
-    static final int GETSTATIC = 178;
-    static final int PUTSTATIC = 179;
-    static final int GETFIELD = 180;
-    static final int PUTFIELD = 181;
-    static final int INVOKEVIRTUAL = 182;
-    static final int INVOKESPECIAL = 183;
-    static final int INVOKESTATIC = 184;
-    static final int INVOKEINTERFACE = 185;
-    static final int INVOKEDYNAMIC = 186;
-    static final int NEW = 187;
-    static final int ATHROW = 191;
-    static final int CHECKCAST = 192;
-    static final int WIDE = 196;
-    static final int MULTIANEWARRAY = 197;
-    static final int IFNULL = 198;
-    static final int IFNONNULL = 199;
-    static final int GOTO_W = 200;
+    public static final int ACONST_NULL = 1;
+    public static final int LDC = 18;
+    public static final int LDC_W = 19;
+    public static final int ALOAD = 25;
+    public static final int ALOAD_0 = 42;
+    public static final int AALOAD = 50;
+    public static final int ASTORE = 58;
+    public static final int ASTORE_0 = 75;
+    public static final int IASTORE = 79;
+    public static final int SASTORE = 86;
+    public static final int DUP = 89;
+    public static final int DUP2_X2 = 94;
+    public static final int SWAP = 95;
+    public static final int IINC = 132;
+    public static final int IFEQ = 153;
+    public static final int GOTO = 167;
+    public static final int TABLESWITCH = 170;
+    public static final int LOOKUPSWITCH = 171;
+    public static final int ARETURN = 176;
+    public static final int RETURN = 177;
+    public static final int GETSTATIC = 178;
+    public static final int PUTSTATIC = 179;
+    public static final int GETFIELD = 180;
+    public static final int PUTFIELD = 181;
+    public static final int INVOKEVIRTUAL = 182;
+    public static final int INVOKESPECIAL = 183;
+    public static final int INVOKESTATIC = 184;
+    public static final int INVOKEINTERFACE = 185;
+    public static final int INVOKEDYNAMIC = 186;
+    public static final int NEW = 187;
+    public static final int ATHROW = 191;
+    public static final int CHECKCAST = 192;
+    public static final int WIDE = 196;
+    public static final int MULTIANEWARRAY = 197;
+    public static final int IFNULL = 198;
+    public static final int IFNONNULL = 199;
+    public static final int GOTO_W = 200;
 
     /** For each opcode, 16 to a line: stack slots popped, slots pushed and operand bytes; 0 where that varies. */
     private static final String SHAPES = """
@@ -67,7 +67,7 @@ record Opcode(int code, int operand, List<Integer> targets) {
             112 112 100 100 000 013 102 102 004 004""";
 
     /** Reads the instruction at the position of the buffer. */
-    static Opcode read(ByteBuffer bytes) {
+    public static Opcode read(ByteBuffer bytes) {
         int start = bytes.position();
         int code = Byte.toUnsignedInt(bytes.get());
         if (code == WIDE) {
@@ -99,7 +99,7 @@ record Opcode(int code, int operand, List<Integer> targets) {
                 List.of());
     }
 
-    int pops() {
+    public int pops() {
         return code == MULTIANEWARRAY ? operand : shape(code, 0);
     }
 
@@ -107,7 +107,7 @@ record Opcode(int code, int operand, List<Integer> targets) {
         return shape(code, 1);
     }
 
-    boolean fallsThrough() {
+    public boolean fallsThrough() {
         return code != ATHROW && (code < GOTO || code > RETURN);
     }
 

@@ -188,6 +188,7 @@ public final class BackgroundWork {
                 || (THREADS.matcher(type).matches()
                         && STARTS_TASK.matcher(method).matches())
                 || (type.endsWith("CompletableFuture") && method.endsWith("Async"))
+                || KotlinLibrary.changesThread(type, method)
                 || method.equals("removalListener");
     }
 

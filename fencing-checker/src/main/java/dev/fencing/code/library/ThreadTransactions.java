@@ -75,6 +75,7 @@ public final class ThreadTransactions {
     /** Whether a library runs the callback of this method on the calling thread, before it returns. */
     public static boolean runsCallbackInPlace(String type, String method) {
         return Transactions.bindsToThread(type, method)
+                || KotlinLibrary.runsInPlace(type)
                 || Transactions.joins(type)
                 || RUNS_IN_PLACE.matcher(method).matches()
                 || (type.startsWith("dev.fencing.runtime.") && method.endsWith("nTransaction"))

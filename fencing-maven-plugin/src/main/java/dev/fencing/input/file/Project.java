@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param otherResources the resource directories of the other modules in the build
  * @param properties the build's properties
  * @param plugins the configurations of the Flyway and Liquibase plugins, with keys such as {@code flyway.locations}
+ * @param classes the folders into which its Kotlin code is compiled
  */
 public record Project(
         Path folder,
@@ -22,7 +23,19 @@ public record Project(
         List<Path> sourceRoots,
         List<Path> otherResources,
         Map<String, String> properties,
-        List<Map<String, String>> plugins) {
+        List<Map<String, String>> plugins,
+        List<Path> classes) {
+
+    /** Creates a project whose class folders are unknown. */
+    public Project(
+            Path folder,
+            List<ResourceDirectory> resources,
+            List<Path> sourceRoots,
+            List<Path> otherResources,
+            Map<String, String> properties,
+            List<Map<String, String>> plugins) {
+        this(folder, resources, sourceRoots, otherResources, properties, plugins, List.of());
+    }
 
     public Project {
         resources = List.copyOf(resources);
@@ -31,6 +44,12 @@ public record Project(
         otherResources = List.copyOf(otherResources);
         properties = Map.copyOf(properties);
         plugins = List.copyOf(plugins);
+        classes =
+                classes.stream().map(each -> each.toAbsolutePath().normalize()).toList();
+    }
+
+    public Project withClasses(List<Path> folders) {
+        return new Project(folder, resources, sourceRoots, otherResources, properties, plugins, folders);
     }
 
     /**

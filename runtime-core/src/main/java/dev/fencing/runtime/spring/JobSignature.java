@@ -73,7 +73,11 @@ final class JobSignature {
             return Optional.of("Spring calls it without the proxy when it creates or destroys the bean."
                     + " To run a job at startup, use @EventListener(ApplicationReadyEvent.class).");
         }
-        if (KotlinDetector.isSuspendingFunction(method) || isDeferred(method.getReturnType())) {
+        if (KotlinDetector.isSuspendingFunction(method)) {
+            return Optional.of("A suspend function could go on after the job has ended."
+                    + " Remove suspend, and call the suspending code in runBlocking { ... }.");
+        }
+        if (isDeferred(method.getReturnType())) {
             return Optional.of(
                     "Its result could do work after the transaction has ended."
                             + " Finish the work in the method, and return void or a plain value; @Async works on a void method.");

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -346,6 +347,36 @@ class FencingDataSourceTest {
 
         assertThat(service.quantity()).isOne();
         assertThat(CurrentJob.carry(task)).isSameAs(task);
+    }
+
+    @Test
+    void anExecutorOfTheJobFencesTasksThatAnotherThreadGivesIt() throws Exception {
+        start(TestDatabase.H2);
+        Executor direct = Runnable::run;
+        List<Executor> late = new ArrayList<>();
+        run(() -> {
+            late.add(CurrentJob.executor(direct));
+            onOtherThread(() -> addOn(late.get(0)));
+        });
+        assertThatThrownBy(() -> onOtherThread(() -> addOn(late.get(0)))).hasStackTraceContaining("has ended");
+        assertThatThrownBy(() -> run(() -> {
+                    Executor inJob = CurrentJob.executor(direct);
+                    supersede();
+                    onOtherThread(() -> addOn(inJob));
+                }))
+                .isInstanceOf(FencedOutException.class);
+
+        assertThat(service.quantity()).isOne();
+        assertThat(CurrentJob.executor(direct)).isSameAs(direct);
+    }
+
+    private boolean addOn(Executor executor) throws Exception {
+        FutureTask<Boolean> task = new FutureTask<>(() -> {
+            add();
+            return true;
+        });
+        executor.execute(task);
+        return task.get();
     }
 
     @Test

@@ -1,0 +1,450 @@
+package dev.fencing.code.kotlin;
+
+import dev.fencing.code.classpath.ClassFile;
+import dev.fencing.code.classpath.ClassFile.Ref;
+import dev.fencing.code.classpath.Opcode;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Decompiles the instructions of one method, by running them on a stack of Java expressions. */
+final class Body {
+
+    /**
+     * What a body runs with.
+     *
+     * @param slots the values of the receiver and the parameters
+     * @param captured the values of the fields in which an anonymous class keeps what it has captured
+     * @param result the type that it returns
+     * @param position the position for code without a line in the file
+     * @param construction takes what a constructor or static initializer says about its class
+     */
+    record Context(
+            Map<Integer, Value> slots,
+            Function<Ref, Optional<Value>> captured,
+            String result,
+            int position,
+            Construction construction) {
+
+        Context(Map<Integer, Value> slots, String result, int position) {
+            this(slots, field -> Optional.empty(), result, position, new Construction(false));
+        }
+    }
+
+    /** The stack with which an instruction passes control on. */
+    private record Edge(int from, List<Value> stack) {}
+
+    private final Unit unit;
+    private final ClassFile file;
+    private final Code code;
+    private final Context context;
+    private final Webs webs;
+    private final Statements statements;
+    private final List<Value> stack = new ArrayList<>();
+    private final Map<Integer, Value> variables = new HashMap<>();
+    private final Map<Integer, List<Edge>> edges = new HashMap<>();
+    private final Set<Integer> loopHeads = new HashSet<>();
+    private final Map<Integer, Integer> jumpsTo = new HashMap<>();
+    private int at;
+    private int position;
+    private boolean isInlined;
+    private boolean isStraight = true;
+
+    Body(Unit unit, ClassFile file, Code code, Context context) {
+        this.unit = unit;
+        this.file = file;
+        this.code = code;
+        this.context = context;
+        this.webs = new Webs(code);
+        this.statements = new Statements(unit, code);
+        this.position = context.position();
+        code.instructions()
+                .forEach((from, opcode) -> opcode.targets().forEach(target -> {
+                    jumpsTo.merge(target, 1, Integer::sum);
+                    if (target <= from) {
+                        loopHeads.add(target);
+                    }
+                }));
+    }
+
+    /** Assigns values to slots, from the first on. */
+    static Map<Integer, Value> slots(List<Value> values, List<String> types) {
+        Map<Integer, Value> slots = new HashMap<>();
+        for (int i = 0, slot = 0;
+                i < values.size();
+                slot += Value.stable("", types.get(i)).isWide() ? 2 : 1, i++) {
+            Value value = values.get(i);
+            slots.put(
+                    slot,
+                    KotlinClasses.isPrimitive(types.get(i)) && !value.type().equals("boolean")
+                            ? new Value(
+                                    value.to("int"),
+                                    value.isTruthValue() ? "int" : types.get(i),
+                                    value.kind(),
+                                    List.of())
+                            : value);
+        }
+        return slots;
+    }
+
+    /** Returns the statements as Java source. */
+    String source() {
+        return unit.nested(code.instructions().size(), () -> {
+            run();
+            return statements.source();
+        });
+    }
+
+    /** Runs this code as part of a caller, and returns the value that it leaves, if it leaves one. */
+    Optional<Value> inlineInto(Body caller) {
+        return unit.nested(code.instructions().size(), () -> {
+            isInlined = true;
+            run();
+            int end = code.next(code.instructions().lastKey());
+            enter(end);
+            Optional<Value> result = stack.isEmpty() ? Optional.empty() : Optional.of(pop());
+            if (statements.isEmpty()) {
+                return result;
+            }
+            Optional<Value> kept = result.map(value -> caller.newVariable("value", value.type()));
+            kept.ifPresent(variable -> statements.addLast(
+                    variable.text() + " = " + result.orElseThrow().to(variable.type()) + ";"));
+            caller.emit("{\n" + statements.source() + "}");
+            return kept;
+        });
+    }
+
+    Unit unit() {
+        return unit;
+    }
+
+    ClassFile file() {
+        return file;
+    }
+
+    Context context() {
+        return context;
+    }
+
+    int position() {
+        return position;
+    }
+
+    String mark() {
+        return Marks.position(position);
+    }
+
+    Value pop() {
+        return stack.remove(stack.size() - 1);
+    }
+
+    List<Value> pop(int count) {
+        List<Value> top = stack.subList(stack.size() - count, stack.size());
+        List<Value> values = new ArrayList<>(top);
+        top.clear();
+        return values;
+    }
+
+    /** Pushes a value, or makes a statement of one without a type. */
+    void push(Value value) {
+        if (value.type().equals("void")) {
+            discard(value);
+        } else {
+            stack.add(value);
+        }
+    }
+
+    /** Adds a statement, after the expressions that were begun before it. */
+    void emit(String statement) {
+        stack.replaceAll(this::stable);
+        statements.add(at, mark(), statement);
+    }
+
+    void discard(Value value) {
+        if (value.isStable()) {
+            value.parts().forEach(this::discard);
+        } else if (value.kind() != Value.Kind.LAMBDA
+                && Marks.POSITION.matcher(value.text()).lookingAt()
+                && value.text().endsWith(")")) {
+            emit(value.text() + ";");
+        } else if (value.text().contains("(")) {
+            keep(value);
+        }
+    }
+
+    /** Returns a value that has just been taken from the stack as one that can be used several times. */
+    Value keep(Value value) {
+        if (!value.isStable()) {
+            stack.replaceAll(this::stable);
+        }
+        return stable(value);
+    }
+
+    /** Replaces the copies of an object on the stack, after its constructor has been called. */
+    void initialize(Value created, Value object) {
+        if (stack.isEmpty() || !stack.get(stack.size() - 1).equals(created)) {
+            discard(object);
+            return;
+        }
+        pop();
+        boolean isShared = stack.contains(created) || variables.containsValue(created);
+        Value result = isShared ? keep(object) : object;
+        stack.replaceAll(each -> each.equals(created) ? result : each);
+        stack.add(result);
+    }
+
+    private Value stable(Value value) {
+        if (value.isStable()) {
+            return value;
+        }
+        Value variable = newVariable("value", value.type());
+        statements.assign(at, mark(), variable.text(), value.to(value.type()));
+        return variable.as(
+                value.kind() == Value.Kind.COMPUTED || value.kind() == Value.Kind.COMPARISON
+                        ? Value.Kind.STABLE
+                        : value.kind());
+    }
+
+    private Value newVariable(String name, String type) {
+        return Value.stable(statements.declare(name, unit.classes().type(type)), type);
+    }
+
+    private void run() {
+        Map<Integer, String> handlers =
+                code.handlers().stream().collect(Collectors.toMap(Code.Handler::at, Code.Handler::type));
+        at = code.instructions().firstKey();
+        context.slots().forEach(this::bind);
+        edges.put(at, List.of(new Edge(at, List.of())));
+        for (Integer next = at; next != null; next = code.instructions().higherKey(at)) {
+            at = next;
+            if (unit.contains(file) && !isInlined) {
+                position = code.line(at)
+                        .flatMap(line -> unit.source().line(file, line))
+                        .orElse(position);
+            }
+            enter(at);
+            if (handlers.containsKey(at)) {
+                stack.add(Value.stable(statements.caughtAt(at), handlers.get(at)));
+            }
+            execute(code.at(at));
+            if (code.at(at).fallsThrough()
+                    || (isInlined
+                            && code.at(at).targets().isEmpty()
+                            && code.at(at).code() != Opcode.ATHROW)) {
+                pass(code.next(at));
+            }
+        }
+    }
+
+    private void bind(int slot, Value value) {
+        int variable = webs.stored(Webs.onEntry(slot));
+        if (webs.isReassigned(variable)) {
+            Value copy = newVariable("parameter", value.type());
+            statements.assignFirst(copy.text(), value.to(value.type()));
+            variables.put(variable, copy.as(Value.Kind.COMPUTED));
+        } else {
+            variables.put(variable, value);
+        }
+    }
+
+    private void pass(int target) {
+        if (loopHeads.contains(target) || target != code.next(at)) {
+            stack.replaceAll(
+                    each -> code.at(at).code() == Opcode.GOTO && !loopHeads.contains(target) ? each : stable(each));
+        }
+        edges.computeIfAbsent(target, key -> new ArrayList<>()).add(new Edge(at, List.copyOf(stack)));
+    }
+
+    /** Joins the stacks of the instructions that lead to an offset. Values that differ get a variable. */
+    private void enter(int offset) {
+        List<Edge> incoming = Objects.requireNonNullElse(edges.remove(offset), List.of());
+        stack.clear();
+        for (int i = 0; !incoming.isEmpty() && i < incoming.get(0).stack().size(); i++) {
+            int depth = i;
+            List<Value> values =
+                    incoming.stream().map(edge -> edge.stack().get(depth)).toList();
+            if (values.size() == 1
+                    || (values.get(0).isStable() && values.stream().distinct().count() == 1)) {
+                stack.add(values.get(0));
+                continue;
+            }
+            String type = values.stream().allMatch(Value::isTruthValue)
+                    ? "boolean"
+                    : values.stream()
+                            .map(Value::type)
+                            .filter(each -> !each.equals(Value.OBJECT) && !each.equals("boolean"))
+                            .findFirst()
+                            .orElse(Value.OBJECT);
+            Value joined = newVariable("value", type);
+            incoming.forEach(edge -> statements.assign(
+                    edge.from(), mark(), joined.text(), edge.stack().get(depth).to(type)));
+            stack.add(joined);
+        }
+    }
+
+    private void execute(Opcode opcode) {
+        int op = opcode.code();
+        Optional<Value> constant = Operations.constant(opcode);
+        if (constant.isPresent()) {
+            push(constant.get());
+        } else if (!opcode.targets().isEmpty()) {
+            branch(opcode);
+        } else if (op >= Opcode.LDC && op <= Opcode.LDC_W + 1) {
+            push(Fields.constant(this, file.constant(opcode.operand())));
+        } else if (op == Code.ILOAD) {
+            push(variables.getOrDefault(webs.loaded(at), Value.UNKNOWN));
+        } else if (op == Code.ISTORE) {
+            store(pop());
+        } else if (op == Opcode.IINC) {
+            int step = code.next(at) - at == 3
+                    ? (byte) opcode.operand()
+                    : code.bytes().getShort(at + 4);
+            emit(variables.getOrDefault(webs.loaded(at), Value.UNKNOWN).text()
+                    + (step == 1 ? "++;" : " += " + step + ";"));
+        } else if (op >= 87 && op <= Opcode.SWAP) {
+            rearrange(op);
+        } else if (op >= 96 && op <= 152) {
+            push(Operations.arithmetic(op, this));
+        } else if (op >= 172 && op <= Opcode.RETURN) {
+            leave(op);
+        } else if (op >= Opcode.GETSTATIC && op <= Opcode.PUTFIELD) {
+            new Fields(this).access(op, file.ref(opcode.operand()), isStraight);
+        } else if (op >= Opcode.INVOKEVIRTUAL && op <= Opcode.INVOKEINTERFACE) {
+            new Calls(this).invoke(op, file.ref(opcode.operand()));
+        } else if (op == Opcode.INVOKEDYNAMIC) {
+            push(new Closures(this).dynamic(file.dynamic(opcode.operand())));
+        } else if (op == Opcode.NEW) {
+            push(new Value("new" + at, file.type(opcode.operand()), Value.Kind.UNINITIALIZED, List.of()));
+        } else if (op == Opcode.ATHROW) {
+            emit("throw " + pop().source() + ";");
+        } else if (op != 0) {
+            new Fields(this).arrayOrType(opcode, fillsArray(code.next(at)));
+        }
+    }
+
+    /** Whether the code from an offset on stores the first element in the array on the stack, or never names it. */
+    private boolean fillsArray(int from) {
+        return code.at(from).code() != Code.ISTORE
+                || code.local(code.at(from).operand(), code.next(from)).isEmpty();
+    }
+
+    private void store(Value value) {
+        int variable = webs.stored(at);
+        Optional<Code.Local> local = code.local(webs.slot(at), code.next(at));
+        boolean isReassigned = webs.isReassigned(variable);
+        boolean isFilled = value.kind() == Value.Kind.ARRAY
+                && (local.isPresent() || !value.parts().isEmpty());
+        if (!isReassigned && value.isStable() && !isFilled) {
+            variables.put(variable, value);
+            return;
+        }
+        stack.replaceAll(this::stable);
+        Value target = variables.computeIfAbsent(variable, key -> {
+            String type = local.map(Code.Local::type)
+                    .filter(each -> !each.equals(Value.OBJECT) && (isReassigned || KotlinClasses.isPrimitive(each)))
+                    .orElse(value.type());
+            String name = local.map(each ->
+                            each.name().replaceAll("^\\$this\\$.*", "receiver").replace("$iv", ""))
+                    .orElse("value");
+            boolean isPlain = value.kind() == Value.Kind.COMPUTED || value.kind() == Value.Kind.COMPARISON || isFilled;
+            return newVariable(name, type)
+                    .as(isReassigned ? Value.Kind.COMPUTED : isPlain ? Value.Kind.STABLE : value.kind());
+        });
+        statements.assign(at, mark(), target.text(), value.to(target.type()));
+    }
+
+    private void rearrange(int op) {
+        if (op <= Code.POP2) {
+            pop(Operations.values(stack, 0, op - 86)).forEach(this::discard);
+            return;
+        }
+        if (op != Opcode.DUP || !stack.get(stack.size() - 1).isStable()) {
+            stack.replaceAll(this::stable);
+        }
+        if (op == Opcode.SWAP) {
+            Collections.swap(stack, stack.size() - 1, stack.size() - 2);
+        } else {
+            int copied = Operations.values(stack, 0, 1 + (op - Opcode.DUP) / 3);
+            int from = stack.size() - copied;
+            stack.addAll(
+                    from - Operations.values(stack, copied, (op - Opcode.DUP) % 3),
+                    List.copyOf(stack.subList(from, stack.size())));
+        }
+    }
+
+    private void leave(int op) {
+        if (isInlined) {
+            return;
+        }
+        Optional<Value> value = op == Opcode.RETURN
+                ? Optional.empty()
+                : Optional.of(pop()).filter(each -> !each.type().equals("kotlin.Unit") || !each.isStable());
+        pop(stack.size()).forEach(this::discard);
+        if (value.isPresent() || at != code.instructions().lastKey()) {
+            emit("return" + value.map(each -> " " + each.to(context.result())).orElse("") + ";");
+        }
+    }
+
+    private void branch(Opcode opcode) {
+        List<Integer> targets = opcode.targets();
+        List<Statements.Jump> jumps = new ArrayList<>();
+        pop(code.droppedOperands(at));
+        if (opcode.code() == Opcode.TABLESWITCH || opcode.code() == Opcode.LOOKUPSWITCH) {
+            String selector = mark() + keep(pop()).text();
+            int table = (at + 4) & ~3;
+            for (int i = 1; i < targets.size(); i++) {
+                int key = opcode.code() == Opcode.TABLESWITCH
+                        ? code.bytes().getInt(table + 4) + i - 1
+                        : code.bytes().getInt(table + 8 * i);
+                jumps.add(new Statements.Jump(selector + " == " + key, selector + " != " + key, targets.get(i)));
+            }
+        }
+        jumps.add(
+                opcode.fallsThrough()
+                        ? Operations.test(opcode, this, mark())
+                        : new Statements.Jump("", "", targets.get(0)));
+        if (opcode.fallsThrough() && pushesTruthValue(jumps.get(0))) {
+            return;
+        }
+        isStraight = false;
+        if (opcode.code() != Opcode.GOTO) {
+            stack.replaceAll(this::stable);
+        }
+        for (Statements.Jump jump : jumps) {
+            boolean isNext = jumps.size() == 1
+                    && jump.condition().isEmpty()
+                    && Objects.equals(code.instructions().higherKey(at), jump.target());
+            if (!isNext) {
+                statements.jump(at, jump);
+            }
+            pass(jump.target());
+        }
+    }
+
+    /** Turns a test that only chooses between 1 and 0 into an expression, and skips its instructions. */
+    private boolean pushesTruthValue(Statements.Jump jump) {
+        int first = code.next(at);
+        int skip = code.next(first);
+        int second = code.next(skip);
+        if (jump.target() != second
+                || Math.min(code.at(first).code(), code.at(second).code()) != 3
+                || Math.max(code.at(first).code(), code.at(second).code()) != 4
+                || !code.at(skip).equals(new Opcode(Opcode.GOTO, 0, List.of(code.next(second))))
+                || jumpsTo.getOrDefault(second, 0) != 1
+                || jumpsTo.containsKey(first)
+                || jumpsTo.containsKey(skip)) {
+            return false;
+        }
+        push(Value.computed("(" + (code.at(first).code() == 4 ? jump.negation() : jump.condition()) + ")", "boolean"));
+        at = second;
+        return true;
+    }
+}

@@ -1,0 +1,280 @@
+package dev.fencing.code.kotlin;
+
+import dev.fencing.code.classpath.ClassFile;
+import dev.fencing.code.classpath.ClassFile.Declared;
+import dev.fencing.code.classpath.ClassFile.Ref;
+import dev.fencing.code.classpath.Opcode;
+import dev.fencing.code.library.KotlinLibrary;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Decompiles calls. It replaces those of the compiler's own methods by what the Kotlin source says. */
+record Calls(Body body) {
+
+    private static final String CONSTRUCTOR = "<init>";
+    private static final String DEFAULT = "$default";
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$(\\d|\\*)");
+    private static final Pattern MARGIN = Pattern.compile("(\\\\n|^[^\"]*+\")[ \\t]*+\\|");
+
+    void invoke(int code, Ref method) {
+        List<Value> arguments = body.pop(method.parameters().size());
+        call(code, method, code == Opcode.INVOKESTATIC ? Optional.empty() : Optional.of(body.pop()), arguments);
+    }
+
+    void call(int code, Ref method, Optional<Value> receiver, List<Value> arguments) {
+        Optional<ClassFile> owner = classes().find(method.owner());
+        Optional<Declared> declared = owner.flatMap(type -> type.method(method.name(), method.parameters()));
+        if (method.name().endsWith(DEFAULT)
+                || method.parameters().contains("kotlin.jvm.internal.DefaultConstructorMarker")) {
+            withDefaults(method, receiver, arguments);
+        } else if (method.name().equals(CONSTRUCTOR)) {
+            construct(method, receiver.orElseThrow(), arguments);
+        } else if (declared.isPresent() && isAccessor(owner.orElseThrow(), declared.get(), receiver)) {
+            List<Value> values =
+                    Stream.concat(receiver.stream(), arguments.stream()).toList();
+            List<String> types = Stream.concat(receiver.map(Value::type).stream(), method.parameters().stream())
+                    .toList();
+            inline(owner.get(), new Code(owner.get(), declared.get()), Body.slots(values, types))
+                    .ifPresent(body::push);
+        } else if (method.owner().endsWith("$DefaultImpls")) {
+            String type = method.owner().substring(0, method.owner().lastIndexOf('$'));
+            call(
+                    Opcode.INVOKESPECIAL,
+                    withoutReceiver(type, method.name(), method),
+                    Optional.of(arguments.get(0)),
+                    arguments.subList(1, arguments.size()));
+        } else if (!replaced(
+                method, Stream.concat(receiver.stream(), arguments.stream()).toList())) {
+            boolean isSuper = code == Opcode.INVOKESPECIAL
+                    && !declared.filter(each -> each.is(ClassFile.PRIVATE)).isPresent();
+            String target = receiver.map(each -> isSuper && each.text().equals("this") ? "super" : each.source())
+                    .orElse(classes().type(method.owner()));
+            Value result = Value.computed(
+                    body.mark() + target + "." + body.mark() + classes().member(method.name())
+                            + list(method, arguments),
+                    method.result());
+            body.push(result.as(Coroutines.kindOf(method, receiver, arguments)));
+        }
+    }
+
+    private KotlinClasses classes() {
+        return body.unit().classes();
+    }
+
+    /** Whether a method only gives access to a private member, or is a plain getter of the caller's own final field. */
+    private static boolean isAccessor(ClassFile owner, Declared method, Optional<Value> receiver) {
+        if (method.is(ClassFile.SYNTHETIC) || method.attribute("Code").isEmpty()) {
+            return method.name().startsWith("access$");
+        } else if (!method.name().startsWith("get")
+                || receiver.filter(each -> each.text().matches("(?:[\\w.$]+\\.)?this"))
+                        .isEmpty()) {
+            return false;
+        }
+        Code code = new Code(owner, method);
+        return code.instructions().size() == 3
+                && code.member(1)
+                        .filter(field -> owner.fields().stream()
+                                .anyMatch(each -> each.ref().equals(field) && each.is(ClassFile.FINAL)))
+                        .isPresent();
+    }
+
+    private Optional<Value> inline(ClassFile owner, Code code, Map<Integer, Value> slots) {
+        return new Body(body.unit(), owner, code, new Body.Context(slots, Value.OBJECT, body.position()))
+                .inlineInto(body);
+    }
+
+    private void construct(Ref method, Value created, List<Value> arguments) {
+        if (created.kind() != Value.Kind.UNINITIALIZED) {
+            boolean isOwn = method.owner().equals(body.file().name());
+            body.context().construction().callSuper((isOwn ? "this" : "super") + list(method, arguments));
+        } else if (classes().isAnonymous(method.owner())) {
+            body.initialize(created, new Closures(body).create(method.owner(), method.parameters(), arguments));
+        } else {
+            Value object = Value.computed(
+                    body.mark() + "new " + classes().type(method.owner()) + list(method, arguments), method.owner());
+            body.initialize(created, object.as(Coroutines.kindOf(method, Optional.empty(), arguments)));
+        }
+    }
+
+    /** Calls the function itself, with the default values of the arguments that the bit masks leave out. */
+    private void withDefaults(Ref stub, Optional<Value> created, List<Value> given) {
+        boolean isConstructor = stub.name().equals(CONSTRUCTOR);
+        String name = isConstructor
+                ? CONSTRUCTOR
+                : stub.name().substring(0, stub.name().length() - DEFAULT.length());
+        String type = stub.owner().replaceFirst("\\$DefaultImpls$", "");
+        Optional<ClassFile> owner = classes().find(stub.owner());
+        Optional<Code> code = owner.flatMap(
+                file -> file.method(stub.name(), stub.parameters()).map(each -> new Code(file, each)));
+        int count = given.size() - 1;
+        boolean hasMasks = !isConstructor
+                || code.map(each ->
+                                each.instructions().values().stream().anyMatch(opcode -> opcode.code() == Opcode.IFEQ))
+                        .orElse(count > 0 && stub.parameters().get(count - 1).equals("int"));
+        count -= hasMasks ? (count + Integer.SIZE) / (Integer.SIZE + 1) : 0;
+        List<String> types = stub.parameters().subList(0, count);
+        boolean hasReceiver = !isConstructor
+                && count > 0
+                && types.get(0).equals(type)
+                && owner.flatMap(file -> file.method(name, types))
+                        .filter(each -> each.is(ClassFile.STATIC) && type.equals(stub.owner()))
+                        .isEmpty();
+        List<Value> arguments = new ArrayList<>(given.subList(0, count));
+        if (code.isPresent() && hasMasks) {
+            new Defaults(this, owner.orElseThrow(), stub, created)
+                    .fill(arguments, given.subList(count, given.size() - 1));
+        } else if (hasMasks) {
+            // The mask of an extension function does not count its receiver, so only the values show what is left out.
+            arguments.replaceAll(each -> each.equals(Value.NULL) ? Value.DEFAULT : each);
+        }
+        Ref method = new Ref(type, name, types, stub.result());
+        if (hasReceiver) {
+            call(
+                    Opcode.INVOKEVIRTUAL,
+                    withoutReceiver(type, name, method),
+                    Optional.of(arguments.get(0)),
+                    arguments.subList(1, count));
+        } else {
+            call(isConstructor ? Opcode.INVOKESPECIAL : Opcode.INVOKESTATIC, method, created, arguments);
+        }
+    }
+
+    /** Evaluates default values from the method that the compiler has made for them. */
+    private record Defaults(Calls calls, ClassFile owner, Ref stub, Optional<Value> created) {
+
+        /** Each default is compiled to: load a mask, push a bit, and, jump if zero, the value, store. */
+        void fill(List<Value> arguments, List<Value> masks) {
+            Declared method = owner.method(stub.name(), stub.parameters()).orElseThrow();
+            Code code = new Code(owner, method);
+            List<String> types = Stream.concat(created.map(Value::type).stream(), stub.parameters().stream())
+                    .toList();
+            List<Integer> slots =
+                    List.copyOf(new TreeSet<>(Body.slots(Collections.nCopies(types.size(), Value.NULL), types)
+                            .keySet()));
+            int first = created.isPresent() ? 1 : 0;
+            for (int at : code.instructions().keySet()) {
+                int and = code.previous(at);
+                Opcode bit = code.at(code.previous(and));
+                Opcode load = code.at(code.previous(code.previous(and)));
+                int mask = slots.indexOf(load.operand()) - first - arguments.size();
+                if (code.at(at).code() != Opcode.IFEQ
+                        || code.at(and).code() != 126
+                        || load.code() != Code.ILOAD
+                        || mask < 0
+                        || mask >= masks.size()) {
+                    continue;
+                }
+                Value bits =
+                        Operations.constant(bit).orElseGet(() -> Value.number((Number) owner.constant(bit.operand())));
+                if ((number(masks.get(mask)) & number(bits)) != 0) {
+                    int store = code.previous(code.at(at).targets().get(0));
+                    int index = slots.indexOf(code.at(store).operand()) - first;
+                    Code value = new Code(owner, method);
+                    value.restrictTo(code.next(at), store);
+                    for (int i = 0; i < index; i++) {
+                        int slot = slots.get(first + i);
+                        if (value.instructions().containsValue(new Opcode(Code.ILOAD, slot, List.of()))) {
+                            arguments.set(i, calls.body().keep(arguments.get(i)));
+                        }
+                    }
+                    List<Value> known =
+                            Stream.concat(created.stream(), arguments.stream()).toList();
+                    if (code.at(store).code() == Code.ISTORE) {
+                        arguments.set(
+                                index,
+                                calls.inline(owner, value, Body.slots(known, types))
+                                        .orElse(Value.UNKNOWN));
+                    }
+                }
+            }
+        }
+
+        private static int number(Value constant) {
+            return Integer.parseInt(constant.text().replaceAll("[()]", ""));
+        }
+    }
+
+    private static Ref withoutReceiver(String owner, String name, Ref method) {
+        return new Ref(
+                owner, name, method.parameters().subList(1, method.parameters().size()), method.result());
+    }
+
+    /** Writes a call of Kotlin's library as the Java code with the same meaning, and returns whether there is any. */
+    private boolean replaced(Ref method, List<Value> values) {
+        Optional<Value> coroutine = Coroutines.start(body, method, values);
+        Optional<String> template = KotlinLibrary.inJava(method.owner(), method.name(), values.size());
+        if (coroutine.isPresent()) {
+            body.push(coroutine.get());
+        } else if (method.owner().equals("kotlin.text.StringsKt")
+                && method.name().equals("trimMargin")) {
+            body.push(Value.computed(MARGIN.matcher(values.get(0).source()).replaceAll("$1"), Value.STRING));
+        } else if (template.isEmpty()) {
+            return false;
+        } else if (template.get().isEmpty()) {
+            values.forEach(body::discard);
+            body.push(Value.NULL.typed(method.result()));
+        } else if (template.get().equals("$0")) {
+            Value value = values.get(0);
+            String from = method.parameters().isEmpty()
+                    ? value.type()
+                    : method.parameters().get(0);
+            body.push(
+                    value.kind() == Value.Kind.ARRAY
+                            ? value
+                            : new Value(value.to(from), method.result(), value.kind(), value.parts()));
+        } else {
+            String text = PLACEHOLDER
+                    .matcher(template.get())
+                    .replaceAll(found -> Matcher.quoteReplacement(
+                            found.group(1).equals("*")
+                                    ? spread(values)
+                                    : argument(values.get(Integer.parseInt(found.group(1))), found.start() == 0)));
+            List<Value> pair = method.owner().equals("kotlin.TuplesKt") ? List.copyOf(values) : List.of();
+            body.push(new Value(body.mark() + text, method.result(), Value.Kind.COMPUTED, pair));
+        }
+        return true;
+    }
+
+    private static String argument(Value value, boolean isReceiver) {
+        return isReceiver ? value.source() : value.to(value.type());
+    }
+
+    /** Lists the elements of an array, and both halves of each pair. */
+    private static String spread(List<Value> values) {
+        return values.stream()
+                .flatMap(each -> each.kind() == Value.Kind.ARRAY ? each.parts().stream() : Stream.of(each))
+                .flatMap(each ->
+                        each.type().equals("kotlin.Pair") && !each.parts().isEmpty()
+                                ? each.parts().stream()
+                                : Stream.of(each))
+                .map(each -> each.to(each.type()))
+                .collect(Collectors.joining(", "));
+    }
+
+    private String list(Ref method, List<Value> arguments) {
+        boolean mayVary = classes()
+                .find(method.owner())
+                .flatMap(type -> type.method(method.name(), method.parameters()))
+                .map(each -> each.is(ClassFile.VARARGS))
+                .orElse(true);
+        List<String> texts = new ArrayList<>();
+        for (int i = 0; i < arguments.size(); i++) {
+            Value argument = arguments.get(i);
+            String type = method.parameters().get(i);
+            if (mayVary && i == arguments.size() - 1 && argument.kind() == Value.Kind.ARRAY && type.endsWith("[]")) {
+                argument.parts().forEach(each -> texts.add(each.to(each.type())));
+            } else {
+                texts.add(argument.to(type));
+            }
+        }
+        return "(" + String.join(", ", texts) + ")";
+    }
+}

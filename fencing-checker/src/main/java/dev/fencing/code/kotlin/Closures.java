@@ -1,0 +1,218 @@
+package dev.fencing.code.kotlin;
+
+import dev.fencing.code.classpath.ClassFile;
+import dev.fencing.code.classpath.ClassFile.Declared;
+import dev.fencing.code.classpath.ClassFile.Ref;
+import dev.fencing.code.classpath.Opcode;
+import dev.fencing.code.library.KotlinLibrary;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Puts lambdas, references and object expressions back where they are written, and decompiles string templates. */
+record Closures(Body body) {
+
+    private static final Pattern FUNCTION = Pattern.compile("kotlin\\..*(?:Lambda|Reference\\w*)");
+
+    Value dynamic(ClassFile.Dynamic call) {
+        List<Value> values = body.pop(call.call().parameters().size());
+        if (call.bootstrap().name().equals("makeConcatWithConstants")) {
+            return concatenation(call, values);
+        } else if (!call.bootstrap().owner().equals("java.lang.invoke.LambdaMetafactory")) {
+            throw new IllegalArgumentException(
+                    "a dynamic call of " + call.bootstrap().name());
+        }
+        Ref target = (Ref) body.file().constant(call.arguments().get(1));
+        Ref shape = (Ref) body.file().constant(call.arguments().get(2));
+        Optional<Declared> method = body.file()
+                .method(target.name(), target.parameters())
+                .filter(each -> target.owner().equals(body.file().name()));
+        if (values.size() == 1
+                && values.get(0).kind() == Value.Kind.LAMBDA
+                && method.filter(this::onlyInvokes).isPresent()) {
+            return values.get(0).typed(call.call().result());
+        }
+        values.replaceAll(this::captured);
+        if (method.filter(Declarations::isLambda).isEmpty()) {
+            return reference(target, shape, values, call.call().result());
+        }
+        Code code = new Code(body.file(), method.orElseThrow());
+        List<Value> parameters = Declarations.parameters(body.unit(), code, method.get(), values.size());
+        values.addAll(parameters);
+        Body.Context context = new Body.Context(
+                Body.slots(values, target.parameters()),
+                body.context().captured(),
+                target.result(),
+                body.position(),
+                new Construction(false));
+        return lambda(
+                parameters,
+                new Body(body.unit(), body.file(), code, context).source(),
+                call.call().result());
+    }
+
+    /** Returns an instance of an anonymous class. */
+    Value create(String name, List<String> types, List<Value> given) {
+        ClassFile type = body.unit().classes().find(name).orElseThrow();
+        if (name.contains("$sam$") && given.size() == 1) {
+            return given.get(0);
+        }
+        boolean isFunction = FUNCTION.matcher(type.supertypes().get(0)).matches();
+        List<Value> arguments = new ArrayList<>(List.of(Value.stable("this", name)));
+        for (Value value : given) {
+            boolean isOuter = !isFunction && value.text().equals("this");
+            arguments.add(
+                    isOuter
+                            ? Value.stable(body.unit().classes().type(value.type()) + ".this", value.type())
+                            : captured(value));
+        }
+        Map<Integer, Value> slots = Body.slots(
+                arguments, Stream.concat(Stream.of(name), types.stream()).toList());
+        Code constructor = new Code(type, type.method("<init>", types).orElseThrow());
+        Map<String, Value> fields = new HashMap<>();
+        constructor.instructions().forEach((at, opcode) -> {
+            Opcode load = constructor.at(constructor.previous(at));
+            if (opcode.code() == Opcode.PUTFIELD && load.code() == Code.ILOAD) {
+                String field = type.ref(opcode.operand()).name();
+                if (field.contains("$") && slots.containsKey(load.operand())) {
+                    fields.put(field, slots.get(load.operand()));
+                }
+            }
+        });
+        if (isFunction && type.supertypes().get(0).contains("Reference") && !given.isEmpty()) {
+            fields.put("receiver", arguments.get(1));
+        }
+        Function<Ref, Optional<Value>> captured = field -> Optional.ofNullable(fields.get(field.name()))
+                .filter(any -> field.owner().equals(name));
+        return isFunction
+                ? function(type, fields, captured)
+                : Value.computed(
+                        body.mark()
+                                + new Declarations(body.unit(), type, body.position())
+                                        .anonymous(constructor, slots, captured),
+                        name);
+    }
+
+    private Value captured(Value value) {
+        return body.keep(value.kind() == Value.Kind.ARRAY ? Value.computed(value.source(), value.type()) : value);
+    }
+
+    private Value function(ClassFile type, Map<String, Value> fields, Function<Ref, Optional<Value>> captured) {
+        Declared method = Stream.of("invokeSuspend", "invoke", "get")
+                .flatMap(name ->
+                        type.methods().stream().filter(each -> each.name().equals(name) && !each.is(ClassFile.BRIDGE)))
+                .findFirst()
+                .orElseThrow();
+        Code code = new Code(type, method);
+        boolean suspends = method.name().equals("invokeSuspend");
+        List<Value> parameters =
+                suspends ? suspendingParameters(type, fields) : Declarations.parameters(body.unit(), code, method, 0);
+        List<Value> values = Stream.concat(
+                        Stream.of(Value.UNKNOWN), suspends ? Stream.of(Value.UNKNOWN) : parameters.stream())
+                .toList();
+        List<String> types = Stream.concat(Stream.of(type.name()), method.ref().parameters().stream())
+                .toList();
+        Body.Context context = new Body.Context(
+                Body.slots(values, types), captured, method.ref().result(), body.position(), new Construction(false));
+        return lambda(
+                parameters,
+                new Body(body.unit(), type, code, context).source(),
+                type.supertypes().get(type.supertypes().size() - 1));
+    }
+
+    /** A suspending lambda gets the arguments that it uses in fields, which {@code create} or {@code invoke} sets. */
+    private List<Value> suspendingParameters(ClassFile type, Map<String, Value> fields) {
+        Declared invoke = type.methods().stream()
+                .filter(each -> each.name().equals("invoke") && !each.is(ClassFile.BRIDGE))
+                .findFirst()
+                .orElseThrow();
+        List<Value> parameters =
+                new ArrayList<>(Declarations.parameters(body.unit(), new Code(type, invoke), invoke, 0));
+        parameters.replaceAll(each -> each.type().equals(KotlinLibrary.SCOPE) ? each.as(Value.Kind.SCOPE) : each);
+        Declared setter = type.methods().stream()
+                .filter(each -> each.name().equals("create"))
+                .findFirst()
+                .orElse(invoke);
+        Code code = new Code(type, setter);
+        Map<Integer, Value> slots = Body.slots(parameters, setter.ref().parameters());
+        int slot = 0;
+        for (int at : code.instructions().keySet()) {
+            if (code.at(at).code() == Code.ILOAD) {
+                slot = code.at(at).operand() - 1;
+            } else if (code.at(at).code() == Opcode.PUTFIELD && slots.containsKey(slot)) {
+                fields.put(code.member(at).orElseThrow().name(), slots.get(slot));
+            }
+        }
+        return parameters;
+    }
+
+    private Value reference(Ref target, Ref shape, List<Value> captured, String type) {
+        String owner = captured.isEmpty()
+                ? body.unit().classes().type(target.owner())
+                : captured.get(0).source();
+        boolean isBound = captured.size() + shape.parameters().size()
+                > target.parameters().size();
+        if (captured.size() > (isBound ? 1 : 0)) {
+            List<Value> parameters = shape.parameters().stream()
+                    .map(each -> Value.stable(Marks.variable(body.unit().newName("it")), each))
+                    .toList();
+            List<String> all = Stream.concat(captured.stream(), parameters.stream())
+                    .map(Value::source)
+                    .toList();
+            String call = (isBound ? owner : body.unit().classes().type(target.owner())) + "."
+                    + body.unit().classes().member(target.name()) + "("
+                    + String.join(", ", all.subList(isBound ? 1 : 0, all.size())) + ");\n";
+            return lambda(parameters, (shape.result().equals("void") ? "" : "return ") + call, type);
+        }
+        String name =
+                target.name().equals("<init>") ? "new" : body.unit().classes().member(target.name());
+        return new Value(body.mark() + owner + "::" + name, type, Value.Kind.LAMBDA, List.of());
+    }
+
+    /** Whether a method only adapts a Kotlin function to a Java interface. */
+    private boolean onlyInvokes(Declared method) {
+        Code code = new Code(body.file(), method);
+        return code.local(0, 0).filter(first -> first.name().startsWith("$tmp")).isPresent();
+    }
+
+    private Value lambda(List<Value> parameters, String statements, String type) {
+        // The type of a generic parameter is left to the analysis, which also infers its arguments.
+        boolean infers = parameters.stream()
+                .anyMatch(each ->
+                        KotlinLibrary.isGeneric(each.type()) && !each.type().startsWith("kotlin."));
+        String head = parameters.stream()
+                .map(each -> (infers ? "" : body.unit().classes().type(each.type()) + " ") + each.text())
+                .collect(Collectors.joining(", ", "(", ")"));
+        return new Value(
+                body.mark() + head + " -> {\n" + statements + body.mark() + "}", type, Value.Kind.LAMBDA, List.of());
+    }
+
+    private Value concatenation(ClassFile.Dynamic call, List<Value> values) {
+        List<String> parts = new ArrayList<>();
+        int value = 0;
+        int constant = 1;
+        for (String part : ((String) body.file().constant(call.arguments().get(0)))
+                .split("(?<=[\u0001\u0002])|(?=[\u0001\u0002])", -1)) {
+            if (part.equals("\u0001")) {
+                if (parts.isEmpty() && !values.get(0).type().equals(Value.STRING)) {
+                    parts.add("\"\"");
+                }
+                parts.add(values.get(value).to(call.call().parameters().get(value++)));
+            } else if (!part.isEmpty()) {
+                parts.add(body.mark()
+                        + Marks.literal(
+                                part.equals("\u0002")
+                                        ? String.valueOf(body.file()
+                                                .constant(call.arguments().get(constant++)))
+                                        : part));
+            }
+        }
+        return Value.computed("(" + String.join(" + ", parts) + ")", Value.STRING);
+    }
+}

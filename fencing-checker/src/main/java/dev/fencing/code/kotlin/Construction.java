@@ -1,0 +1,41 @@
+package dev.fencing.code.kotlin;
+
+import dev.fencing.code.classpath.ClassFile;
+import dev.fencing.code.classpath.ClassFile.Ref;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** What the code that initializes a class or object says about its declaration. */
+final class Construction {
+
+    private final boolean movesInitializers;
+    private final Map<String, String> initializers = new HashMap<>();
+    private String superCall = "";
+
+    /** @param movesInitializers whether the code is the only one that sets the final fields of its class */
+    Construction(boolean movesInitializers) {
+        this.movesInitializers = movesInitializers;
+    }
+
+    /** Takes a value that depends on no variable as the initializer of a final field, and returns whether it has. */
+    boolean initialize(ClassFile owner, Ref field, String value) {
+        return movesInitializers
+                && !Marks.VARIABLE.matcher(value).find()
+                && owner.fields().stream().anyMatch(each -> each.ref().equals(field) && each.is(ClassFile.FINAL))
+                && initializers.putIfAbsent(field.name(), value) == null;
+    }
+
+    Optional<String> initializer(String field) {
+        return Optional.ofNullable(initializers.get(field));
+    }
+
+    void callSuper(String call) {
+        superCall = call;
+    }
+
+    /** Returns the call of another constructor, which Java wants before all other statements. */
+    String superCall() {
+        return superCall;
+    }
+}

@@ -1,0 +1,312 @@
+package dev.fencing.code.kotlin;
+
+import dev.fencing.code.classpath.ClassFile;
+import dev.fencing.code.classpath.ClassFile.Declared;
+import dev.fencing.code.classpath.ClassFile.Ref;
+import dev.fencing.code.classpath.Opcode;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Writes a class with its fields and methods, without those that only the compiler calls. */
+final class Declarations {
+
+    private static final Pattern LAMBDA = Pattern.compile(".*\\$lambda(?:[$-]\\d++)++");
+    private static final Pattern GENERATED = Pattern.compile(".*\\$suspendImpl|\\$values|getEntries");
+    private static final int MODIFIERS =
+            Modifier.PUBLIC | Modifier.PROTECTED | Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL;
+
+    private final Unit unit;
+    private final KotlinClasses classes;
+    private final ClassFile file;
+    private final String name;
+    private final int position;
+    private final Construction ofClass = new Construction(true);
+    private final Map<String, Integer> overloads = new HashMap<>();
+    private Construction ofObject = new Construction(false);
+    private Function<Ref, Optional<Value>> captured = field -> Optional.empty();
+
+    /** @param from where to begin the search for the declaration */
+    Declarations(Unit unit, ClassFile file, int from) {
+        this.unit = unit;
+        this.classes = unit.classes();
+        this.file = file;
+        String type = classes.type(file.name());
+        this.name = type.substring(type.lastIndexOf('.') + 1);
+        this.position = classes.isAnonymous(file.name())
+                ? from
+                : unit.source().type(name.substring(name.lastIndexOf('$') + 1), from);
+    }
+
+    static boolean isLambda(Declared method) {
+        return method.is(ClassFile.STATIC) && LAMBDA.matcher(method.name()).matches();
+    }
+
+    /** Returns new variables for the parameters of a method, from one on. */
+    static List<Value> parameters(Unit unit, Code code, Declared method, int first) {
+        List<Value> parameters = new ArrayList<>();
+        int slot = method.is(ClassFile.STATIC) ? 0 : 1;
+        for (int i = 0; i < method.ref().parameters().size(); i++) {
+            Value type = Value.stable("", method.ref().parameters().get(i));
+            if (i >= first) {
+                String name = code.local(slot, 0)
+                        .map(Code.Local::name)
+                        .orElse("p" + i)
+                        .replaceAll("^\\$this\\$.*", "receiver");
+                parameters.add(Value.stable(Marks.variable(unit.newName(name)), type.type()));
+            }
+            slot += type.isWide() ? 2 : 1;
+        }
+        return parameters;
+    }
+
+    /**
+     * Returns the declaration of a named class.
+     *
+     * @param all the classes of the file
+     * @param isCalledFromJava whether Java code may call a function of this name
+     */
+    String named(List<ClassFile> all, Predicate<String> isCalledFromJava) {
+        Declared self = file.self();
+        boolean isInterface = self.is(ClassFile.INTERFACE);
+        Signature signature =
+                new Signature(classes, file.text(self, "Signature").orElse(" "));
+        String variables = signature.variables();
+        List<String> parents = self.attribute("Signature").isPresent()
+                ? signature.types()
+                : file.supertypes().stream().map(classes::type).toList();
+        boolean isEnum = file.supertypes().get(0).equals("java.lang.Enum");
+        boolean isNested = classes.outer(file.name()).isPresent();
+        StringBuilder text = new StringBuilder(
+                Marks.position(position) + new Annotations(unit, file, position).of(self) + Marks.position(position));
+        text.append(self.is(Modifier.PUBLIC) ? "public " : "").append(isNested ? "static " : "");
+        if (self.is(ClassFile.ANNOTATION)) {
+            text.append("@interface " + name);
+        } else {
+            text.append((isInterface
+                            ? "interface "
+                            : isEnum
+                                    ? "enum "
+                                    : self.is(ClassFile.FINAL)
+                                            ? "final class "
+                                            : self.is(Modifier.ABSTRACT) ? "abstract class " : "class ")
+                    + name
+                    + variables);
+            text.append(isEnum || parents.get(0).equals("Object") ? "" : " extends " + parents.get(0));
+            text.append(
+                    parents.size() == 1
+                            ? ""
+                            : (isInterface ? " extends " : " implements ")
+                                    + String.join(", ", parents.subList(1, parents.size())));
+        }
+        text.append(" {\n");
+        if (isEnum) {
+            text.append(file.fields().stream()
+                    .filter(each -> each.is(ClassFile.ENUM))
+                    .map(each -> classes.member(each.name()))
+                    .collect(Collectors.joining(", ", "", ";\n")));
+        }
+        text.append(members(isCalledFromJava));
+        all.stream()
+                .filter(each -> classes.outer(each.name()).equals(Optional.of(file.name()))
+                        && KotlinFile.isDeclared(classes, each))
+                .forEach(each -> text.append(new Declarations(unit, each, position).named(all, isCalledFromJava)));
+        return text.append("}\n").toString();
+    }
+
+    /** Returns the expression that creates an instance of an anonymous class. */
+    String anonymous(Code constructor, Map<Integer, Value> slots, Function<Ref, Optional<Value>> fields) {
+        captured = fields;
+        ofObject = new Construction(true);
+        String initializer =
+                new Body(unit, file, constructor, new Body.Context(slots, fields, "void", position, ofObject)).source();
+        List<String> parents = file.text(file.self(), "Signature")
+                .map(each -> new Signature(classes, each).supertypes())
+                .orElse(List.of(classes.type(file.name())));
+        return "new "
+                + parents.stream()
+                        .filter(each -> !each.equals("Object"))
+                        .findFirst()
+                        .orElse("Object")
+                + ofObject.superCall().substring("super".length()) + " {\n" + members(any -> true)
+                + (initializer.isBlank() ? "" : "{\n" + initializer + "}\n") + "}";
+    }
+
+    private String members(Predicate<String> isCalledFromJava) {
+        List<Declared> methods = file.methods().stream()
+                .filter(each -> isWritten(each, isCalledFromJava))
+                .toList();
+        // The compiler plugin for JPA adds a constructor without lines, which sets no field.
+        List<Declared> constructors = methods.stream()
+                .filter(each -> each.name().equals("<init>") && setsFields(each))
+                .toList();
+        StringBuilder text = new StringBuilder();
+        for (Declared method : methods) {
+            unit.beginMember();
+            boolean isOnly = constructors.equals(List.of(method));
+            ofObject = isOnly ? new Construction(true) : ofObject;
+            text.append(method(
+                    method, method.name().equals("<clinit>") ? ofClass : isOnly ? ofObject : new Construction(false)));
+        }
+        return file.fields().stream()
+                        .filter(each -> !each.is(ClassFile.ENUM)
+                                && captured.apply(each.ref()).isEmpty())
+                        .map(this::field)
+                        .collect(Collectors.joining())
+                + text;
+    }
+
+    private boolean setsFields(Declared constructor) {
+        return new Code(file, constructor)
+                .instructions().values().stream().anyMatch(each -> each.code() == Opcode.PUTFIELD);
+    }
+
+    private boolean isWritten(Declared method, Predicate<String> isCalledFromJava) {
+        String own = method.name();
+        if (method.is(ClassFile.BRIDGE)
+                || isLambda(method)
+                || (GENERATED.matcher(own).matches() && method.is(ClassFile.STATIC))) {
+            return false;
+        } else if (own.startsWith("<") && classes.isAnonymous(file.name())) {
+            return false;
+        } else if (method.is(ClassFile.SYNTHETIC)) {
+            // What @JvmSynthetic hides from Java is still the user's code.
+            return !own.contains("$") && !own.startsWith("<") && !isInline(method);
+        }
+        // The body of an inline function is judged in its callers.
+        return !isInline(method) || isCalledFromJava.test(own);
+    }
+
+    private boolean isInline(Declared method) {
+        return method.attribute("Code").isPresent()
+                && new Code(file, method)
+                        .locals().stream().anyMatch(each -> each.name().equals("$i$f$" + method.name()));
+    }
+
+    private String field(Declared field) {
+        int at = unit.source().property(field.name(), position);
+        String type = file.text(field, "Signature")
+                .map(each -> new Signature(classes, each).types().get(0))
+                .orElse(classes.type(field.ref().result()));
+        Optional<String> value = field.attribute("ConstantValue")
+                .map(bytes -> file.constant(bytes.getChar()))
+                .map(constant -> constant instanceof Number number
+                        ? Value.number(number).to(type)
+                        : Marks.literal((String) constant))
+                .or(() -> (field.is(ClassFile.STATIC) ? ofClass : ofObject).initializer(field.name()));
+        return Marks.position(at) + new Annotations(unit, file, at).of(field) + Marks.position(at)
+                + Modifier.toString(field.flags() & (MODIFIERS | Modifier.TRANSIENT)) + " " + type + " "
+                + (field.name().equals("Companion") ? "INSTANCE$" : classes.member(field.name()))
+                + value.map(each -> " = " + each).orElse("") + ";\n";
+    }
+
+    private String method(Declared method, Construction construction) {
+        Ref ref = method.ref();
+        List<String> types = Stream.concat(
+                        method.is(ClassFile.STATIC) ? Stream.empty() : Stream.of(file.name()),
+                        ref.parameters().stream())
+                .toList();
+        // The code of a default method or an open suspend function may be in a static method with the same slots.
+        ClassFile holder = classes.find(file.name() + "$DefaultImpls")
+                .filter(any -> method.attribute("Code").isEmpty())
+                .orElse(file);
+        Optional<Code> code = holder.method(holder.equals(file) ? ref.name() + "$suspendImpl" : ref.name(), types)
+                .or(() -> Optional.of(method)
+                        .filter(each -> each.attribute("Code").isPresent()))
+                .map(each -> new Code(holder, each));
+        int at = position(method, code);
+        List<Value> parameters =
+                code.map(each -> parameters(unit, each, method, 0)).orElseGet(() -> abstractParameters(method, at));
+        List<Value> values = Stream.concat(
+                        method.is(ClassFile.STATIC) ? Stream.empty() : Stream.of(Value.stable("this", file.name())),
+                        parameters.stream())
+                .toList();
+        Optional<String> statements = code.map(each -> new Body(
+                        unit,
+                        holder,
+                        each,
+                        new Body.Context(Body.slots(values, types), captured, ref.result(), at, construction))
+                .source());
+        if (ref.name().equals("<clinit>")) {
+            return statements
+                    .filter(each -> !each.isBlank())
+                    .map(each -> Marks.position(position) + "static {\n" + each + "}\n")
+                    .orElse("");
+        }
+        String first = construction.superCall().isEmpty() || file.self().is(ClassFile.ENUM)
+                ? ""
+                : construction.superCall() + ";\n";
+        return head(method, parameters, at, code.isPresent())
+                + statements
+                        .map(each -> " {\n" + first + each + Marks.position(at) + "}\n")
+                        .orElse(";\n");
+    }
+
+    private String head(Declared method, List<Value> parameters, int at, boolean hasBody) {
+        Signature signature =
+                new Signature(classes, file.text(method, "Signature").orElse(" "));
+        String variables = signature.variables();
+        List<String> generic = method.attribute("Signature").isPresent() ? signature.types() : List.of();
+        List<String> types = generic.size() == parameters.size() + 1
+                ? generic
+                : Stream.concat(
+                                method.ref().parameters().stream(),
+                                Stream.of(method.ref().result()))
+                        .map(classes::type)
+                        .toList();
+        Annotations annotations = new Annotations(unit, file, at);
+        List<String> declared = new ArrayList<>();
+        for (int i = 0; i < parameters.size(); i++) {
+            boolean varies = method.is(ClassFile.VARARGS) && i == parameters.size() - 1;
+            declared.add(annotations.ofParameter(method, parameters.size() - i)
+                    + (varies ? types.get(i).replaceFirst("\\[]$", "...") : types.get(i)) + " "
+                    + parameters.get(i).text());
+        }
+        boolean isInterface = file.self().is(ClassFile.INTERFACE);
+        boolean isConstructor = method.name().equals("<init>");
+        int flags = method.flags() & (MODIFIERS | (isInterface ? 0 : Modifier.ABSTRACT | Modifier.NATIVE));
+        return Marks.position(at) + annotations.of(method) + Marks.position(at) + Modifier.toString(flags)
+                + (isInterface && hasBody && !method.is(ClassFile.STATIC | ClassFile.PRIVATE) ? " default " : " ")
+                + variables
+                + (isConstructor ? name : types.get(parameters.size()) + " " + classes.member(method.name()))
+                + "(" + String.join(", ", declared) + ")";
+    }
+
+    /** An abstract method has no table of variables, so the names of its parameters come from the source. */
+    private List<Value> abstractParameters(Declared method, int at) {
+        List<String> types = method.ref().parameters();
+        List<String> names = unit.source().parameterNames(at);
+        return IntStream.range(0, types.size())
+                .mapToObj(i -> Value.stable(unit.newName(i < names.size() ? names.get(i) : "p" + i), types.get(i)))
+                .toList();
+    }
+
+    private int position(Declared method, Optional<Code> code) {
+        if (!unit.contains(file)) {
+            return position;
+        }
+        List<Integer> found = unit.source().functions(classes.member(method.name()), position);
+        Optional<Integer> line =
+                code.flatMap(Code::firstLine).flatMap(each -> unit.source().line(file, each));
+        if (line.isEmpty()) {
+            return found.stream()
+                    .skip(overloads.merge(method.name(), 1, Integer::sum) - 1L)
+                    .findFirst()
+                    .orElse(position);
+        }
+        int end = unit.source().endOfLine(line.get());
+        return found.stream()
+                .filter(each -> each < end)
+                .reduce((first, last) -> last)
+                .orElse(line.get());
+    }
+}

@@ -1,0 +1,124 @@
+package dev.fencing.code.kotlin;
+
+import dev.fencing.code.classpath.ClassFile;
+import dev.fencing.code.classpath.ClassFile.Declared;
+import dev.fencing.code.classpath.ClassFile.Ref;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The compiled Kotlin classes of a build, and the Java names of their types and members. */
+public final class KotlinClasses {
+
+    private static final Pattern INVALID = Pattern.compile("[^\\p{L}\\p{N}_$]");
+    private static final Set<String> KEYWORDS = Set.of("""
+            _ abstract assert boolean break byte case catch char class const continue default do double else enum extends
+            false final finally float for goto if implements import instanceof int interface long native new null package
+            private protected public return short static strictfp super switch synchronized this throw throws transient
+            true try void volatile while yield""".split("\\s+"));
+    private static final Set<String> PRIMITIVES =
+            Set.of("boolean", "byte", "char", "short", "int", "long", "float", "double", "void");
+
+    private final Map<String, ClassFile> byName = new HashMap<>();
+    private final Set<String> moduleSuffixes = new HashSet<>();
+    private final Map<String, List<Ref>> constants = new HashMap<>();
+
+    public KotlinClasses(List<ClassFile> classes) {
+        for (ClassFile type : classes) {
+            byName.putIfAbsent(type.name(), type);
+            // The compiler appends the module's name to that of an internal member.
+            type.methods().stream()
+                    .filter(each -> !each.is(ClassFile.STATIC | ClassFile.SYNTHETIC | ClassFile.PRIVATE))
+                    .map(Declared::name)
+                    .filter(name -> name.indexOf('$') > 0)
+                    .forEach(name -> moduleSuffixes.add(name.substring(name.indexOf('$'))));
+            for (Declared field : type.fields()) {
+                if (field.is(ClassFile.STATIC)
+                        && field.attribute("ConstantValue")
+                                        .map(at -> type.constant(at.getChar()))
+                                        .orElse(0)
+                                instanceof String text
+                        && text.contains(" ")) {
+                    constants.computeIfAbsent(text, key -> new ArrayList<>()).add(field.ref());
+                }
+            }
+        }
+    }
+
+    Optional<ClassFile> find(String name) {
+        return Optional.ofNullable(byName.get(name));
+    }
+
+    /** Returns the {@code const val} declarations with this value, which the compiler copies to where they are used. */
+    List<Ref> constants(String value) {
+        return constants.getOrDefault(value, List.of());
+    }
+
+    /** Whether a class is anonymous, or is declared in a function. */
+    boolean isLocal(String name) {
+        return find(name)
+                .flatMap(type -> type.self().attribute("EnclosingMethod"))
+                .isPresent();
+    }
+
+    boolean isAnonymous(String name) {
+        return isLocal(name) && Character.isDigit(name.charAt(name.lastIndexOf('$') + 1));
+    }
+
+    /** Returns the class of which a class is a member. */
+    Optional<String> outer(String name) {
+        return Optional.of(name.substring(0, Math.max(0, name.lastIndexOf('$'))))
+                .filter(outer -> byName.containsKey(outer) && !isLocal(name));
+    }
+
+    /** Whether a class of the build extends a type. The depth is bounded, because stale classes can form a cycle. */
+    boolean isSubtype(String name, String parent, int depth) {
+        return name.equals(parent)
+                || (depth > 0
+                        && find(name).stream()
+                                .flatMap(type -> type.supertypes().stream())
+                                .anyMatch(each -> isSubtype(each, parent, depth - 1)));
+    }
+
+    /** Returns a type as Java source. A local class becomes a top-level class. */
+    String type(String name) {
+        if (name.endsWith("[]")) {
+            return type(name.substring(0, name.length() - 2)) + "[]";
+        } else if (PRIMITIVES.contains(name)) {
+            return name;
+        } else if (isAnonymous(name)) {
+            return type(find(name).orElseThrow().supertypes().stream()
+                    .filter(each -> !each.equals(Value.OBJECT))
+                    .findFirst()
+                    .orElse(Value.OBJECT));
+        }
+        return Stream.of(name.split(isLocal(name) ? "\\." : "[.$]", -1))
+                .map(KotlinClasses::identifier)
+                .collect(Collectors.joining("."))
+                .replaceFirst("^java\\.lang\\.(?=String$|Object$|Long$|Integer$|Boolean$)", "");
+    }
+
+    String member(String name) {
+        int suffix = name.indexOf('$');
+        return identifier(
+                suffix > 0 && moduleSuffixes.contains(name.substring(suffix)) ? name.substring(0, suffix) : name);
+    }
+
+    static boolean isPrimitive(String type) {
+        return PRIMITIVES.contains(type);
+    }
+
+    static String identifier(String name) {
+        String valid = INVALID.matcher(name).replaceAll("_");
+        return valid.isEmpty() || Character.isDigit(valid.charAt(0))
+                ? "__" + valid
+                : KEYWORDS.contains(valid) ? valid + "_" : valid;
+    }
+}

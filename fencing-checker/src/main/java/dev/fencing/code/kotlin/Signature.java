@@ -1,0 +1,97 @@
+package dev.fencing.code.kotlin;
+
+import dev.fencing.code.classpath.ClassFile;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads a generic signature from left to right, and returns its parts as Java source. */
+final class Signature {
+
+    private final KotlinClasses classes;
+    private final String text;
+    private int at;
+
+    Signature(KotlinClasses classes, String text) {
+        this.classes = classes;
+        this.text = text;
+    }
+
+    /** Returns the type parameters in their brackets, or nothing. */
+    String variables() {
+        List<String> variables = new ArrayList<>();
+        if (skip('<')) {
+            while (!skip('>')) {
+                String name = KotlinClasses.identifier(until(":"));
+                List<String> bounds = new ArrayList<>();
+                while (skip(':')) {
+                    if (text.charAt(at) != ':') {
+                        bounds.add(type());
+                    }
+                }
+                bounds.remove("Object");
+                variables.add(bounds.isEmpty() ? name : name + " extends " + String.join(" & ", bounds));
+            }
+        }
+        return variables.isEmpty() ? "" : "<" + String.join(", ", variables) + ">";
+    }
+
+    /** Returns the supertypes in the signature of a class. */
+    List<String> supertypes() {
+        variables();
+        return types();
+    }
+
+    /** Returns the remaining types: the supertypes of a class, or the parameters and then the result of a method. */
+    List<String> types() {
+        List<String> types = new ArrayList<>();
+        while (at < text.length() && text.charAt(at) != '^') {
+            if (!skip('(') && !skip(')')) {
+                types.add(type());
+            }
+        }
+        return types;
+    }
+
+    private String type() {
+        char kind = text.charAt(at++);
+        return switch (kind) {
+            case '[' -> type() + "[]";
+            case '*' -> "?";
+            case '+' -> "? extends " + type();
+            case '-' -> "? super " + type();
+            case 'T', 'L' -> named();
+            default -> ClassFile.typeOf(String.valueOf(kind));
+        };
+    }
+
+    private String named() {
+        List<String> names = new ArrayList<>();
+        List<String> arguments = new ArrayList<>();
+        do {
+            names.add(until("<.;").replace('/', '.'));
+            arguments.clear();
+            if (skip('<')) {
+                while (!skip('>')) {
+                    arguments.add(type());
+                }
+            }
+        } while (skip('.'));
+        skip(';');
+        return classes.type(String.join("$", names))
+                + (arguments.isEmpty() ? "" : "<" + String.join(", ", arguments) + ">");
+    }
+
+    private String until(String ends) {
+        int start = at;
+        while (ends.indexOf(text.charAt(at)) < 0) {
+            at++;
+        }
+        return text.substring(start, at);
+    }
+
+    private boolean skip(char wanted) {
+        boolean found = text.charAt(at) == wanted;
+        at += found ? 1 : 0;
+        return found;
+    }
+}

@@ -1,0 +1,127 @@
+package dev.fencing.code.library;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** What the functions of Kotlin's standard library and of its coroutines mean in Java. Types have binary names. */
+public final class KotlinLibrary {
+
+    public static final String SCOPE = "kotlinx.coroutines.CoroutineScope";
+
+    /** The class on which decompiled code starts the coroutines that stay on its thread. It does not exist. */
+    public static final String IN_PLACE = "kotlinx.coroutines.InPlace";
+
+    public static final String CARRY = "dev.fencing.runtime.CurrentJob.carry";
+
+    private static final Pattern BUILDER = Pattern.compile(
+            "runBlockingK?|withContext|launch|async|coroutineScope|supervisorScope|withTimeout(?:OrNull)?(?:-.*)?");
+    private static final Pattern NEUTRAL_CONTEXT = Pattern.compile(
+            "kotlinx?\\.coroutines\\.(?:EmptyCoroutineContext|CoroutineName|NonCancellable|CompletableJob|slf4j\\.MDCContext)");
+    private static final Pattern GENERIC = Pattern.compile(
+            "(?:java\\.lang\\.)?(?:Object|Iterable)|kotlin\\.(?:Pair|sequences\\..*)|java\\.util\\.(?:stream\\.\\w+|\\w*(?:List|Set|Map|Collection|Iterator|Optional|Entry|Future)|Map.Entry)"
+                    + "|org\\.springframework\\.data\\.domain\\.(?:Page|Slice)");
+    private static final Pattern SUPERTYPE = Pattern.compile(
+            "java\\.lang\\.(?:Throwable|Exception|AutoCloseable|Comparable)|java\\.io\\.Closeable|.*Repository|.*Operations");
+    private static final Pattern BOXING = Pattern.compile(
+            "java\\.lang\\.(?:Number|Long|Integer|Short|Byte|Double|Float|Boolean|Character)\\.(?:\\w+Value|valueOf)|kotlin\\.coroutines\\.jvm\\.internal\\.Boxing\\..*");
+    private static final Pattern WITHOUT_EFFECT = Pattern.compile(
+            "kotlin\\.jvm\\.internal\\.(?:Intrinsics\\.(?:check\\w+|needClassReification|reifiedOperationMarker)|InlineMarker\\..*)"
+                    + "|kotlin\\.coroutines\\.(?:jvm\\.internal\\.SpillingKt\\..*|intrinsics\\.IntrinsicsKt\\.getCOROUTINE_SUSPENDED)");
+    private static final Pattern IN_PLACE_TYPES =
+            Pattern.compile("kotlin\\.(?:collections|text|io|comparisons)\\.\\w+Kt|kotlinx\\.coroutines\\.InPlace");
+
+    /** A function, its number of arguments with the receiver, and Java code in which {@code $*} lists all of them. */
+    private static final Map<String, String> IN_JAVA = """
+            kotlin.jvm.internal.Intrinsics areEqual 2 java.util.Objects.equals($0, $1)
+            kotlin.jvm.internal.Intrinsics stringPlus 2 ($0 + $1)
+            kotlin.TuplesKt to 2 new kotlin.Pair($0, $1)
+            kotlin.text.StringsKt trimIndent 1 $0
+            kotlin.text.StringsKt trim 1 $0.trim()
+            java.util.Arrays copyOf 2 $0
+            kotlin.collections.CollectionsKt emptyList 0 java.util.List.of()
+            kotlin.collections.CollectionsKt listOf 1 java.util.List.of($*)
+            kotlin.collections.CollectionsKt mutableListOf 1 new java.util.ArrayList<>(java.util.List.of($*))
+            kotlin.collections.SetsKt setOf 1 java.util.Set.of($*)
+            kotlin.collections.MapsKt emptyMap 0 java.util.Map.of()
+            kotlin.collections.MapsKt mapOf 1 java.util.Map.of($*)
+            kotlin.collections.MapsKt mutableMapOf 1 new java.util.HashMap<>(java.util.Map.of($*))
+            kotlin.collections.MapsKt hashMapOf 1 new java.util.HashMap<>(java.util.Map.of($*))
+            kotlin.collections.MapsKt getValue 2 $0.get($1)
+            kotlin.collections.CollectionsKt first 1 $0.get(0)
+            kotlin.collections.CollectionsKt firstOrNull 1 $0.get(0)
+            kotlin.collections.CollectionsKt single 1 $0.get(0)
+            kotlin.collections.CollectionsKt singleOrNull 1 $0.get(0)
+            kotlin.collections.CollectionsKt last 1 $0.getLast()
+            kotlin.collections.CollectionsKt lastOrNull 1 $0.getLast()
+            kotlin.collections.CollectionsKt toList 1 java.util.List.copyOf($0)
+            kotlin.collections.CollectionsKt toMutableList 1 new java.util.ArrayList<>($0)
+            kotlin.collections.CollectionsKt asSequence 1 $0.stream()
+            kotlin.sequences.SequencesKt map 2 $0.map($1)
+            kotlin.sequences.SequencesKt filter 2 $0.filter($1)
+            kotlin.sequences.SequencesKt onEach 2 $0.peek($1)
+            kotlin.sequences.SequencesKt take 2 $0.limit($1)
+            kotlin.sequences.SequencesKt toList 1 $0.toList()
+            kotlin.jvm.optionals.OptionalsKt getOrNull 1 $0.orElse(null)
+            org.springframework.data.repository.CrudRepositoryExtensionsKt findByIdOrNull 2 $0.findById($1).orElse(null)
+            """.lines().map(line -> line.split(" ", 4)).collect(
+            Collectors.toUnmodifiableMap(words -> words[0] + "." + words[1] + "/" + words[2], words -> words[3]));
+
+    private KotlinLibrary() {}
+
+    /** Returns Java code for a call, with {@code $0} for its first argument. The code is empty if it does nothing. */
+    public static Optional<String> inJava(String type, String method, int arguments) {
+        String name = type + "." + method;
+        return WITHOUT_EFFECT.matcher(name).matches() || name.equals("kotlin.ResultKt.throwOnFailure")
+                ? Optional.of("")
+                : arguments == 1 && BOXING.matcher(name).matches()
+                        ? Optional.of("$0")
+                        : Optional.ofNullable(IN_JAVA.get(name + "/" + arguments));
+    }
+
+    /** Whether the name of a type says little without the type arguments, which bytecode lacks. */
+    public static boolean isGeneric(String type) {
+        return GENERIC.matcher(type).matches();
+    }
+
+    /** Whether a cast to a library's type is one to a supertype. */
+    public static boolean isWidened(String to) {
+        return SUPERTYPE.matcher(to).matches();
+    }
+
+    /** Whether a parameter of this type makes a function a suspending one. */
+    public static boolean isContinuation(String type) {
+        return type.equals("kotlin.coroutines.Continuation");
+    }
+
+    public static boolean startsCoroutine(String type, String method) {
+        return type.startsWith("kotlinx.coroutines.")
+                && type.endsWith("Kt")
+                && BUILDER.matcher(method).matches();
+    }
+
+    /** Whether a type is a coroutine context that has no dispatcher. */
+    public static boolean isNeutralContext(String type) {
+        return NEUTRAL_CONTEXT.matcher(type).matches();
+    }
+
+    /** Whether a method makes one coroutine context of others, or of an executor. */
+    public static boolean combinesContexts(String type, String method) {
+        return (type.matches("kotlinx?\\.coroutines\\..*") && method.equals("plus"))
+                || (type.equals("kotlinx.coroutines.ExecutorsKt") && method.equals("from"));
+    }
+
+    public static boolean createsCarryingExecutor(String type, String method) {
+        return type.equals("dev.fencing.runtime.CurrentJob") && method.equals("executor");
+    }
+
+    /** Whether a function runs its callback on the thread that calls it, or that reads the sequence that it returns. */
+    static boolean runsInPlace(String type) {
+        return IN_PLACE_TYPES.matcher(type).matches() || type.equals("kotlin.sequences.SequencesKt");
+    }
+
+    static boolean changesThread(String type, String method) {
+        return type.equals("kotlin.concurrent.ThreadsKt") || startsCoroutine(type, method);
+    }
+}

@@ -1,0 +1,136 @@
+package dev.fencing.source;
+
+import dev.fencing.code.classpath.ClassFile;
+import dev.fencing.code.kotlin.KotlinClasses;
+import dev.fencing.code.kotlin.KotlinFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.IntUnaryOperator;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The class files that Kotlin's compiler has written for a build. They are read when the first is needed. */
+public final class KotlinCompilation {
+
+    private static final Pattern PACKAGE = Pattern.compile("(?m)^[ \\t]*+package\\s++([^;\\s]++)");
+    private static final Pattern DECLARATION =
+            Pattern.compile("(?m)^[^/*\\n]*?\\b(?:class|interface|object|fun|va[lr])\\s");
+
+    /** What is known of the code of a Kotlin file. */
+    public sealed interface Result {}
+
+    /** Its code as Java source. {@code positions} gives the offset in the Kotlin file for one in that source. */
+    public record Decompiled(String java, IntUnaryOperator positions) implements Result {}
+
+    /** The file has no classes, or they are older than it. */
+    public record Uncompiled() implements Result {}
+
+    /** Its classes are not understood. The reason is a phrase without a full stop. */
+    public record Unreadable(String why) implements Result {}
+
+    private record Compiled(ClassFile type, Path file, FileTime time) {}
+
+    private final List<Path> folders;
+    private final Map<String, List<Compiled>> bySource = new HashMap<>();
+    private final List<Path> damaged = new ArrayList<>();
+    private @Nullable KotlinClasses classes;
+
+    /** @param folders the class folders of all modules */
+    public KotlinCompilation(List<Path> folders) {
+        this.folders = folders;
+    }
+
+    /**
+     * Decompiles a Kotlin file.
+     *
+     * @param own the class folders of its module
+     * @param isFresh whether the build tool has made sure that the classes are current
+     * @param isCalledFromJava whether Java code may call a function of this name
+     */
+    public Result decompile(
+            Path file, String text, List<Path> own, boolean isFresh, Predicate<String> isCalledFromJava) {
+        String name = String.valueOf(file.getFileName());
+        String in = PACKAGE.matcher(text)
+                .results()
+                .findFirst()
+                .map(found -> found.group(1).replace("`", "") + ".")
+                .orElse("");
+        try {
+            KotlinClasses all = classes();
+            List<Compiled> compiled = bySource.getOrDefault(in + name, List.of()).stream()
+                    .filter(each -> own.stream().anyMatch(each.file()::startsWith))
+                    .toList();
+            Optional<Path> broken = damaged.stream()
+                    .filter(each -> own.stream().anyMatch(each::startsWith))
+                    .findFirst();
+            FileTime changed = Files.getLastModifiedTime(file);
+            if (broken.isPresent()) {
+                return new Unreadable(broken.get().getFileName() + " is damaged");
+            } else if (compiled.isEmpty()
+                    ? DECLARATION.matcher(text).find()
+                    : !isFresh && compiled.stream().allMatch(each -> each.time().compareTo(changed) < 0)) {
+                return new Uncompiled();
+            } else if (text.contains("JvmMultifileClass")) {
+                return new Unreadable("calls of a multifile class are not followed");
+            }
+            // A class that is older than the file is left over from a declaration that the file no longer has.
+            List<ClassFile> current = compiled.stream()
+                    .filter(each -> isFresh || each.time().compareTo(changed) >= 0)
+                    .map(Compiled::type)
+                    .toList();
+            KotlinFile result = KotlinFile.of(name, text, current, all, isCalledFromJava);
+            return new SourceParser(OptionalInt.of(17)).parse(new JavaFile(name, result.java()))
+                            instanceof SourceParser.Parsed.Unreadable wrong
+                    ? new Unreadable("its code has no equivalent in Java (" + wrong.why() + ")")
+                    : new Decompiled(result.java(), result::position);
+        } catch (IOException | RuntimeException | StackOverflowError e) {
+            // One file must not cost the others their check, nor pass in silence.
+            return new Unreadable("reading them failed with " + e);
+        }
+    }
+
+    private KotlinClasses classes() throws IOException {
+        if (classes == null) {
+            bySource.clear();
+            List<ClassFile> all = new ArrayList<>();
+            for (Path folder : folders.stream().filter(Files::isDirectory).toList()) {
+                try (Stream<Path> files = Files.walk(folder)) {
+                    for (Path file : files.filter(each -> each.toString().endsWith(".class"))
+                            .sorted()
+                            .toList()) {
+                        read(file).ifPresent(all::add);
+                    }
+                }
+            }
+            classes = new KotlinClasses(all);
+        }
+        return classes;
+    }
+
+    private Optional<ClassFile> read(Path file) {
+        try {
+            ClassFile type = new ClassFile(Files.readAllBytes(file));
+            String source = type.text(type.self(), "SourceFile").orElse("");
+            if (!source.endsWith(".kt")) {
+                return Optional.empty();
+            }
+            String in = type.name().substring(0, type.name().lastIndexOf('.') + 1);
+            bySource.computeIfAbsent(in + source, key -> new ArrayList<>())
+                    .add(new Compiled(type, file, Files.getLastModifiedTime(file)));
+            return Optional.of(type);
+        } catch (IOException | RuntimeException e) {
+            damaged.add(file);
+            return Optional.empty();
+        }
+    }
+}
