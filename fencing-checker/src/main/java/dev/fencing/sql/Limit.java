@@ -3,8 +3,8 @@ package dev.fencing.sql;
 import java.util.Locale;
 
 /**
- * The size limits of the analysis. SQL that exceeds one is skipped and reported. {@code docs/maintainers/analysis-limits.md} lists them for
- * users.
+ * The size limits of the analysis. SQL that exceeds one is skipped and reported.
+ * {@code docs/maintainers/analysis-limits.md} lists them for users.
  */
 public enum Limit {
     STATEMENT_TOKENS(1_000_000, "tokens in one statement"),

@@ -97,7 +97,8 @@ public final class EntryPoints {
         // A later module cannot tell from bytecode what a provider or a default method writes.
         boolean seesCallers = View.of(module) == View.WHOLE_BUILD;
         List<Member> mappers = SqlProviders.of(module).usersOf(member.in(), member.method());
-        return member.method().body().isEmpty() || (seesCallers && isDefaultOfMapper(member))
+        boolean isLeftToCallers = member.method().body().isEmpty() || (seesCallers && isDefaultOfMapper(member));
+        return isLeftToCallers
                 ? !JobCode.of(module).hasClaim(member)
                 : !mappers.isEmpty()
                         && mappers.stream()

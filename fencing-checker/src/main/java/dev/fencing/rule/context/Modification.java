@@ -84,10 +84,13 @@ public record Modification(Kind kind, Set<String> columns, boolean ofKey) {
 
     /** Whether this write sets off a reaction. */
     boolean causes(Modification reaction) {
-        return kind == reaction.kind
-                && (columns.isEmpty() || reaction.columns.isEmpty()
-                        ? ofKey || !reaction.ofKey
-                        : !Collections.disjoint(columns, reaction.columns));
+        if (kind != reaction.kind) {
+            return false;
+        }
+        if (columns.isEmpty() || reaction.columns.isEmpty()) {
+            return ofKey || !reaction.ofKey;
+        }
+        return !Collections.disjoint(columns, reaction.columns);
     }
 
     private static Modification assigning(List<Assignment> assignments, Write write) {
