@@ -13,8 +13,10 @@ import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A flight recording shows claims, renewals, fenced-out writes, lost claims, ended executions and pauses. */
+@Isolated("a recording has the events of every test in the JVM")
 class FlightRecorderTest {
 
     @Test
