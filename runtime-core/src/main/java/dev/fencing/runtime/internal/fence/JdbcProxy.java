@@ -132,10 +132,19 @@ public final class JdbcProxy {
             if (isFence(type)) {
                 return fence.innermost();
             }
-            Wrapper wrapper = (Wrapper) target;
-            Object found = type.isInstance(target) && !wrapper.isWrapperFor(type) ? target : wrapper.unwrap(type);
+            Object found = isOnlyTarget(type) ? target : ((Wrapper) target).unwrap(type);
             boolean isProtected = !isStreaming() && fence.expectUnseenWrites(target instanceof Connection);
             return isProtected || !type.isInstance(proxy) ? found : proxy;
+        }
+
+        /** Whether the target has the type, but does not unwrap to it. */
+        private boolean isOnlyTarget(Class<?> type) {
+            try {
+                return type.isInstance(target) && !((Wrapper) target).isWrapperFor(type);
+            } catch (SQLException closed) {
+                // MySQL's driver refuses this question on a closed object, but still unwraps it.
+                return false;
+            }
         }
     }
 
