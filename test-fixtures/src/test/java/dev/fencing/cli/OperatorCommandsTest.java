@@ -108,6 +108,14 @@ final class OperatorCommandsTest {
                             "SELECT lease_epoch FROM jobs UNION ALL SELECT lease_epoch FROM fencing_lease", Long.class))
                     .containsExactly(7L);
 
+            jdbc.execute("CREATE ROLE clerk; GRANT ALL ON jobs, tasks, stock TO clerk");
+            StringWriter refusal = new StringWriter();
+            String asClerk = "--url=" + server.url() + "&options=-c%20role=clerk";
+            Terminal terminal = new Terminal(new PrintWriter(refusal, true), new PrintWriter(refusal, true));
+            assertThat(Main.run(folder, terminal, "reset-epochs", "--claim-tables=jobs", asClerk))
+                    .isEqualTo(2);
+            assertThat(refusal.toString()).contains("permission denied for table fencing_lease");
+
             assertThat(run(server, reset, "--apply", "--gap=1000")).contains("jobs has been reset to the epoch 1009");
             assertThat(jdbc.queryForObject("SELECT status FROM tasks", String.class))
                     .isEqualTo("ready");

@@ -19,11 +19,15 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Resets the epochs of the lease table and of the declared job tables, after a restore. */
 public final class EpochResetRun {
 
     private static final long GAP = 1_000_000_000L;
+
+    /** A table that the user may not read is not a missing one, although its SQLSTATE has the same class. */
+    private static final Set<Integer> MYSQL_DENIED = Set.of(1044, 1142, 1143);
 
     private final LiveDatabase database;
     private final List<String> lines = new ArrayList<>();
@@ -168,7 +172,8 @@ public final class EpochResetRun {
             }
             return Optional.of(numbers);
         } catch (SQLException e) {
-            if (String.valueOf(e.getSQLState()).startsWith("42")) {
+            boolean isDenied = "42501".equals(e.getSQLState()) || MYSQL_DENIED.contains(e.getErrorCode());
+            if (String.valueOf(e.getSQLState()).startsWith("42") && !isDenied) {
                 return Optional.empty();
             }
             throw e;

@@ -212,7 +212,6 @@ public final class FencedTransactions {
                 && TransactionSynchronizationManager.hasResource(transaction.dataSource());
     }
 
-    /** A pool that routes by tenant and has no default gives the starting thread no connection to test. */
     /** Compares names, because the class cannot be loaded without JTA. */
     private static void refuseJta(PlatformTransactionManager manager) {
         for (Class<?> type = manager.getClass(); type != null; type = type.getSuperclass()) {
@@ -224,6 +223,7 @@ public final class FencedTransactions {
         }
     }
 
+    /** A pool that routes by tenant and has no default gives the starting thread no connection to test. */
     private static boolean isWrappedRouter(DataSource pool) {
         try {
             return pool.isWrapperFor(AbstractRoutingDataSource.class)

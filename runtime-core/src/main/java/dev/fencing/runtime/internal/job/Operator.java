@@ -47,7 +47,7 @@ public record Operator(Claimer claimer, NameClaimer names, JobStates states) {
         if (until.filter(time -> time.isBefore(Instant.now()) || time.isAfter(LAST_TIME))
                 .isPresent()) {
             throw new IllegalArgumentException(
-                    "A pause must end between now and 2038. Leave the time out to pause" + " until further notice.");
+                    "A pause must end between now and 2038. Leave the time out to pause until further notice.");
         }
         WorkerColumn longest = new WorkerColumn(reason, Optional.empty(), Mark.PAUSED_AFTER_SUCCESS, 1);
         if (reason.isBlank() || !names.fit(longest).equals(longest.text(Integer.MAX_VALUE))) {
