@@ -20,7 +20,8 @@ import org.apache.maven.project.MavenProject;
 /**
  * Checks the whole build when the first module asks, and gives each module its part of the result when its turn comes.
  * A module therefore fails for its own findings before it is installed, and no verdict waits for a last module that may
- * never be built. Modules that will not ask are read but not judged, so that no finding is left to them.
+ * never be built. Modules that will not ask are read but not judged, so that no finding is left to them. Only Kotlin
+ * code, which must be compiled first, {@linkplain WaitingChecks delays} a module's verdict.
  */
 abstract class AbstractCheckMojo extends AbstractFencingMojo {
 
@@ -43,10 +44,37 @@ abstract class AbstractCheckMojo extends AbstractFencingMojo {
     final void run(List<AbstractFencingMojo> goals) throws MojoFailureException {
         Shared shared =
                 goals().isFromCommandLine() ? new Shared() : SessionState.of(session(), Shared.class, Shared::new);
-        if (goals().isFromCommandLine() && goals.size() > 1) {
+        if (!goals().isFromCommandLine()) {
+            checkInTurn(shared);
+        } else if (goals.size() > 1) {
             checkAll(goals, shared);
         } else {
             ((AbstractCheckMojo) goals.get(0)).check(shared);
+        }
+    }
+
+    private void checkInTurn(Shared shared) throws MojoFailureException {
+        WaitingChecks earlier = new WaitingChecks(goals());
+        if (earlier.postpone(project(), () -> failure(shared))) {
+            getLog().info("This module is checked when all Kotlin modules have been compiled.");
+            return;
+        }
+        List<String> failures = new ArrayList<>(earlier.run());
+        if (failures.isEmpty()) {
+            check(shared);
+            return;
+        }
+        failure(shared).ifPresent(failures::add);
+        throw new MojoFailureException(String.join("; ", failures));
+    }
+
+    /** Checks the module under the heading of another one, and returns why it fails. */
+    private Optional<String> failure(Shared shared) {
+        try {
+            check(shared);
+            return Optional.empty();
+        } catch (MojoFailureException | ConfigurationException | DeclarationException failed) {
+            return Optional.of(project().getArtifactId() + ": " + failed.getMessage());
         }
     }
 

@@ -6,18 +6,14 @@ import dev.fencing.input.file.ReportPath;
 import dev.fencing.report.BuildReport;
 import dev.fencing.report.ModuleReport;
 import dev.fencing.report.Report;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.apache.maven.execution.AbstractExecutionListener;
 import org.apache.maven.execution.BuildSuccess;
-import org.apache.maven.execution.ExecutionListener;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.plugin.logging.Log;
 import org.apache.maven.project.MavenProject;
@@ -85,7 +81,7 @@ final class AggregateReport {
 
     private void put(MavenProject module, String execution, ModuleReport result) {
         if (results.isEmpty()) {
-            atSessionEnd(this::finish);
+            SessionState.atEnd(session, this::finish);
         }
         results.computeIfAbsent(Reactor.name(module), name -> new TreeMap<>()).put(execution, result);
         outputs().write(merged(), version);
@@ -135,20 +131,5 @@ final class AggregateReport {
             return ModuleReport.missing(module.getArtifactId(), ModuleReport.State.FAILED, STOPPED);
         }
         return ModuleReport.missing(module.getArtifactId(), ModuleReport.State.NOT_CHECKED, reason);
-    }
-
-    /** Maven offers a plugin no callback for the end of a build, so this wraps the listener that logs it. */
-    private void atSessionEnd(Runnable action) {
-        ExecutionListener logger = Objects.requireNonNullElseGet(
-                session.getRequest().getExecutionListener(), AbstractExecutionListener::new);
-        session.getRequest().setExecutionListener((ExecutionListener) Proxy.newProxyInstance(
-                ExecutionListener.class.getClassLoader(),
-                new Class<?>[] {ExecutionListener.class},
-                (proxy, method, arguments) -> {
-                    if (method.getName().equals("sessionEnded")) {
-                        action.run();
-                    }
-                    return method.invoke(logger, arguments);
-                }));
     }
 }

@@ -3,6 +3,8 @@ package dev.fencing.maven;
 import dev.fencing.driver.Encoding;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableOptions;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,6 +107,20 @@ record ModulePom(MavenProject project) {
                         .map(this::resolve)
                         .anyMatch(root -> root.startsWith(buildFolder()) && hasEntries(root))
                 || OTHER_LANGUAGES.stream().map(this::resolve).anyMatch(Files::exists);
+    }
+
+    /** Whether its build compiles Kotlin files in its main source folders. */
+    boolean compilesKotlin() {
+        return project.getPlugin("org.jetbrains.kotlin:kotlin-maven-plugin") != null
+                && sourceRoots().stream().anyMatch(ModulePom::hasKotlin);
+    }
+
+    private static boolean hasKotlin(Path folder) {
+        try (Stream<Path> files = Files.walk(folder)) {
+            return files.anyMatch(file -> file.toString().endsWith(".kt"));
+        } catch (IOException | UncheckedIOException unreadable) {
+            return true;
+        }
     }
 
     private static boolean hasEntries(Path folder) {

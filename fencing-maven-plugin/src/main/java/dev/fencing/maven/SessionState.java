@@ -1,7 +1,11 @@
 package dev.fencing.maven;
 
+import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
+import org.apache.maven.execution.AbstractExecutionListener;
+import org.apache.maven.execution.ExecutionListener;
 import org.apache.maven.execution.MavenSession;
 import org.eclipse.aether.SessionData;
 
@@ -15,7 +19,26 @@ final class SessionState {
     static <T> T of(MavenSession session, Object key, Supplier<T> initial) {
         SessionData data = session.getRepositorySession().getData();
         Object scoped = List.of(SessionState.class.getName(), key, session.getRequest());
-        data.set(scoped, null, initial.get());
+        if (data.get(scoped) == null) {
+            data.set(scoped, null, initial.get());
+        }
         return (T) data.get(scoped);
+    }
+
+    /** Maven offers a plugin no callback for the end of a build, so this wraps the listener that logs it. */
+    static void atEnd(MavenSession session, Runnable action) {
+        synchronized (session.getRequest()) {
+            ExecutionListener logger = Objects.requireNonNullElseGet(
+                    session.getRequest().getExecutionListener(), AbstractExecutionListener::new);
+            session.getRequest().setExecutionListener((ExecutionListener) Proxy.newProxyInstance(
+                    ExecutionListener.class.getClassLoader(),
+                    new Class<?>[] {ExecutionListener.class},
+                    (proxy, method, arguments) -> {
+                        if (method.getName().equals("sessionEnded")) {
+                            action.run();
+                        }
+                        return method.invoke(logger, arguments);
+                    }));
+        }
     }
 }

@@ -1,0 +1,1 @@
+CREATE TABLE invoice (id BIGINT PRIMARY KEY, sent INT NOT NULL);
