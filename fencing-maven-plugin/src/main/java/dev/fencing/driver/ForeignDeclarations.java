@@ -32,13 +32,10 @@ public final class ForeignDeclarations {
             Pattern.compile("@(?:[\\w.]{0,80}\\.)?Table\\s*+\\((?:[^()]{0,500}?\\bname\\s*+=)?\\s*+\"([^\"]++)\"");
     private static final Pattern TYPE = Pattern.compile("(?<!:)\\b(?:class|object|interface|trait)\\s++(\\w++)");
 
-    static final String COMPILE =
-            "Compile the Kotlin code first: run mvn compile, or add its class folder to --class-path.";
-
     private ForeignDeclarations() {}
 
     /** A table that is also declared in Java or in an option is protected, and so is not reported. */
-    public static CheckResult in(Inputs inputs, Declarations declarations) {
+    public static CheckResult in(Inputs inputs, Declarations declarations, FrontEnd frontEnd) {
         Set<String> declared = declarations.names().stream()
                 .map(table -> letters(table.name()))
                 .collect(Collectors.toSet());
@@ -48,12 +45,12 @@ public final class ForeignDeclarations {
                         .filter(file -> FILE.matcher(file.getKey()).matches())
                         .filter(file -> !analysed.contains(file.getKey()))
                         .sorted(Map.Entry.comparingByKey())
-                        .flatMap(file -> in(file.getKey(), file.getValue(), declared))
+                        .flatMap(file -> in(file.getKey(), file.getValue(), declared, frontEnd))
                         .toList(),
                 List.of());
     }
 
-    private static Stream<Finding> in(String path, Chars text, Set<String> declared) {
+    private static Stream<Finding> in(String path, Chars text, Set<String> declared, FrontEnd frontEnd) {
         return DECLARATION
                 .matcher(text)
                 .results()
@@ -73,7 +70,7 @@ public final class ForeignDeclarations {
                                 + ", so its table is neither checked nor guarded.",
                         Optional.of(
                                 KotlinFiles.isKotlin(path)
-                                        ? COMPILE
+                                        ? KotlinFiles.howToCompile(frontEnd)
                                         : "Declare the table on a Java class or in package-info.java too, or in fencing."
                                                 + (found.group(1).equals("FencedTable")
                                                         ? "tables."

@@ -57,7 +57,7 @@ final class ModuleReports {
         InputAccount account = new InputAccount(
                 inputs, found.result(), sources.ofUnknownEntities(inputs.entityWrites(), declarations, today));
         BrokenGuards guards = BrokenGuards.in(inputs, declarations);
-        CheckResult foreign = ForeignDeclarations.in(inputs, declarations);
+        CheckResult foreign = ForeignDeclarations.in(inputs, declarations, config.frontEnd());
         RefusedWrites refused = RefusedWrites.in(config, inputs, others(module), declarations, found.result());
         CheckResult result = UnreadPartCheck.addTo(found.result(), account.toReport(), declarations, today)
                 .and(refused.result())
@@ -138,7 +138,9 @@ final class ModuleReports {
             String unread = foreign.findings().stream()
                     .map(finding -> " The declaration in " + finding.path()
                             + (KotlinFiles.isKotlin(finding.path())
-                                    ? " is not read. " + ForeignDeclarations.COMPILE
+                                    ? " is not read. "
+                                            + KotlinFiles.howToCompile(
+                                                    module.config().frontEnd())
                                     : " is not read, because it is not in Java."))
                     .findFirst()
                     .orElse("");

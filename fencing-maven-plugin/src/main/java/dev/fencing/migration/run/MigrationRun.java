@@ -167,7 +167,8 @@ public final class MigrationRun {
 
     /** A table that is declared in Kotlin, for example, gets no guards. */
     private void noteUnreadDeclarations(Loaded module) {
-        ForeignDeclarations.in(module.inputs(), module.declarations())
+        ForeignDeclarations.in(
+                        module.inputs(), module.declarations(), module.config().frontEnd())
                 .findings()
                 .forEach(finding -> steps.add(finding.path() + ": " + finding.message()
                         + finding.remedy().map(remedy -> " " + remedy).orElse("")));
