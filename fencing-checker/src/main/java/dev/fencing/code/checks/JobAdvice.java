@@ -4,6 +4,7 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Frameworks;
+import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -78,7 +79,7 @@ record JobAdvice(CallGraph graph) {
         boolean isCommandLine = member.method().name().equals("run")
                 && (parameter.many() || type.endsWith("[]"))
                 && Names.simple(type).startsWith("String");
-        return !isCommandLine && !BackgroundWork.describesRun(type);
+        return !isCommandLine && !BackgroundWork.describesRun(type) && !KotlinLibrary.isContinuation(type);
     }
 
     /** A collection or an exception makes too long a name, and a callback has no value. */

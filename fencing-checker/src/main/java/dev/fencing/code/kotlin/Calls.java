@@ -69,9 +69,14 @@ record Calls(Body body) {
         return body.unit().classes();
     }
 
-    /** Whether a method only gives access to a private member, or is a plain getter of the caller's own final field. */
+    /**
+     * Whether a method only gives access to a private member or a delegated local variable, or is a plain getter of the
+     * caller's own final field.
+     */
     private static boolean isAccessor(ClassFile owner, Declared method, Optional<Value> receiver) {
-        if (method.is(ClassFile.SYNTHETIC) || method.attribute("Code").isEmpty()) {
+        if (Declarations.isLambda(method)) {
+            return true;
+        } else if (method.is(ClassFile.SYNTHETIC) || method.attribute("Code").isEmpty()) {
             return method.name().startsWith("access$");
         } else if (!method.name().startsWith("get")
                 || receiver.filter(each -> each.text().matches("(?:[\\w.$]+\\.)?this"))
@@ -210,12 +215,13 @@ record Calls(Body body) {
     /** Writes a call of Kotlin's library as the Java code with the same meaning, and returns whether there is any. */
     private boolean replaced(Ref method, List<Value> values) {
         Optional<Value> coroutine = Coroutines.start(body, method, values);
-        Optional<String> template = KotlinLibrary.inJava(method.owner(), method.name(), values.size());
+        Optional<String> template = KotlinLibrary.inJava(method.owner(), method.name(), values.size())
+                .or(() -> KotlinLibrary.asMutator(method.owner(), method.name(), method.parameters()));
         if (coroutine.isPresent()) {
             body.push(coroutine.get());
         } else if (method.owner().equals("kotlin.text.StringsKt")
                 && method.name().equals("trimMargin")) {
-            body.push(Value.computed(MARGIN.matcher(values.get(0).source()).replaceAll("$1"), Value.STRING));
+            body.push(Value.computed(withoutMargin(values.get(0).source(), values.get(1)), Value.STRING));
         } else if (template.isEmpty()) {
             return false;
         } else if (template.get().isEmpty()) {
@@ -241,6 +247,14 @@ record Calls(Body body) {
             body.push(new Value(body.mark() + text, method.result(), Value.Kind.COMPUTED, pair));
         }
         return true;
+    }
+
+    /** A margin that is not in the expression's own literals is removed wherever the analysis finds it. */
+    private static String withoutMargin(String string, Value prefix) {
+        boolean isUsual = prefix.equals(Value.DEFAULT);
+        return isUsual && MARGIN.matcher(string).find()
+                ? MARGIN.matcher(string).replaceAll("$1")
+                : string + ".replace(" + (isUsual ? "\"|\"" : prefix.text()) + ", \" \")";
     }
 
     private static String argument(Value value, boolean isReceiver) {

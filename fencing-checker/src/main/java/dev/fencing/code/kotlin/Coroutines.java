@@ -17,18 +17,25 @@ final class Coroutines {
                 Stream.concat(receiver.stream(), arguments.stream()).toList();
         if (KotlinLibrary.createsCarryingExecutor(method.owner(), method.name())) {
             return Value.Kind.CARRYING_CONTEXT;
-        } else if (KotlinLibrary.isNeutralContext(method.name().equals("<init>") ? method.owner() : method.result())) {
-            return Value.Kind.NEUTRAL_CONTEXT;
         } else if (KotlinLibrary.combinesContexts(method.owner(), method.name())) {
             // Of several dispatchers, the last one applies.
             return values.stream()
                     .map(Value::kind)
                     .filter(kind -> kind != Value.Kind.NEUTRAL_CONTEXT)
-                    .reduce((first, last) -> last)
-                    .map(kind -> kind == Value.Kind.CARRYING_CONTEXT ? kind : Value.Kind.COMPUTED)
+                    .reduce((first, last) -> last == Value.Kind.DETACHING_CONTEXT ? first : last)
+                    .map(kind -> kind == Value.Kind.CARRYING_CONTEXT || kind == Value.Kind.DETACHING_CONTEXT
+                            ? kind
+                            : Value.Kind.COMPUTED)
                     .orElse(Value.Kind.NEUTRAL_CONTEXT);
         }
-        return Value.Kind.COMPUTED;
+        return kindOf(method.name().equals("<init>") ? method.owner() : method.result());
+    }
+
+    /** Returns what the type of a value says about threads. */
+    static Value.Kind kindOf(String type) {
+        return KotlinLibrary.isNeutralContext(type)
+                ? Value.Kind.NEUTRAL_CONTEXT
+                : KotlinLibrary.isParentContext(type) ? Value.Kind.DETACHING_CONTEXT : Value.Kind.COMPUTED;
     }
 
     /** Writes the start of a coroutine that stays in the job. One that leaves it remains an ordinary call. */
@@ -37,7 +44,10 @@ final class Coroutines {
             return Optional.empty();
         }
         Optional<Value> context = argument(method, values, "kotlin.coroutines.CoroutineContext")
-                .filter(each -> !each.equals(Value.DEFAULT) && each.kind() != Value.Kind.NEUTRAL_CONTEXT);
+                .filter(each -> !each.equals(Value.DEFAULT) && each.kind() != Value.Kind.NEUTRAL_CONTEXT)
+                // A coroutine that outlives runBlocking goes on in a thread of the library.
+                .filter(each ->
+                        each.kind() != Value.Kind.DETACHING_CONTEXT || KotlinLibrary.returnsAtOnce(method.name()));
         Optional<Value> scope = argument(method, values, KotlinLibrary.SCOPE);
         boolean carries = context.filter(each -> each.kind() == Value.Kind.CARRYING_CONTEXT)
                 .isPresent();

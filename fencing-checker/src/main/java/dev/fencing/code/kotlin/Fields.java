@@ -63,8 +63,8 @@ record Fields(Body body) {
             body.push(captured.orElse(Value.UNKNOWN.typed(field.result())));
         } else if (code == Opcode.GETSTATIC && classes.isAnonymous(field.owner())) {
             body.push(new Closures(body).create(field.owner(), List.of(), List.of()));
-        } else if (KotlinLibrary.isNeutralContext(field.result())) {
-            body.push(Value.stable(name, field.result()).as(Value.Kind.NEUTRAL_CONTEXT));
+        } else if (Coroutines.kindOf(field.result()) != Value.Kind.COMPUTED) {
+            body.push(Value.stable(name, field.result()).as(Coroutines.kindOf(field.result())));
         } else {
             boolean isFinal = field.result().equals("kotlin.Unit")
                     || classes.find(field.owner()).stream()

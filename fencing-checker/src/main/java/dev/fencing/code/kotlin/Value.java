@@ -36,6 +36,8 @@ record Value(String text, String type, Kind kind, List<Value> parts) {
         SCOPE,
         /** A coroutine context without a dispatcher. */
         NEUTRAL_CONTEXT,
+        /** The same, with another parent, so that the enclosing coroutine does not wait for the new one. */
+        DETACHING_CONTEXT,
         /** An executor or coroutine context that carries the current job. */
         CARRYING_CONTEXT
     }

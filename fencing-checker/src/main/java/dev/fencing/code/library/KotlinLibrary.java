@@ -1,5 +1,6 @@
 package dev.fencing.code.library;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -17,8 +18,8 @@ public final class KotlinLibrary {
 
     private static final Pattern BUILDER = Pattern.compile(
             "runBlockingK?|withContext|launch|async|coroutineScope|supervisorScope|withTimeout(?:OrNull)?(?:-.*)?");
-    private static final Pattern NEUTRAL_CONTEXT = Pattern.compile(
-            "kotlinx?\\.coroutines\\.(?:EmptyCoroutineContext|CoroutineName|NonCancellable|CompletableJob|slf4j\\.MDCContext)");
+    private static final Pattern NEUTRAL_CONTEXT =
+            Pattern.compile("kotlinx?\\.coroutines\\.(?:EmptyCoroutineContext|CoroutineName|slf4j\\.MDCContext)");
     private static final Pattern GENERIC = Pattern.compile(
             "(?:java\\.lang\\.)?(?:Object|Iterable)|kotlin\\.(?:Pair|sequences\\..*)|java\\.util\\.(?:stream\\.\\w+|\\w*(?:List|Set|Map|Collection|Iterator|Optional|Entry|Future)|Map.Entry)"
                     + "|org\\.springframework\\.data\\.domain\\.(?:Page|Slice)");
@@ -39,6 +40,7 @@ public final class KotlinLibrary {
             kotlin.TuplesKt to 2 new kotlin.Pair($0, $1)
             kotlin.text.StringsKt trimIndent 1 $0
             kotlin.text.StringsKt trim 1 $0.trim()
+            kotlin.text.StringsKt replace 4 $0.replace($1, $2)
             java.util.Arrays copyOf 2 $0
             kotlin.collections.CollectionsKt emptyList 0 java.util.List.of()
             kotlin.collections.CollectionsKt listOf 1 java.util.List.of($*)
@@ -80,6 +82,16 @@ public final class KotlinLibrary {
                         : Optional.ofNullable(IN_JAVA.get(name + "/" + arguments));
     }
 
+    /** Returns a function that changes the collection in its first parameter as a method of that collection. */
+    public static Optional<String> asMutator(String type, String method, List<String> parameters) {
+        return type.startsWith("kotlin.collections.")
+                        && !parameters.isEmpty()
+                        && Containers.isSynchronous(parameters.get(0))
+                        && Containers.mutates(method)
+                ? Optional.of("$0." + method.replace("OrNull", "") + (parameters.size() > 1 ? "($1)" : "()"))
+                : Optional.empty();
+    }
+
     /** Whether the name of a type says little without the type arguments, which bytecode lacks. */
     public static boolean isGeneric(String type) {
         return GENERIC.matcher(type).matches();
@@ -104,6 +116,16 @@ public final class KotlinLibrary {
     /** Whether a type is a coroutine context that has no dispatcher. */
     public static boolean isNeutralContext(String type) {
         return NEUTRAL_CONTEXT.matcher(type).matches();
+    }
+
+    /** Whether a type is a coroutine context that has no dispatcher, but replaces the parent of a coroutine. */
+    public static boolean isParentContext(String type) {
+        return type.matches("kotlinx\\.coroutines\\.(?:NonCancellable|CompletableJob)");
+    }
+
+    /** Whether a function that starts a coroutine returns before that has ended. */
+    public static boolean returnsAtOnce(String builder) {
+        return builder.equals("launch") || builder.equals("async");
     }
 
     /** Whether a method makes one coroutine context of others, or of an executor. */

@@ -151,7 +151,7 @@ class Leased(private val accounts: Accounts, private val jdbc: JdbcTemplate) {
         jdbc.update("UPDATE account SET balance = $limit WHERE id = ?", 1)
     }
 
-    @FencedJob("suspending") // expect: InvalidJob, expect: LostWork
+    @FencedJob("suspending") // expect: InvalidJob
     suspend fun suspending() {
         kotlinx.coroutines.delay(1)
     }

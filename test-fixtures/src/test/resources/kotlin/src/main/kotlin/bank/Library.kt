@@ -1,0 +1,146 @@
+package bank
+
+import dev.fencing.annotations.*
+import dev.fencing.runtime.CurrentJob
+import jakarta.persistence.*
+import java.util.concurrent.*
+import javax.sql.DataSource
+import kotlin.concurrent.*
+import kotlinx.coroutines.*
+import kotlinx.coroutines.channels.*
+import kotlinx.coroutines.flow.*
+import kotlinx.coroutines.sync.*
+import org.springframework.boot.*
+import org.springframework.context.annotation.*
+import org.springframework.data.repository.findByIdOrNull
+import org.springframework.jdbc.core.*
+import org.springframework.jdbc.core.simple.*
+import org.springframework.scheduling.annotation.*
+import org.springframework.stereotype.*
+import org.springframework.transaction.annotation.Transactional
+import org.springframework.web.bind.annotation.*
+
+@Entity @FencedTable("basket", fence = Fence.TRANSACTION)
+class Basket(@Id val id: Long, @OneToMany(cascade = [CascadeType.ALL], orphanRemoval = true) val lines: MutableList<Line> = mutableListOf()) {
+    var isOpen: Boolean = true
+    @JvmField var raw: Int = 0
+    var note: String? = null
+        private set
+    var total: Long = 0
+        set(value) { field = value.coerceAtLeast(0) }
+    fun annotate(text: String) { note = text }
+    operator fun plusAssign(amount: Long) { total += amount }
+    internal fun shut() { isOpen = false }
+}
+@Entity @FencedTable("line", fence = Fence.TRANSACTION)
+data class Line(@Id val id: Long, var qty: Int = 0)
+interface Baskets : org.springframework.data.jpa.repository.JpaRepository<Basket, Long>
+interface Lines : org.springframework.data.jpa.repository.JpaRepository<Line, Long>
+interface Wiper { fun wipe() }
+@Service class RealWiper(val accounts: Accounts) : Wiper { override fun wipe() = accounts.deleteAll() }
+@Service class Wrapper(real: RealWiper) : Wiper by real
+fun interface Action { fun go() }
+data class Holder(val row: Account)
+sealed interface Found { data class One(val row: Account) : Found; data object None : Found }
+inline fun <reified T> EntityManager.load(id: Long): T = find(T::class.java, id)
+val Accounts.firstRow: Account get() = findAll().first()
+infix fun Account.pay(amount: Long) { balance += amount }
+
+@Service
+class LibraryCalls(
+    val accounts: Accounts, val baskets: Baskets, val lines: Lines, val jdbc: JdbcTemplate,
+    val client: JdbcClient, val source: DataSource, val em: EntityManager, val wrapper: Wrapper, val pool: ExecutorService,
+) {
+    private val margin = """
+        |DELETE FROM
+        |  account
+    """
+    @Scheduled(cron = "-") fun marginInAProperty() { jdbc.update(margin.trimMargin()) } // expect: UnfencedWrite
+    @Scheduled(cron = "-") fun otherMargin() { jdbc.update("#DELETE FROM\n  #account".trimMargin("#")) } // expect: UnfencedWrite
+    @Scheduled(cron = "-") fun formatted() { jdbc.update("DELETE FROM %s".format("account")) } // expect: UnfencedWrite
+    @Scheduled(cron = "-") fun replaced() { jdbc.update("DELETE FROM {t}".replace("{t}", "account")) } // expect: UnfencedWrite
+    @Scheduled(cron = "-") fun joined() { jdbc.update(listOf("DELETE", "FROM", "account").joinToString(" ")) } // expect: UnverifiableSql
+    @Scheduled(cron = "-") fun eachTable() { listOf("other", "account").forEach { jdbc.update("DELETE FROM $it") } } // expect: UnfencedWrite
+    @Scheduled(cron = "-") fun queryExtension() { jdbc.query("DELETE FROM account WHERE id = ? RETURNING id", 1) { rs, _ -> rs.getLong(1) } } // expect: UnfencedWrite
+    @Scheduled(cron = "-") fun reifiedQuery() { jdbc.queryForObject<Long>("DELETE FROM account RETURNING id") } // expect: UnfencedWrite
+    @Scheduled(cron = "-") fun plainJdbc() { source.connection.use { c -> c.prepareStatement("DELETE FROM account").use { it.executeUpdate() } } } // expect: UnfencedWrite
+    @Scheduled(cron = "-") fun jdbcClient() { client.sql("DELETE FROM account WHERE id = :id").param("id", 1).update() } // expect: UnfencedWrite
+    @Scheduled(cron = "-") fun simpleInsert() { SimpleJdbcInsert(jdbc).apply { tableName = "account" }.execute(mapOf("id" to 1)) } // expect: UnfencedWrite
+    @Scheduled(cron = "-") fun builtFromLines() { jdbc.update(buildString { appendLine("DELETE FROM"); appendLine("account") }) } // expect: UnfencedWrite
+    @Scheduled(cron = "-") fun delegation() = wrapper.wipe() // expect: UnfencedWrite
+    @Scheduled(cron = "-") fun functionalInterface() = Action { accounts.deleteAll() }.go() // expect: UnfencedWrite
+    @Scheduled(cron = "-") fun savesACopy() { lines.save(lines.getReferenceById(1).copy(qty = 2)) } // expect: UnfencedWrite
+    @Scheduled(cron = "-") fun upperCase() { jdbc.update("delete from ACCOUNT".uppercase()) } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun booleanProperty() { baskets.getReferenceById(1).isOpen = false } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun javaField() { baskets.getReferenceById(1).raw++ } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun privateSetter() { baskets.getReferenceById(1).annotate("x") } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun operator() { val b = baskets.getReferenceById(1); b += 2 } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun internalFunction() { baskets.getReferenceById(1).shut() } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun addsToACollection() { baskets.getReferenceById(1).lines += Line(1) } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun removesByPredicate() { baskets.getReferenceById(1).lines.removeAll { it.qty == 0 } } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun removesASet() { baskets.getReferenceById(1).lines -= setOf(Line(1)) } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun flattened() { baskets.findAll().flatMap { it.lines }.forEach { it.qty = 1 } } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun reifiedFind() { em.load<Account>(1).balance = 0 } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun extensionProperty() { accounts.firstRow pay 1 } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun destructured() { val (row) = Holder(accounts.getLockedById(1)); row.balance = 0 } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun sealedResult() { when (val f = find()) { is Found.One -> f.row.balance = 0; Found.None -> {} } } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun partitioned() { accounts.findAll().partition { it.id > 1 }.first.forEach { it.balance = 0 } } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun largest() { accounts.findAll().maxByOrNull { it.id }?.balance = 0 } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun zipped() { accounts.findAll().zip(1..3).forEach { (a, n) -> a.balance = n.toLong() } } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun indexed() { accounts.findAll().withIndex().forEach { it.value.balance = 0 } } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun lazyVariable() { val row by lazy { accounts.getLockedById(1) }; row.balance = 0 } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun inAnArray() { (accounts.findAll() + Account(2)).toTypedArray()[0].balance = 0 } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun generated() { generateSequence { accounts.findByIdOrNull(1) }.forEach { it.balance = 0 } } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun yielded() { sequence { yield(accounts.getLockedById(1)) }.forEach { it.balance = 0 } } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun builtList() { buildList { add(accounts.getLockedById(1)) }.forEach { it.balance = 0 } } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun resultOfACoroutine() { runBlocking { accounts.getLockedById(1) }.balance = 0 } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun unboundReference() { baskets.findAll().forEach(Basket::shut) } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun removesTheFirst() { baskets.getReferenceById(1).lines.removeFirstOrNull() } // expect: UnfencedWrite
+    private fun find(): Found = accounts.findByIdOrNull(1)?.let(Found::One) ?: Found.None
+    @Scheduled(cron = "-") @Transactional fun changesCopies() = baskets.findAll().flatMap { it.lines }.sortedBy { it.qty }.map { it.copy(qty = 1) }.toMutableList().apply { clear() }.size
+    @Scheduled(cron = "-") @Transactional fun readsACollection() = (baskets.getReferenceById(1).lines + Line(1)).size
+    @Scheduled(cron = "-") @Transactional fun readsAProperty() = accounts.findAll().map(Account::balance).sum()
+    @Scheduled(cron = "-") fun changesANewObject() = jdbc.query("SELECT id FROM account WHERE id = ?", 1) { rs, _ -> Account(rs.getLong(1)).apply { balance = 1 } }
+}
+
+@Service
+class LibraryThreads(val writer: GoodWriter, val accounts: Accounts, val pool: ExecutorService, val scope: CoroutineScope) {
+    private val mutex = Mutex()
+    private val lock = java.util.concurrent.locks.ReentrantLock()
+    @FencedJob("otherScope") fun otherScope() { scope.launch { writer.run() } } // expect: UnfencedWrite
+    @FencedJob("onATimer") fun onATimer() { timer(period = 1) { writer.run() } } // expect: UnfencedWrite
+    @FencedJob("scheduledTask") fun scheduledTask() { java.util.Timer().schedule(1) { writer.run() } } // expect: UnfencedWrite
+    @FencedJob("flowOnAnotherThread") fun flowOnAnotherThread() = runBlocking { flow { writer.run(); emit(1) }.flowOn(Dispatchers.IO).collect() } // expect: UnfencedWrite
+    @FencedJob("flowInAnotherScope") fun flowInAnotherScope() = runBlocking { flowOf(1).onEach { writer.run() }.launchIn(scope).join() } // expect: UnfencedWrite
+    @FencedJob("invokedDispatcher") fun invokedDispatcher() = runBlocking { Dispatchers.IO { writer.run() } } // expect: UnfencedWrite
+    @FencedJob("dispatcherInAHelper") fun dispatcherInAHelper() = runBlocking { io { writer.run() } } // expect: UnfencedWrite
+    @FencedJob("interruptible") fun interruptible() = runBlocking { runInterruptible(Dispatchers.IO) { writer.run() } } // expect: UnfencedWrite
+    @FencedJob("producer") fun producer() { runBlocking { produce<Int>(Dispatchers.IO) { writer.run() } } } // expect: UnfencedWrite
+    @FencedJob("scopeAsReceiver") fun scopeAsReceiver() { runBlocking { with(scope) { launch { writer.run() } } } } // expect: UnfencedWrite
+    @FencedJob("extendedScope") fun extendedScope() { runBlocking { (this + Dispatchers.IO).launch { writer.run() } } } // expect: UnfencedWrite
+    @FencedJob("referenceInAThread") fun referenceInAThread() { thread(block = writer::run) } // expect: UnfencedWrite
+    @FencedJob("parallel") fun parallel() { listOf(1).parallelStream().forEach { writer.run() } } // expect: UnfencedWrite
+    @FencedJob("detached") fun detached() { runBlocking { launch(Job()) { delay(5); writer.run() } } } // expect: UnfencedWrite
+    @FencedJob("uncancelled") fun uncancelled() = runBlocking { withContext(NonCancellable + CoroutineName("n")) { accounts.deleteAll() } }
+    @FencedJob("eitherScope") fun eitherScope() { runBlocking { var s: CoroutineScope = this; if (accounts.count() > 0) s = scope; s.launch { writer.run() } } } // expect: UnfencedWrite
+    @FencedJob("sequenceInAPool") fun sequenceInAPool() { val s = sequenceOf(1).map { writer.run() }; pool.execute { s.toList() } } // expect: UnfencedWrite
+    @FencedJob("underAMutex") fun underAMutex() = runBlocking { mutex.withLock { accounts.deleteAll() } }
+    @FencedJob("underALock") fun underALock() = lock.withLock { accounts.deleteAll() }
+    @FencedJob("timed") fun timed() { kotlin.time.measureTime { accounts.deleteAll() } }
+    @FencedJob("awaited") fun awaited() { runBlocking { (1..3).map { async { accounts.deleteAll() } }.awaitAll() } }
+    @FencedJob("carried") fun carried() { pool.submit(CurrentJob.carry(Runnable { accounts.deleteAll() })).get() }
+    @FencedJob("inASequence") fun inASequence() { generateSequence { accounts.save(Account(1)) }.take(2).count() }
+    @FencedJob("suspendingCallback") fun suspendingCallback() = runBlocking { again { accounts.deleteAll() } }
+    private suspend fun <T> io(block: suspend () -> T) = withContext(Dispatchers.IO) { block() }
+    private suspend fun again(block: suspend () -> Unit) { block(); block() }
+}
+
+@Configuration
+class Start(val accounts: Accounts) {
+    init { accounts.deleteById(1) } // expect: UnfencedWrite
+    @Bean fun runner() = CommandLineRunner { accounts.deleteAll() } // expect: UnfencedWrite
+}
+@RestController
+class SuspendingController(val accounts: Accounts) {
+    @PostMapping("/a") suspend fun clear() = accounts.deleteAll() // expect: UnfencedWrite
+}
