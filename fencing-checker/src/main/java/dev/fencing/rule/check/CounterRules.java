@@ -172,7 +172,7 @@ final class CounterRules {
                 Rule.EpochCounterReset,
                 "This statement " + verb + " " + counter.name() + ", the counter that epochs come from. Rows reject"
                         + " a healthy job whose epoch is lower than theirs.",
-                "Keep the counter, and only move it forward. After a restore, use the runtime's EpochReset.");
+                "Keep the counter, and only move it forward. After a restore, use reset-epochs.");
     }
 
     private static PendingResult result(Step step, TableName table, Diagnostic diagnostic) {
