@@ -25,16 +25,17 @@ public final class Build implements AutoCloseable {
                 .flatMap(each -> each.config().project().classes().stream())
                 .distinct()
                 .toList());
+        JavaCallers callers = new JavaCallers(configs);
         for (ModuleConfig module : configs) {
             try {
-                modules.add(new LoadedModule(module, kotlin));
+                modules.add(new LoadedModule(module, kotlin, callers));
             } catch (ConfigurationException wrong) {
                 if (configs.size() == 1) {
                     throw wrong;
                 } else if (module.checked()) {
                     failures.put(module.name(), wrong);
                 }
-                modules.add(new LoadedModule(module.withDefaultInputs(), kotlin));
+                modules.add(new LoadedModule(module.withDefaultInputs(), kotlin, callers));
             }
         }
         this.programs = declaring(() -> Programs.of(modules));

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,7 +34,8 @@ record KotlinFiles(Inputs inputs, Map<String, Decompiled> decompiled, List<SqlSo
         return path.endsWith(".kt");
     }
 
-    static KotlinFiles of(CheckConfig config, Inputs inputs, KotlinCompilation compilation) {
+    static KotlinFiles of(
+            CheckConfig config, Inputs inputs, KotlinCompilation compilation, Predicate<String> isCalledFromJava) {
         Map<String, Decompiled> decompiled = new HashMap<>();
         List<TextFile> sources = new ArrayList<>(inputs.sources());
         Map<String, UnreadPart> unread = new LinkedHashMap<>();
@@ -46,8 +48,7 @@ record KotlinFiles(Inputs inputs, Map<String, Decompiled> decompiled, List<SqlSo
                     String.valueOf(inputs.texts().get(path)),
                     config.project().classes(),
                     config.frontEnd() == FrontEnd.GRADLE,
-                    name -> inputs.sources().stream()
-                            .anyMatch(java -> java.chars().indexOf(name, 0) >= 0));
+                    isCalledFromJava);
             if (result instanceof Decompiled done) {
                 decompiled.put(path, done);
                 sources.add(

@@ -7,6 +7,7 @@ import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.source.KotlinCompilation.Decompiled;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Moves what the analysis has found in decompiled code to the Kotlin files, and words its fixes in Kotlin. */
 final class KotlinFindings {
@@ -25,6 +27,7 @@ final class KotlinFindings {
     private static final Pattern LAMBDA =
             Pattern.compile("\\((?:\\(\\) -> |(\\w++ -> ))([^()]*+(?:\\([^()]*+\\))?)\\)");
     private static final Pattern WORDS = Pattern.compile("\"?(\\w++ [\\w. ]{4,40})");
+    private static final Pattern NEXT_DECLARATION = Pattern.compile("\\n.*\\b(?:fun|const)\\s");
 
     private static final String CARRY_COROUTINE =
             " For a coroutine, create its dispatcher in the job: CurrentJob.executor(Dispatchers.IO.asExecutor()).asCoroutineDispatcher().";
@@ -141,15 +144,21 @@ final class KotlinFindings {
         if (!words.lookingAt() || !isInString(java, words.start(1))) {
             return line;
         }
-        int after = file.kotlin().indexOf(words.group(1).strip(), line);
-        int before = file.kotlin().lastIndexOf(words.group(1).strip(), line);
-        return after >= 0 && (before < 0 || lines(file, line, after) <= lines(file, before, line))
-                ? after
-                : before >= 0 ? before : line;
+        String text = file.kotlin();
+        String wanted = words.group(1).strip();
+        return Stream.of(text.indexOf(wanted, line), text.lastIndexOf(wanted, line))
+                // The same words in another declaration belong to another string.
+                .filter(found -> found >= 0
+                        && !NEXT_DECLARATION.matcher(lines(text, found, line)).find())
+                .min(Comparator.comparingLong(
+                        found -> lines(text, found, line).lines().count()))
+                .orElse(line);
     }
 
-    private static long lines(File file, int from, int to) {
-        return file.kotlin().substring(from, to).chars().filter(c -> c == '\n').count();
+    /** Returns the text from the earlier of two offsets to the end of the later one's line. */
+    private static String lines(String text, int one, int other) {
+        int end = text.indexOf('\n', Math.max(one, other));
+        return text.substring(Math.min(one, other), end < 0 ? text.length() : end);
     }
 
     private static boolean isInString(String java, int offset) {

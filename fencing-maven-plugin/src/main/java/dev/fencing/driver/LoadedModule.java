@@ -27,9 +27,10 @@ public final class LoadedModule {
     private @Nullable Map<String, Path> classes;
 
     /** @throws ConfigurationException if an option is invalid */
-    LoadedModule(ModuleConfig module, KotlinCompilation compilation) {
+    LoadedModule(ModuleConfig module, KotlinCompilation compilation, JavaCallers callers) {
         this.module = module;
-        this.kotlin = KotlinFiles.of(module.config(), read(module.config()), compilation);
+        this.kotlin = KotlinFiles.of(
+                module.config(), read(module.config()), compilation, name -> callers.mayCall(module, name));
         this.inputs = kotlin.inputs();
         this.overrides = module.config()
                 .controls()

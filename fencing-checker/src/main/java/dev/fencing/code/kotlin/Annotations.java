@@ -14,6 +14,9 @@ record Annotations(Unit unit, ClassFile file, int declaration) {
 
     private static final Pattern OF_COMPILER = Pattern.compile("kotlin\\..*|.*\\.jetbrains\\.annotations\\..*");
 
+    /** The bytes of a type, a number of elements, an element's name and its tag. */
+    private static final int CONTAINER_HEAD = 7;
+
     String of(Declared declared) {
         return Stream.of("RuntimeVisibleAnnotations", "RuntimeInvisibleAnnotations")
                 .flatMap(name -> declared.attribute(name).stream())
@@ -38,6 +41,13 @@ record Annotations(Unit unit, ClassFile file, int declaration) {
     private String list(ByteBuffer bytes) {
         StringBuilder text = new StringBuilder();
         for (int count = bytes.getChar(); count > 0; count--) {
+            if (isContainer(bytes.slice())) {
+                bytes.position(bytes.position() + CONTAINER_HEAD);
+                for (int left = bytes.getChar(); left > 0; left--) {
+                    text.append(value(bytes)).append(' ');
+                }
+                continue;
+            }
             String type = ClassFile.typeOf(file.text(bytes.getChar(bytes.position())));
             String annotation = annotation(bytes);
             if (!OF_COMPILER.matcher(type).matches()) {
@@ -45,6 +55,15 @@ record Annotations(Unit unit, ClassFile file, int declaration) {
             }
         }
         return text.toString();
+    }
+
+    /** Whether an annotation only lists several others, which is how the compiler stores a repeated annotation. */
+    private boolean isContainer(ByteBuffer bytes) {
+        return bytes.getChar(2) == 1
+                && file.text(bytes.getChar(4)).equals("value")
+                && bytes.get(6) == '['
+                && bytes.getChar(CONTAINER_HEAD) > 1
+                && bytes.get(CONTAINER_HEAD + 2) == '@';
     }
 
     private String annotation(ByteBuffer bytes) {

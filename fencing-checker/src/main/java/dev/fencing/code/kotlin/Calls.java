@@ -55,11 +55,11 @@ record Calls(Body body) {
                 method, Stream.concat(receiver.stream(), arguments.stream()).toList())) {
             boolean isSuper = code == Opcode.INVOKESPECIAL
                     && !declared.filter(each -> each.is(ClassFile.PRIVATE)).isPresent();
-            String target = receiver.map(each -> isSuper && each.text().equals("this") ? "super" : each.source())
-                    .orElse(classes().type(method.owner()));
+            String target = receiver.map(
+                            each -> each.text().equals("this") ? isSuper ? "super." : "" : each.source() + ".")
+                    .orElse(classes().type(method.owner()) + ".");
             Value result = Value.computed(
-                    body.mark() + target + "." + body.mark() + classes().member(method.name())
-                            + list(method, arguments),
+                    body.mark() + target + body.mark() + classes().member(method.name()) + list(method, arguments),
                     method.result());
             body.push(result.as(Coroutines.kindOf(method, receiver, arguments)));
         }
@@ -222,6 +222,10 @@ record Calls(Body body) {
         } else if (method.owner().equals("kotlin.text.StringsKt")
                 && method.name().equals("trimMargin")) {
             body.push(Value.computed(withoutMargin(values.get(0).source(), values.get(1)), Value.STRING));
+        } else if (method.name().equals("getEntries") && method.result().equals("kotlin.enums.EnumEntries")) {
+            body.push(Value.computed(
+                    body.mark() + "java.util.Arrays.asList(" + classes().type(method.owner()) + ".values())",
+                    "java.util.List"));
         } else if (template.isEmpty()) {
             return false;
         } else if (template.get().isEmpty()) {

@@ -4,16 +4,19 @@ import dev.fencing.code.classpath.ClassFile;
 import dev.fencing.code.classpath.ClassFile.Declared;
 import dev.fencing.code.classpath.ClassFile.Ref;
 import dev.fencing.code.classpath.Opcode;
+import dev.fencing.code.library.KotlinLibrary;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -26,6 +29,8 @@ final class Code {
     static final int ISTORE = 54;
     static final int POP2 = 88;
     static final int IF_ACMPNE = 166;
+
+    private static final Opcode NOP = new Opcode(0, 0, List.of());
 
     /** An exception handler, with the whole range that it covers. */
     record Handler(int start, int end, int at, String type) {}
@@ -56,6 +61,7 @@ final class Code {
             }
         }
         readDebugTables(file.attributes(table));
+        dropNullChecks();
         restrictTo(skipStateMachine(method), bytes.limit());
     }
 
@@ -75,7 +81,7 @@ final class Code {
     }
 
     Opcode at(int offset) {
-        return all.getOrDefault(offset, new Opcode(0, 0, List.of()));
+        return all.getOrDefault(offset, NOP);
     }
 
     int next(int offset) {
@@ -152,6 +158,24 @@ final class Code {
 
     private boolean uses(int offset, String name) {
         return member(offset).filter(ref -> ref.name().equals(name)).isPresent();
+    }
+
+    /** A check of a copy of a value would give that value a variable, and so cut an expression in two. */
+    private void dropNullChecks() {
+        Set<Integer> targets = new HashSet<>();
+        all.values().forEach(opcode -> targets.addAll(opcode.targets()));
+        for (int at : List.copyOf(all.keySet())) {
+            Optional<Ref> check = member(at).filter(ref -> KotlinLibrary.checksForNull(ref.owner(), ref.name()));
+            if (check.isPresent()) {
+                int copy = check.get().parameters().size() == 1 ? previous(at) : previous(previous(at));
+                if (at(copy).code() == Opcode.DUP
+                        && !targets.contains(at)
+                        && !targets.contains(previous(at))
+                        && (next(copy) == at || at(next(copy)).code() <= Opcode.LDC_W)) {
+                    all.subMap(copy, true, at, true).replaceAll((offset, opcode) -> NOP);
+                }
+            }
+        }
     }
 
     /** Returns the offset at which the function's own code begins. */

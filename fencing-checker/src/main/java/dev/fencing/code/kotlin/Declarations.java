@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -21,7 +22,8 @@ import java.util.stream.Stream;
 final class Declarations {
 
     private static final Pattern LAMBDA = Pattern.compile(".*\\$lambda(?:[$-]\\d++)++");
-    private static final Pattern GENERATED = Pattern.compile(".*\\$suspendImpl|\\$values|getEntries");
+    private static final Set<String> OF_ENUM =
+            Set.of("values", "valueOf", "getEntries", "$values", "$VALUES", "$ENTRIES");
     private static final int MODIFIERS =
             Modifier.PUBLIC | Modifier.PROTECTED | Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL;
 
@@ -84,7 +86,7 @@ final class Declarations {
         List<String> parents = self.attribute("Signature").isPresent()
                 ? signature.types()
                 : file.supertypes().stream().map(classes::type).toList();
-        boolean isEnum = file.supertypes().get(0).equals("java.lang.Enum");
+        boolean isEnum = isEnum();
         boolean isNested = classes.outer(file.name()).isPresent();
         StringBuilder text = new StringBuilder(
                 Marks.position(position) + new Annotations(unit, file, position).of(self) + Marks.position(position));
@@ -109,13 +111,14 @@ final class Declarations {
                                     + String.join(", ", parents.subList(1, parents.size())));
         }
         text.append(" {\n");
+        String members = members(isCalledFromJava);
         if (isEnum) {
             text.append(file.fields().stream()
-                    .filter(each -> each.is(ClassFile.ENUM))
-                    .map(each -> classes.member(each.name()))
+                    .filter(this::isPlainConstant)
+                    .map(this::constant)
                     .collect(Collectors.joining(", ", "", ";\n")));
         }
-        text.append(members(isCalledFromJava));
+        text.append(members);
         all.stream()
                 .filter(each -> classes.outer(each.name()).equals(Optional.of(file.name()))
                         && KotlinFile.isDeclared(classes, each))
@@ -158,11 +161,30 @@ final class Declarations {
                     method, method.name().equals("<clinit>") ? ofClass : isOnly ? ofObject : new Construction(false)));
         }
         return file.fields().stream()
-                        .filter(each -> !each.is(ClassFile.ENUM)
+                        .filter(each -> !isPlainConstant(each)
+                                && !(each.is(ClassFile.SYNTHETIC) && OF_ENUM.contains(each.name()))
                                 && captured.apply(each.ref()).isEmpty())
                         .map(this::field)
                         .collect(Collectors.joining())
                 + text;
+    }
+
+    private boolean isEnum() {
+        return file.supertypes().get(0).equals("java.lang.Enum");
+    }
+
+    /** An enum's constant with a body is written as a field, because its class is declared on its own. */
+    private boolean isPlainConstant(Declared field) {
+        return field.is(ClassFile.ENUM)
+                && classes.find(file.name() + "$" + field.name()).isEmpty();
+    }
+
+    /** The arguments include the constant's name and ordinal, as the constructor's parameters do. */
+    private String constant(Declared field) {
+        return classes.member(field.name())
+                + ofClass.initializer(field.name())
+                        .map(created -> created.substring(created.indexOf('(')))
+                        .orElse("");
     }
 
     private boolean setsFields(Declared constructor) {
@@ -174,7 +196,8 @@ final class Declarations {
         String own = method.name();
         if (method.is(ClassFile.BRIDGE)
                 || isLambda(method)
-                || (GENERATED.matcher(own).matches() && method.is(ClassFile.STATIC))) {
+                || (method.is(ClassFile.STATIC)
+                        && (own.endsWith("$suspendImpl") || (isEnum() && OF_ENUM.contains(own))))) {
             return false;
         } else if (own.startsWith("<") && classes.isAnonymous(file.name())) {
             return false;
@@ -242,9 +265,7 @@ final class Declarations {
                     .map(each -> Marks.position(position) + "static {\n" + each + "}\n")
                     .orElse("");
         }
-        String first = construction.superCall().isEmpty() || file.self().is(ClassFile.ENUM)
-                ? ""
-                : construction.superCall() + ";\n";
+        String first = construction.superCall().isEmpty() || isEnum() ? "" : construction.superCall() + ";\n";
         return head(method, parameters, at, code.isPresent())
                 + statements
                         .map(each -> " {\n" + first + each + Marks.position(at) + "}\n")
@@ -274,11 +295,22 @@ final class Declarations {
         boolean isInterface = file.self().is(ClassFile.INTERFACE);
         boolean isConstructor = method.name().equals("<init>");
         int flags = method.flags() & (MODIFIERS | (isInterface ? 0 : Modifier.ABSTRACT | Modifier.NATIVE));
-        return Marks.position(at) + annotations.of(method) + Marks.position(at) + Modifier.toString(flags)
+        return Marks.position(at) + (forwardsToCompanion(method) ? "" : annotations.of(method)) + Marks.position(at)
+                + (unit.source().overrides(at) ? "@Override " : "") + Modifier.toString(flags)
                 + (isInterface && hasBody && !method.is(ClassFile.STATIC | ClassFile.PRIVATE) ? " default " : " ")
                 + variables
                 + (isConstructor ? name : types.get(parameters.size()) + " " + classes.member(method.name()))
                 + "(" + String.join(", ", declared) + ")";
+    }
+
+    /** For {@code @JvmStatic}, the compiler adds a static method with a copy of the function's annotations. */
+    private boolean forwardsToCompanion(Declared method) {
+        return method.is(ClassFile.STATIC)
+                && classes.find(file.name() + "$Companion")
+                        .flatMap(companion ->
+                                companion.method(method.name(), method.ref().parameters()))
+                        .filter(each -> !method.name().startsWith("<"))
+                        .isPresent();
     }
 
     /** An abstract method has no table of variables, so the names of its parameters come from the source. */

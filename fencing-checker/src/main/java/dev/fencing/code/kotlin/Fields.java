@@ -61,6 +61,8 @@ record Fields(Body body) {
             }
         } else if (captured.isPresent() || isState) {
             body.push(captured.orElse(Value.UNKNOWN.typed(field.result())));
+        } else if (field.name().equals("TYPE") && field.owner().startsWith("java.lang.")) {
+            body.push(Value.stable(holder.text() + ".class", field.result()));
         } else if (code == Opcode.GETSTATIC && classes.isAnonymous(field.owner())) {
             body.push(new Closures(body).create(field.owner(), List.of(), List.of()));
         } else if (Coroutines.kindOf(field.result()) != Value.Kind.COMPUTED) {

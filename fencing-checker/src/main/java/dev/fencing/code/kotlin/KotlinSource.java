@@ -19,6 +19,7 @@ final class KotlinSource {
             Pattern.compile("(?m)^(\\d++)(?:#\\d++)?(?:,\\d++)?:(\\d++)(?:,(\\d++))?$");
     private static final Pattern LINE_START = Pattern.compile("(?:\\A|(?<=\\n))[ \\t]*+");
     private static final Pattern PARAMETER = Pattern.compile("[()]|\"[^\"]*+\"|(?<![@\\w])(\\w++)`?\\s*+:(?!:)");
+    private static final Pattern OVERRIDE = Pattern.compile("\\boverride(?:\\s++[a-z]++)*+\\s++\\z");
     private static final Pattern COMMENT = Pattern.compile("(?m)^[ \\t]*+(?://|/?\\*).*");
 
     /** The text without its comment lines. */
@@ -61,6 +62,14 @@ final class KotlinSource {
     List<Integer> functions(String name, int from) {
         return find("\\bfun\\s[^(\\n]{0,200}?\\b" + Pattern.quote(name) + "`?\\s*+\\(", from)
                 .toList();
+    }
+
+    /** Whether the function at an offset overrides another, which its class file does not say. */
+    boolean overrides(int function) {
+        return text.startsWith("fun", function)
+                && OVERRIDE.matcher(text)
+                        .region(Math.max(0, function - 100), function)
+                        .find();
     }
 
     int endOfLine(int offset) {

@@ -247,15 +247,34 @@ final class Statements {
     private List<Line> loop(Part part) {
         String label = unit.newName("loop");
         loops.put(part.start(), label);
+        List<Part> parts = parts(part.start(), part.end());
+        String condition = takeCondition(parts, part.end());
         // The end of the body is not the end of the loop, so no jump may be taken for one to there.
-        List<Line> body = sequence(parts(part.start(), part.end()), part.end() - 1);
+        List<Line> body = sequence(parts, part.end() - 1);
         loops.remove(part.start());
-        if (body.get(body.size() - 1).equals(text("continue " + label + ";"))) {
+        if (!body.isEmpty() && body.get(body.size() - 1).equals(text("continue " + label + ";"))) {
             body.remove(body.size() - 1);
         } else {
             body.add(text("break;"));
         }
-        return braces(label + ": while (true)", body);
+        return braces(label + ": while (" + condition + ")", body);
+    }
+
+    /** Removes the test with which a loop's body begins, if that leaves the loop, and returns the loop's condition. */
+    private String takeCondition(List<Part> body, int end) {
+        for (Part part : body) {
+            Step step = step(part.start());
+            if (part.isLoop() || !part.handlers().isEmpty() || !step.lines().isEmpty()) {
+                break;
+            } else if (step.jumps().size() == 1
+                    && !step.jumps().get(0).condition().isEmpty()
+                    && Objects.equals(steps.ceilingKey(end), step.jumps().get(0).target())) {
+                return step.jumps().remove(0).negation();
+            } else if (!step.jumps().isEmpty()) {
+                break;
+            }
+        }
+        return "true";
     }
 
     private List<Line> attempt(Part part) {

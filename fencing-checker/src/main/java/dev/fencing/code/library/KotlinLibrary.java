@@ -24,9 +24,12 @@ public final class KotlinLibrary {
             "(?:java\\.lang\\.)?(?:Object|Iterable)|kotlin\\.(?:Pair|sequences\\..*)|java\\.util\\.(?:stream\\.\\w+|\\w*(?:List|Set|Map|Collection|Iterator|Optional|Entry|Future)|Map.Entry)"
                     + "|org\\.springframework\\.data\\.domain\\.(?:Page|Slice)");
     private static final Pattern SUPERTYPE = Pattern.compile(
-            "java\\.lang\\.(?:Throwable|Exception|AutoCloseable|Comparable)|java\\.io\\.Closeable|.*Repository|.*Operations");
+            "java\\.lang\\.(?:Throwable|Exception|AutoCloseable|Comparable)|java\\.io\\.Closeable|.*Repository|.*Operations"
+                    + "|javax\\.sql\\.DataSource|org\\.jooq\\.(?:Select\\w*|Table|TableLike|Field|OrderField|Condition)");
     private static final Pattern BOXING = Pattern.compile(
             "java\\.lang\\.(?:Number|Long|Integer|Short|Byte|Double|Float|Boolean|Character)\\.(?:\\w+Value|valueOf)|kotlin\\.coroutines\\.jvm\\.internal\\.Boxing\\..*");
+    private static final Pattern CAST =
+            Pattern.compile("kotlin\\.jvm\\.internal\\.TypeIntrinsics\\.(?:as|castTo|beforeCheckcast)\\w++");
     private static final Pattern WITHOUT_EFFECT = Pattern.compile(
             "kotlin\\.jvm\\.internal\\.(?:Intrinsics\\.(?:check\\w+|needClassReification|reifiedOperationMarker)|InlineMarker\\..*)"
                     + "|kotlin\\.coroutines\\.(?:jvm\\.internal\\.SpillingKt\\..*|intrinsics\\.IntrinsicsKt\\.getCOROUTINE_SUSPENDED)");
@@ -41,6 +44,8 @@ public final class KotlinLibrary {
             kotlin.text.StringsKt trimIndent 1 $0
             kotlin.text.StringsKt trim 1 $0.trim()
             kotlin.text.StringsKt replace 4 $0.replace($1, $2)
+            kotlin.io.CloseableKt closeFinally 2 $0.close()
+            kotlin.jdk7.AutoCloseableKt closeFinally 2 $0.close()
             java.util.Arrays copyOf 2 $0
             kotlin.collections.CollectionsKt emptyList 0 java.util.List.of()
             kotlin.collections.CollectionsKt listOf 1 java.util.List.of($*)
@@ -77,7 +82,8 @@ public final class KotlinLibrary {
         String name = type + "." + method;
         return WITHOUT_EFFECT.matcher(name).matches() || name.equals("kotlin.ResultKt.throwOnFailure")
                 ? Optional.of("")
-                : arguments == 1 && BOXING.matcher(name).matches()
+                : (arguments == 1 && BOXING.matcher(name).matches())
+                                || CAST.matcher(name).matches()
                         ? Optional.of("$0")
                         : Optional.ofNullable(IN_JAVA.get(name + "/" + arguments));
     }
@@ -90,6 +96,10 @@ public final class KotlinLibrary {
                         && Containers.mutates(method)
                 ? Optional.of("$0." + method.replace("OrNull", "") + (parameters.size() > 1 ? "($1)" : "()"))
                 : Optional.empty();
+    }
+
+    public static boolean checksForNull(String type, String method) {
+        return type.equals("kotlin.jvm.internal.Intrinsics") && method.startsWith("checkNotNull");
     }
 
     /** Whether the name of a type says little without the type arguments, which bytecode lacks. */

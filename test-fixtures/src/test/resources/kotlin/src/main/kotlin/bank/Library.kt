@@ -22,6 +22,7 @@ import org.springframework.web.bind.annotation.*
 
 @Entity @FencedTable("basket", fence = Fence.TRANSACTION)
 class Basket(@Id val id: Long, @OneToMany(cascade = [CascadeType.ALL], orphanRemoval = true) val lines: MutableList<Line> = mutableListOf()) {
+    @OneToMany(orphanRemoval = true) val readOnly: List<Line> = mutableListOf()
     var isOpen: Boolean = true
     @JvmField var raw: Int = 0
     var note: String? = null
@@ -40,6 +41,8 @@ interface Wiper { fun wipe() }
 @Service class RealWiper(val accounts: Accounts) : Wiper { override fun wipe() = accounts.deleteAll() }
 @Service class Wrapper(real: RealWiper) : Wiper by real
 fun interface Action { fun go() }
+enum class Purge(val sql: String) { ALL("DELETE FROM account") } // expect: UnfencedWrite
+enum class Special(val sql: String) { ALL("DELETE FROM basket") { override fun toString() = "all" } } // expect: UnfencedWrite
 data class Holder(val row: Account)
 sealed interface Found { data class One(val row: Account) : Found; data object None : Found }
 inline fun <reified T> EntityManager.load(id: Long): T = find(T::class.java, id)
@@ -96,6 +99,10 @@ class LibraryCalls(
     @Scheduled(cron = "-") @Transactional fun resultOfACoroutine() { runBlocking { accounts.getLockedById(1) }.balance = 0 } // expect: UnfencedWrite
     @Scheduled(cron = "-") @Transactional fun unboundReference() { baskets.findAll().forEach(Basket::shut) } // expect: UnfencedWrite
     @Scheduled(cron = "-") @Transactional fun removesTheFirst() { baskets.getReferenceById(1).lines.removeFirstOrNull() } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun castToMutable() { (baskets.getReferenceById(1).readOnly as MutableList<Line>).clear() } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun castToFunction(task: Any) { (task as (Accounts) -> Unit)(accounts) }
+    @Scheduled(cron = "-") fun eachConstant() = Purge.entries.forEach { jdbc.update(it.sql) }
+    @Scheduled(cron = "-") fun constantWithABody() { jdbc.update(Special.ALL.sql) }
     private fun find(): Found = accounts.findByIdOrNull(1)?.let(Found::One) ?: Found.None
     @Scheduled(cron = "-") @Transactional fun changesCopies() = baskets.findAll().flatMap { it.lines }.sortedBy { it.qty }.map { it.copy(qty = 1) }.toMutableList().apply { clear() }.size
     @Scheduled(cron = "-") @Transactional fun readsACollection() = (baskets.getReferenceById(1).lines + Line(1)).size
