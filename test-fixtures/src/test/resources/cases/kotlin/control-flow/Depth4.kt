@@ -1,0 +1,20 @@
+import dev.fencing.annotations.FencedWrite
+import dev.fencing.annotations.FencingEpoch
+import java.sql.Connection
+
+// expect: EpochNotFromClaim
+class Depth4 {
+    @FencedWrite("inventory")
+    fun w(c: Connection, @FencingEpoch epoch: Long, b: Boolean, k: Int): Int {
+        val e = h1(epoch)
+        return c.prepareStatement("UPDATE inventory SET quantity = 0, writer_epoch = ? WHERE writer_epoch < ?").run {
+            setLong(1, e)
+            setLong(2, e)
+            executeUpdate()
+        }
+    }
+    fun h1(x: Long) = h2(x)
+    fun h2(x: Long) = h3(x)
+    fun h3(x: Long) = h4(x)
+    fun h4(x: Long) = System.nanoTime()
+}
