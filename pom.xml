@@ -63,6 +63,12 @@
         <!-- The Gradle plugin -->
         <gradle-api.version>8.11.1</gradle-api.version>
 
+        <!-- Kotlin's compiler, for the twins of the labelled cases, and the libraries that its POM names -->
+        <kotlin.version>2.2.21</kotlin.version>
+        <kotlin-compiler-reflect.version>1.6.10</kotlin-compiler-reflect.version>
+        <kotlin-compiler-coroutines.version>1.8.0</kotlin-compiler-coroutines.version>
+        <kotlin-compiler-annotations.version>13.0</kotlin-compiler-annotations.version>
+
         <!-- The runtime's optional integrations: also tested on Boot 3.2, so use no newer API -->
         <spring-boot.version>3.5.16</spring-boot.version>
         <micrometer.version>1.15.12</micrometer.version>
@@ -165,7 +171,7 @@
         <maven.javadoc.skip>true</maven.javadoc.skip>
 
         <!-- Tests with these tags run in the profile of the same name; see CONTRIBUTING.md. -->
-        <test.optional>servers,gradle,${test.outside-ci}</test.optional>
+        <test.optional>servers,gradle,kotlin,${test.outside-ci}</test.optional>
         <test.outside-ci>long,team-repository,browser,clusters,brokers,audits,corpus,chaos,bench,pg-parser,jazzer</test.outside-ci>
         <test.groups/>
         <test.excludedGroups>slow,${test.optional}</test.excludedGroups>

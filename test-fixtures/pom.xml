@@ -548,6 +548,80 @@
             </properties>
         </profile>
         <profile>
+            <!-- The Kotlin twins of the labelled cases: -Pkotlin. The compiler is large, so only this profile downloads it. -->
+            <id>kotlin</id>
+            <properties>
+                <test.groups>kotlin</test.groups>
+                <test.excludedGroups>${test.outside-ci}</test.excludedGroups>
+            </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <!-- On the class path, Kotlin's libraries would change how Spring behaves in the other tests. -->
+                        <artifactId>maven-dependency-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>kotlin-compiler</id>
+                                <!-- CI's second command runs no later phase. -->
+                                <phase>process-resources</phase>
+                                <goals>
+                                    <goal>copy</goal>
+                                </goals>
+                                <configuration>
+                                    <!-- The same place in every profile: nothing in it is built here. -->
+                                    <outputDirectory>${project.basedir}/target/kotlin-compiler</outputDirectory>
+                                    <stripVersion>true</stripVersion>
+                                    <overWriteReleases>true</overWriteReleases>
+                                    <artifactItems>
+                                        <artifactItem>
+                                            <groupId>org.jetbrains.kotlin</groupId>
+                                            <artifactId>kotlin-compiler-embeddable</artifactId>
+                                            <version>${kotlin.version}</version>
+                                        </artifactItem>
+                                        <artifactItem>
+                                            <groupId>org.jetbrains.kotlin</groupId>
+                                            <artifactId>kotlin-allopen-compiler-plugin-embeddable</artifactId>
+                                            <version>${kotlin.version}</version>
+                                        </artifactItem>
+                                        <artifactItem>
+                                            <groupId>org.jetbrains.kotlin</groupId>
+                                            <artifactId>kotlin-daemon-embeddable</artifactId>
+                                            <version>${kotlin.version}</version>
+                                        </artifactItem>
+                                        <artifactItem>
+                                            <groupId>org.jetbrains.kotlin</groupId>
+                                            <artifactId>kotlin-script-runtime</artifactId>
+                                            <version>${kotlin.version}</version>
+                                        </artifactItem>
+                                        <artifactItem>
+                                            <groupId>org.jetbrains.kotlin</groupId>
+                                            <artifactId>kotlin-stdlib</artifactId>
+                                            <version>${kotlin.version}</version>
+                                        </artifactItem>
+                                        <artifactItem>
+                                            <groupId>org.jetbrains.kotlin</groupId>
+                                            <artifactId>kotlin-reflect</artifactId>
+                                            <version>${kotlin-compiler-reflect.version}</version>
+                                        </artifactItem>
+                                        <artifactItem>
+                                            <groupId>org.jetbrains.kotlinx</groupId>
+                                            <artifactId>kotlinx-coroutines-core-jvm</artifactId>
+                                            <version>${kotlin-compiler-coroutines.version}</version>
+                                        </artifactItem>
+                                        <artifactItem>
+                                            <groupId>org.jetbrains</groupId>
+                                            <artifactId>annotations</artifactId>
+                                            <version>${kotlin-compiler-annotations.version}</version>
+                                        </artifactItem>
+                                    </artifactItems>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
             <!-- Opens the HTML report in Chromium, which must be on the PATH or named by -Dfencing.chromium. -->
             <id>browser</id>
             <properties>
