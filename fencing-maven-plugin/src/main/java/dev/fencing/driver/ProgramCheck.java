@@ -52,7 +52,7 @@ final class ProgramCheck {
         int files = program.read().stream()
                 .mapToInt(each -> each.inputs().sources().size())
                 .sum();
-        progress.now("parsing " + Counted.of(files, "Java file"));
+        progress.now("parsing " + Counted.of(files, "source file"));
         this.program = program;
         this.group = build.inGroup(program.tableGroup());
         this.sources = program.sources();
@@ -185,7 +185,7 @@ final class ProgramCheck {
                         .flatMap(each -> each.inputs().statements().stream())
                         .collect(Collectors.toMap(
                                 MapperStatement::method, MapperStatement::variants, (one, other) -> one)),
-                progress.counting("Java file", sources.size()));
+                progress.counting("source file", sources.size()));
         return new JavaSources.Checked(unseen.and(java.result()), java.entryPoints());
     }
 
