@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.gradle.api.GradleException;
 import org.gradle.api.Project;
+import org.gradle.api.Task;
 import org.gradle.api.plugins.JavaPlugin;
 import org.gradle.api.tasks.PathSensitivity;
 import org.gradle.api.tasks.compile.CompileOptions;
@@ -105,6 +107,25 @@ final class JavacChecks {
                                 OPENS));
             }
         });
+        project.getGradle().getTaskGraph().whenReady(graph -> {
+            if (compilesKotlinForAnotherCommand(graph.getAllTasks())) {
+                CompileOptions compiler = project.getTasks()
+                        .named(JavaPlugin.COMPILE_JAVA_TASK_NAME, JavaCompile.class)
+                        .get()
+                        .getOptions();
+                compiler.setCompilerArgs(compiler.getCompilerArgs().stream()
+                        .filter(Predicate.not(plugin::equals))
+                        .toList());
+            }
+        });
+    }
+
+    /** Kotlin needs the classes of the Java code that it uses, and a finding there must not prevent the baseline. */
+    private static boolean compilesKotlinForAnotherCommand(List<Task> tasks) {
+        return tasks.stream().anyMatch(task -> task.getName().equals("compileKotlin"))
+                && tasks.stream()
+                        .anyMatch(task -> task instanceof FencingTask own
+                                && !own.getCommand().get().equals("check"));
     }
 
     /** Returns a new list, because a build script may have assigned one that is immutable or shared. */

@@ -155,7 +155,7 @@ final class InputOptions {
                 List.of(),
                 List.of(),
                 List.of(),
-                project.withClasses(libraries(folder)),
+                project.withClasses(libraries(folder), false),
                 new TableIndexes(List.of(), libraries(folder)),
                 dialect,
                 release.map(OptionalInt::of).orElse(OptionalInt.empty()),

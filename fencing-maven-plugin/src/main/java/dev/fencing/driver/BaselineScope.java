@@ -62,16 +62,22 @@ public final class BaselineScope {
             if (input.status() != Coverage.Status.EXCLUDED || input.reason().equals(InputReader.NO_WRITE_VERB)) {
                 read.add(input.path());
             }
-            if (input.status() == Coverage.Status.UNREAD && unreadIsSilent) {
+            // Without a class folder, unread Kotlin has only a warning in the log.
+            boolean lacksClasses = KotlinFiles.isKotlin(input.path())
+                    && config.project().classes().stream().noneMatch(Files::isDirectory);
+            if (input.status() == Coverage.Status.UNREAD && (unreadIsSilent || lacksClasses)) {
                 incomplete.add(input.path());
             }
         }
         report.findings().stream()
                 .filter(each -> UNREAD.contains(each.rule()))
                 .forEach(each -> incomplete.add(each.finding().path()));
-        // A Java file that was not understood may declare the tables that other files write.
-        this.tablesKnown =
-                !report.coverage().tables().isEmpty() && incomplete.stream().noneMatch(path -> path.endsWith(".java"));
+        // A source that was not understood may declare the tables that other files write.
+        this.tablesKnown = !report.coverage().tables().isEmpty()
+                && incomplete.stream().noneMatch(path -> path.endsWith(".java"))
+                && report.findings().stream()
+                        .noneMatch(each -> each.rule() == Rule.UnreadInput
+                                && KotlinFiles.isKotlin(each.finding().path()));
     }
 
     /** Whether the run would have matched the entry if its finding still existed. */

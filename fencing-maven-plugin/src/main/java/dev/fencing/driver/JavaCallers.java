@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Searches Java sources for calls of Kotlin's inline functions. Only a module that has such a function asks. */
+/** Searches Java sources for calls of the Kotlin methods that are otherwise judged in their Kotlin callers. */
 final class JavaCallers {
 
     private final List<ModuleConfig> modules;

@@ -8,12 +8,16 @@ import dev.fencing.rule.WriteSite;
 import dev.fencing.sql.SqlSource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Applies what only the text of a Kotlin file says: {@code @Suppress}, and the allowances in its comments. */
@@ -21,6 +25,7 @@ final class KotlinComments {
 
     private static final Pattern SUPPRESS = Pattern.compile(
             "(?m)^([ \\t]*+)(?:@[\\w.]++(?:\\([^()\\n]*+\\))?[ \\t]++)*?@(file:)?Suppress(?:Warnings)?\\(([^()]*+)\\)");
+    private static final Pattern ALLOW = Pattern.compile("fencing:allow");
     private static final Pattern ALLOW_FILE =
             Pattern.compile("(?m)^[ \\t]*+//[ \\t]*+fencing:allow-file[ \\t]++(\\S++)[ \\t]++because[ \\t]++(\\S.*+)");
 
@@ -31,10 +36,18 @@ final class KotlinComments {
     private final CheckResult ofStrings;
     private final List<SqlSource> strings;
 
-    /** @param ofStrings the result for the module's Kotlin strings on their own, as if they had no classes */
-    KotlinComments(LoadedModule module, CheckResult ofStrings) {
-        this.ofStrings = ofStrings;
+    /** The SQL that has an allowance wherever the module has it. A constant's finding is shown where it is used. */
+    private final Set<List<Object>> allowedSql;
+
+    /** @param check checks Kotlin strings on their own, as if they had no classes */
+    KotlinComments(LoadedModule module, Function<List<SqlSource>, CheckResult> check) {
         this.strings = module.kotlin().strings();
+        this.ofStrings = check.apply(strings);
+        this.allowedSql = sqlOf(check.apply(strings.stream()
+                .filter(each -> ALLOW.matcher(each.text().text()).find())
+                .map(each -> new SqlSource(each.path(), each.text().replace(ALLOW, ""), each.dialect()))
+                .toList()));
+        allowedSql.removeAll(sqlOf(ofStrings));
         for (String path : module.kotlin().decompiled().keySet()) {
             String text = String.valueOf(module.inputs().texts().get(path));
             SUPPRESS.matcher(text)
@@ -73,17 +86,24 @@ final class KotlinComments {
     }
 
     CheckResult apply(CheckResult result) {
+        Set<List<Object>> uses = result.findings().stream()
+                .filter(this::hasAllowedSql)
+                .map(each -> List.<Object>of(each.path(), each.start()))
+                .collect(Collectors.toSet());
         return new CheckResult(
                 Stream.concat(
                                 result.findings().stream()
-                                        .filter(each -> !isWaived(each))
+                                        .filter(each -> !isWaived(each) && !hasAllowedSql(each))
                                         .map(this::withDigestOfString),
                                 ofStrings.findings().stream().filter(each -> each.rule() == Rule.InvalidAllowance))
                         .toList(),
                 result.sites().stream()
                         .map(site -> region(site.path(), site.start(), site.note(), site.table())
+                                .map(Region::reason)
+                                .or(() -> Optional.of("fencing:allow at its SQL")
+                                        .filter(any -> uses.contains(List.<Object>of(site.path(), site.start()))))
                                 .filter(any -> site.status() == WriteSite.Status.VIOLATING)
-                                .map(found -> site.allowed(found.reason()))
+                                .map(site::allowed)
                                 .orElse(site))
                         .toList());
     }
@@ -108,6 +128,24 @@ final class KotlinComments {
                                             .isPresent();
                                 }))
                         .isPresent();
+    }
+
+    private boolean hasAllowedSql(Finding finding) {
+        return KotlinFiles.isKotlin(finding.path())
+                && finding.paths()
+                        .map(CallPaths::writes)
+                        .filter(writes -> !writes.isEmpty())
+                        .map(writes -> writes.stream()
+                                .allMatch(
+                                        write -> allowedSql.contains(List.of(Optional.of(write.table()), write.sql()))))
+                        .orElseGet(() -> allowedSql.contains(List.of(finding.table(), finding.statement())));
+    }
+
+    private static Set<List<Object>> sqlOf(CheckResult result) {
+        return result.findings().stream()
+                .filter(each -> each.statement().isPresent())
+                .map(each -> List.<Object>of(each.table(), each.statement()))
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     /** A string has one fingerprint, whether or not its file has been compiled. */

@@ -47,7 +47,7 @@ record KotlinFiles(Inputs inputs, Map<String, Decompiled> decompiled, List<SqlSo
                     file,
                     String.valueOf(inputs.texts().get(path)),
                     config.project().classes(),
-                    config.frontEnd() == FrontEnd.GRADLE,
+                    config.project().isCompiled(),
                     isCalledFromJava);
             if (result instanceof Decompiled done) {
                 decompiled.put(path, done);

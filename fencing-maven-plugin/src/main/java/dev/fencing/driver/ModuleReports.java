@@ -102,6 +102,7 @@ final class ModuleReports {
                                         !module.overrides().excludedPaths().contains(path))
                                 .toList())
                 .ifPresent(notes::add);
+        uncompiledNeighbours(module).ifPresent(notes::add);
         config.declaring().warning().ifPresent(notes::add);
         module.inputs().sources().stream()
                 .filter(file -> file.malformed().isPresent())
@@ -118,6 +119,18 @@ final class ModuleReports {
         namesakes(module).ifPresent(notes::add);
         notes.addAll(ClaimColumns.unknown(declarations, found.schema(), config.frontEnd()));
         return notes;
+    }
+
+    /** A module that is not checked has no report in which to say that its Kotlin code is unread. */
+    private Optional<String> uncompiledNeighbours(LoadedModule module) {
+        return build.inGroup(program.tableGroup()).stream()
+                .filter(each -> !each.module().checked()
+                        && each.inputs().unread().stream().anyMatch(part -> KotlinFiles.isKotlin(part.path())))
+                .map(LoadedModule::name)
+                .reduce((one, other) -> one + ", " + other)
+                .filter(any -> !module.inputs().analysed().isEmpty())
+                .map(names -> "The Kotlin code in " + names + " is not read, so its tables and callers are unknown."
+                        + " Compile the whole build first.");
     }
 
     /** The build plugins keep such classes apart, but the command line takes all of its paths for one application. */

@@ -124,8 +124,8 @@ final class ProgramCheck {
         results.forEach((module, own) -> {
             Set<String> paths =
                     module.inputs().sources().stream().map(TextFile::path).collect(Collectors.toSet());
-            KotlinComments comments = new KotlinComments(
-                    module, sources.checkLookedUp(module.kotlin().strings(), declarations, ofCode, today));
+            KotlinComments comments =
+                    new KotlinComments(module, strings -> sources.checkLookedUp(strings, declarations, ofCode, today));
             own.add(migrations(module, checker).inHistory(comments.apply(in(paths, inJava))));
             found.put(
                     module,

@@ -57,15 +57,19 @@ abstract class AbstractCheckMojo extends AbstractFencingMojo {
         WaitingChecks earlier = new WaitingChecks(goals());
         if (earlier.postpone(project(), () -> failure(shared))) {
             getLog().info("This module is checked when all Kotlin modules have been compiled.");
+            // The result replaces this entry. Without it, a build that stops would leave the previous report in place.
+            aggregate()
+                    .ifPresent(all -> all.addFailure(
+                            project(),
+                            goals().execution().getExecutionId(),
+                            "The build stopped before all its Kotlin code was compiled."));
             return;
         }
-        List<String> failures = new ArrayList<>(earlier.run());
-        if (failures.isEmpty()) {
-            check(shared);
-            return;
+        List<String> failed = earlier.run();
+        check(shared);
+        if (!failed.isEmpty()) {
+            throw new MojoFailureException("The check of an earlier module has failed: " + String.join(", ", failed));
         }
-        failure(shared).ifPresent(failures::add);
-        throw new MojoFailureException(String.join("; ", failures));
     }
 
     /** Checks the module under the heading of another one, and returns why it fails. */
@@ -74,7 +78,7 @@ abstract class AbstractCheckMojo extends AbstractFencingMojo {
             check(shared);
             return Optional.empty();
         } catch (MojoFailureException | ConfigurationException | DeclarationException failed) {
-            return Optional.of(project().getArtifactId() + ": " + failed.getMessage());
+            return Optional.of(String.valueOf(failed.getMessage()));
         }
     }
 
@@ -98,8 +102,7 @@ abstract class AbstractCheckMojo extends AbstractFencingMojo {
 
     /** Writes the module's reports and those of the build, and fails if a finding reaches the threshold. */
     private void check(Shared shared) throws MojoFailureException {
-        Optional<AggregateReport> aggregate = AggregateReport.root(session())
-                .map(root -> new AggregateReport(session(), root, reactor().modules(), version(), getLog()));
+        Optional<AggregateReport> aggregate = aggregate();
         String execution = goals().execution().getExecutionId();
         FailOn threshold;
         Report report;
@@ -122,6 +125,11 @@ abstract class AbstractCheckMojo extends AbstractFencingMojo {
         if (threshold.fails(report)) {
             throw new MojoFailureException(threshold.verdict(report));
         }
+    }
+
+    private Optional<AggregateReport> aggregate() {
+        return AggregateReport.root(session())
+                .map(root -> new AggregateReport(session(), root, reactor().modules(), version(), getLog()));
     }
 
     private Report report(Shared shared, boolean complete) {

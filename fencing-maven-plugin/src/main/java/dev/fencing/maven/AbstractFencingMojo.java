@@ -297,7 +297,9 @@ abstract class AbstractFencingMojo extends AbstractMojo {
                                 reactor.modules().stream()
                                         .map(MavenProject::getModel)
                                         .toList(),
-                                commandLine),
+                                commandLine,
+                                // Maven records a phase when the next one begins.
+                                project.hasLifecyclePhase("process-resources")),
                 new BuildDeclarations(reactor, project, group, commandLine, warnings).addTo(libraries, own),
                 dialect,
                 CompilerRelease.of(project),

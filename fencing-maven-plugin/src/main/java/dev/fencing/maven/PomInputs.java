@@ -59,8 +59,9 @@ public final class PomInputs {
      *
      * @param others the modules of the build
      * @param commandLine the properties set with {@code -D}
+     * @param hasCompiled whether this run has reached the module's phase {@code compile}
      */
-    public static Project of(Model pom, List<Model> others, Properties commandLine) {
+    public static Project of(Model pom, List<Model> others, Properties commandLine, boolean hasCompiled) {
         Map<String, String> properties = new HashMap<>();
         Stream.of(pom.getProperties(), commandLine)
                 .forEach(each ->
@@ -83,7 +84,9 @@ public final class PomInputs {
                         .toList(),
                 Stream.ofNullable(pom.getBuild().getOutputDirectory())
                         .map(folder(pom)::resolve)
-                        .toList());
+                        .toList(),
+                // Only the incremental compiler leaves the classes of a file alone that has merely been touched.
+                hasCompiled && "true".equals(properties.get("kotlin.compiler.incremental")));
     }
 
     private static Path folder(Model pom) {

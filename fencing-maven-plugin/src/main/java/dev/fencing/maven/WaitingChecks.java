@@ -2,12 +2,15 @@ package dev.fencing.maven;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.apache.maven.execution.BuildFailure;
 import org.apache.maven.execution.MavenSession;
-import org.apache.maven.plugin.MojoFailureException;
+import org.apache.maven.lifecycle.LifecycleExecutionException;
 import org.apache.maven.project.MavenProject;
 
 /**
@@ -21,8 +24,8 @@ final class WaitingChecks {
     /** The modules with Kotlin code whose turn is still to come. Also the lock. */
     private final Set<MavenProject> uncompiled;
 
-    /** Each returns why it has failed. */
-    private final List<Supplier<Optional<String>>> waiting;
+    /** The checks, in the order of the build. Each returns why it has failed. */
+    private final Map<MavenProject, List<Supplier<Optional<String>>>> waiting;
 
     WaitingChecks(ModuleGoals goals) {
         this.session = goals.session();
@@ -30,7 +33,7 @@ final class WaitingChecks {
                 goals.execution().getVersion(),
                 goals.execution().getGoal(),
                 String.valueOf(goals.execution().getLifecyclePhase()));
-        this.waiting = SessionState.of(session, List.of("waiting", key), ArrayList::new);
+        this.waiting = SessionState.of(session, List.of("waiting", key), LinkedHashMap::new);
         this.uncompiled = SessionState.of(session, List.of("uncompiled", key), () -> withKotlin(goals));
     }
 
@@ -43,26 +46,34 @@ final class WaitingChecks {
             } else if (waiting.isEmpty()) {
                 SessionState.atEnd(session, this::runForgotten);
             }
-            waiting.add(check);
+            waiting.computeIfAbsent(module, key -> new ArrayList<>()).add(check);
             return true;
         }
     }
 
-    /** Runs the checks that have waited, and returns their failures. */
+    /** Runs the checks that have waited, and returns the names of the modules that fail. */
     List<String> run() {
-        List<Supplier<Optional<String>>> due;
+        Map<MavenProject, List<Supplier<Optional<String>>>> due;
         synchronized (uncompiled) {
-            due = List.copyOf(waiting);
+            due = new LinkedHashMap<>(waiting);
             waiting.clear();
         }
-        return due.stream().flatMap(check -> check.get().stream()).toList();
+        List<String> failed = new ArrayList<>();
+        due.forEach((module, checks) -> checks.forEach(check -> check.get().ifPresent(reason -> {
+            // Maven then shows this module as failed, and advises to resume the build from it.
+            Exception failure = new LifecycleExecutionException(
+                    "Fencing's check of " + module.getArtifactId() + " has failed: " + reason, module);
+            session.getResult().addException(failure);
+            session.getResult().addBuildSummary(new BuildFailure(module, 0, failure));
+            failed.add(module.getArtifactId());
+        })));
+        return failed;
     }
 
     /** A module can skip the goal although its POM does not say so, for example when a build cache restores it. */
     private void runForgotten() {
-        List<String> failures = session.getResult().hasExceptions() ? List.of() : run();
-        if (!failures.isEmpty()) {
-            session.getResult().addException(new MojoFailureException(String.join("; ", failures)));
+        if (!session.getResult().hasExceptions()) {
+            run();
         }
     }
 

@@ -69,25 +69,25 @@ public final class KotlinCompilation {
             KotlinClasses all = classes();
             List<Compiled> compiled = bySource.getOrDefault(in + name, List.of()).stream()
                     .filter(each -> own.stream().anyMatch(each.file()::startsWith))
+                    .filter(each -> mayDeclare(text, each.type().name()))
                     .toList();
             Optional<Path> broken = damaged.stream()
                     .filter(each -> own.stream().anyMatch(each::startsWith))
                     .findFirst();
             FileTime changed = Files.getLastModifiedTime(file);
+            // A class that is older than the file is left over from a declaration that the file no longer has.
+            List<Compiled> newer = compiled.stream()
+                    .filter(each -> each.time().compareTo(changed) >= 0)
+                    .toList();
             if (broken.isPresent()) {
                 return new Unreadable(broken.get().getFileName() + " is damaged");
-            } else if (compiled.isEmpty()
-                    ? DECLARATION.matcher(text).find()
-                    : !isFresh && compiled.stream().allMatch(each -> each.time().compareTo(changed) < 0)) {
+            } else if (compiled.isEmpty() ? DECLARATION.matcher(text).find() : !isFresh && newer.isEmpty()) {
                 return new Uncompiled();
             } else if (text.contains("JvmMultifileClass")) {
                 return new Unreadable("calls of a multifile class are not followed");
             }
-            // A class that is older than the file is left over from a declaration that the file no longer has.
-            List<ClassFile> current = compiled.stream()
-                    .filter(each -> isFresh || each.time().compareTo(changed) >= 0)
-                    .map(Compiled::type)
-                    .toList();
+            List<ClassFile> current = (newer.isEmpty() ? compiled : newer)
+                    .stream().map(Compiled::type).toList();
             KotlinFile result = KotlinFile.of(name, text, current, all, isCalledFromJava);
             return new SourceParser(OptionalInt.of(17)).parse(new JavaFile(name, result.java()))
                             instanceof SourceParser.Parsed.Unreadable wrong
@@ -97,6 +97,15 @@ public final class KotlinCompilation {
             // One file must not cost the others their check, nor pass in silence.
             return new Unreadable("reading them failed with " + e);
         }
+    }
+
+    /**
+     * Two files of one package can have the same name. A class also names the file of an inline function if it was
+     * copied from there.
+     */
+    private static boolean mayDeclare(String text, String type) {
+        String topLevel = type.substring(type.lastIndexOf('.') + 1).split("\\$", -1)[0];
+        return !type.contains("$$inlined$") && (topLevel.endsWith("Kt") || text.contains(topLevel));
     }
 
     private KotlinClasses classes() throws IOException {

@@ -52,8 +52,8 @@ public final class EntityChanges {
 
     private record Passed(Member member, Origin origin) {}
 
-    private static final Pattern VALUE_TYPE =
-            Pattern.compile("[a-z]+|Boolean|Double|java\\.(?:lang\\.(?!Object)|math\\.|time\\.|util\\.UUID).*");
+    private static final Pattern VALUE_TYPE = Pattern.compile(
+            "[a-z]+|Boolean|Double|java\\.(?:lang\\.(?!Object|Comparable|Iterable)|math\\.|time\\.|util\\.UUID).*");
 
     private final CallGraph graph;
     private final FencedEntities entities;

@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Decompiles calls. It replaces those of the compiler's own methods by what the Kotlin source says. */
@@ -38,8 +39,10 @@ record Calls(Body body) {
         } else if (method.name().equals(CONSTRUCTOR)) {
             construct(method, receiver.orElseThrow(), arguments);
         } else if (declared.isPresent() && isAccessor(owner.orElseThrow(), declared.get(), receiver)) {
-            List<Value> values =
-                    Stream.concat(receiver.stream(), arguments.stream()).toList();
+            // Only an accessor is sure to evaluate each of its arguments once.
+            List<Value> values = Stream.concat(receiver.stream(), arguments.stream())
+                    .map(each -> method.name().startsWith("access$") ? each : body.keep(each))
+                    .toList();
             List<String> types = Stream.concat(receiver.map(Value::type).stream(), method.parameters().stream())
                     .toList();
             inline(owner.get(), new Code(owner.get(), declared.get()), Body.slots(values, types))
@@ -69,26 +72,15 @@ record Calls(Body body) {
         return body.unit().classes();
     }
 
-    /**
-     * Whether a method only gives access to a private member or a delegated local variable, or is a plain getter of the
-     * caller's own final field.
-     */
-    private static boolean isAccessor(ClassFile owner, Declared method, Optional<Value> receiver) {
-        if (Declarations.isLambda(method)) {
-            return true;
-        } else if (method.is(ClassFile.SYNTHETIC) || method.attribute("Code").isEmpty()) {
-            return method.name().startsWith("access$");
-        } else if (!method.name().startsWith("get")
-                || receiver.filter(each -> each.text().matches("(?:[\\w.$]+\\.)?this"))
-                        .isEmpty()) {
-            return false;
-        }
-        Code code = new Code(owner, method);
-        return code.instructions().size() == 3
-                && code.member(1)
-                        .filter(field -> owner.fields().stream()
-                                .anyMatch(each -> each.ref().equals(field) && each.is(ClassFile.FINAL)))
-                        .isPresent();
+    /** Whether a method is one that the compiler has added, so that its code belongs at the call. */
+    private boolean isAccessor(ClassFile owner, Declared method, Optional<Value> receiver) {
+        Getters getters = new Getters(classes());
+        return Declarations.isLambda(method)
+                || Declarations.isAdapter(method)
+                || getters.constant(owner, method).isPresent()
+                || (receiver.filter(each -> each.text().matches("(?:[\\w.$]+\\.)?this"))
+                                .isPresent()
+                        && getters.returnsOwnField(owner, method));
     }
 
     private Optional<Value> inline(ClassFile owner, Code code, Map<Integer, Value> slots) {
@@ -226,6 +218,8 @@ record Calls(Body body) {
             body.push(Value.computed(
                     body.mark() + "java.util.Arrays.asList(" + classes().type(method.owner()) + ".values())",
                     "java.util.List"));
+        } else if (method.owner().startsWith("kotlin.") && method.name().equals("joinToString")) {
+            body.push(Value.computed(body.mark() + joined(method.parameters().get(0), values), Value.STRING));
         } else if (template.isEmpty()) {
             return false;
         } else if (template.get().isEmpty()) {
@@ -259,6 +253,27 @@ record Calls(Body body) {
         return isUsual && MARGIN.matcher(string).find()
                 ? MARGIN.matcher(string).replaceAll("$1")
                 : string + ".replace(" + (isUsual ? "\"|\"" : prefix.text()) + ", \" \")";
+    }
+
+    /** The arguments are the elements, the separator, the prefix, the suffix, two for a limit, and a function. */
+    private static String joined(String type, List<Value> values) {
+        List<String> texts = IntStream.of(1, 2, 3)
+                .mapToObj(i -> values.get(i).equals(Value.DEFAULT)
+                        ? i == 1 ? "\", \"" : "\"\""
+                        : values.get(i).text())
+                .toList();
+        String elements = values.get(0).source();
+        boolean maps = !values.get(6).equals(Value.DEFAULT);
+        boolean isSequence = type.equals("kotlin.sequences.Sequence");
+        if (!maps && !isSequence) {
+            return "(" + texts.get(1) + " + String.join(" + texts.get(0) + ", " + elements + ") + " + texts.get(2)
+                    + ")";
+        }
+        return (isSequence
+                        ? elements
+                        : type.endsWith("[]") ? "java.util.Arrays.stream(" + elements + ")" : elements + ".stream()")
+                + (maps ? ".map(" + values.get(6).text() + ")" : "")
+                + ".collect(java.util.stream.Collectors.joining(" + String.join(", ", texts) + "))";
     }
 
     private static String argument(Value value, boolean isReceiver) {

@@ -33,13 +33,12 @@ record Closures(Body body) {
         Optional<Declared> method = body.file()
                 .method(target.name(), target.parameters())
                 .filter(each -> target.owner().equals(body.file().name()));
-        if (values.size() == 1
-                && values.get(0).kind() == Value.Kind.LAMBDA
-                && method.filter(this::onlyInvokes).isPresent()) {
+        if (values.size() == 1 && method.filter(this::onlyInvokes).isPresent()) {
             return values.get(0).typed(call.call().result());
         }
         values.replaceAll(this::captured);
-        if (method.filter(Declarations::isLambda).isEmpty()) {
+        if (method.filter(each -> Declarations.isLambda(each) || Declarations.isAdapter(each))
+                .isEmpty()) {
             return reference(target, shape, values, call.call().result());
         }
         Code code = new Code(body.file(), method.orElseThrow());

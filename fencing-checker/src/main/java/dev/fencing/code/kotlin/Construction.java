@@ -3,26 +3,30 @@ package dev.fencing.code.kotlin;
 import dev.fencing.code.classpath.ClassFile;
 import dev.fencing.code.classpath.ClassFile.Ref;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** What the code that initializes a class or object says about its declaration. */
 final class Construction {
 
     private final boolean movesInitializers;
     private final Map<String, String> initializers = new HashMap<>();
+    private final Set<Ref> assigned = new HashSet<>();
     private String superCall = "";
 
-    /** @param movesInitializers whether the code is the only one that sets the final fields of its class */
+    /** @param movesInitializers whether the code is the only one that initializes the fields of its class */
     Construction(boolean movesInitializers) {
         this.movesInitializers = movesInitializers;
     }
 
-    /** Takes a value that depends on no variable as the initializer of a final field, and returns whether it has. */
+    /** Takes a field's first value as its initializer if that depends on no variable, and returns whether it has. */
     boolean initialize(ClassFile owner, Ref field, String value) {
         return movesInitializers
+                && assigned.add(field)
                 && !Marks.VARIABLE.matcher(value).find()
-                && owner.fields().stream().anyMatch(each -> each.ref().equals(field) && each.is(ClassFile.FINAL))
+                && owner.fields().stream().anyMatch(each -> each.ref().equals(field))
                 && initializers.putIfAbsent(field.name(), value) == null;
     }
 

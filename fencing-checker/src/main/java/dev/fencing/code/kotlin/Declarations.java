@@ -53,6 +53,14 @@ final class Declarations {
         return method.is(ClassFile.STATIC) && LAMBDA.matcher(method.name()).matches();
     }
 
+    /** Whether a method gives access to a private member, or fills in the default arguments of a function reference. */
+    static boolean isAdapter(Declared method) {
+        return method.is(ClassFile.SYNTHETIC)
+                && !method.is(ClassFile.BRIDGE)
+                && method.name().contains("$")
+                && method.attribute("Code").isPresent();
+    }
+
     /** Returns new variables for the parameters of a method, from one on. */
     static List<Value> parameters(Unit unit, Code code, Declared method, int first) {
         List<Value> parameters = new ArrayList<>();
@@ -205,8 +213,12 @@ final class Declarations {
             // What @JvmSynthetic hides from Java is still the user's code.
             return !own.contains("$") && !own.startsWith("<") && !isInline(method);
         }
-        // The body of an inline function is judged in its callers.
-        return !isInline(method) || isCalledFromJava.test(own);
+        // An inline function is judged in its callers. A constant's getter would hand its SQL to unknown callers.
+        boolean isInCallers = isInline(method)
+                || (new Getters(classes).constant(file, method).isPresent()
+                        && file.supertypes().equals(List.of(Value.OBJECT))
+                        && method.attribute("RuntimeVisibleAnnotations").isEmpty());
+        return !isInCallers || isCalledFromJava.test(own);
     }
 
     private boolean isInline(Declared method) {
@@ -226,8 +238,9 @@ final class Declarations {
                         ? Value.number(number).to(type)
                         : Marks.literal((String) constant))
                 .or(() -> (field.is(ClassFile.STATIC) ? ofClass : ofObject).initializer(field.name()));
+        int hidden = new Getters(classes).exposes(file, field.ref()) ? Modifier.PRIVATE : 0;
         return Marks.position(at) + new Annotations(unit, file, at).of(field) + Marks.position(at)
-                + Modifier.toString(field.flags() & (MODIFIERS | Modifier.TRANSIENT)) + " " + type + " "
+                + Modifier.toString(field.flags() & ~hidden & (MODIFIERS | Modifier.TRANSIENT)) + " " + type + " "
                 + (field.name().equals("Companion") ? "INSTANCE$" : classes.member(field.name()))
                 + value.map(each -> " = " + each).orElse("") + ";\n";
     }

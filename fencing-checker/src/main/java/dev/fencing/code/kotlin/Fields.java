@@ -1,6 +1,5 @@
 package dev.fencing.code.kotlin;
 
-import dev.fencing.code.classpath.ClassFile;
 import dev.fencing.code.classpath.ClassFile.Ref;
 import dev.fencing.code.classpath.Opcode;
 import dev.fencing.code.library.KotlinLibrary;
@@ -19,7 +18,6 @@ record Fields(Body body) {
 
     private static final List<String> ARRAYS =
             List.of("boolean", "char", "float", "double", "byte", "short", "int", "long");
-    private static final int MAX_HIERARCHY = 8;
 
     static Value constant(Body body, Object constant) {
         KotlinClasses classes = body.unit().classes();
@@ -57,7 +55,11 @@ record Fields(Body body) {
             if (captured.isPresent() || isState) {
                 body.discard(stored.get());
             } else if (!(isStraight && isOwn && body.context().construction().initialize(body.file(), field, value))) {
-                body.emit(name + " = " + value + ";");
+                String appended = "(" + name + " + ";
+                body.emit(
+                        field.result().equals(Value.STRING) && value.startsWith(appended) && value.endsWith(")")
+                                ? name + " += (\"\" + " + value.substring(appended.length()) + ";"
+                                : name + " = " + value + ";");
             }
         } else if (captured.isPresent() || isState) {
             body.push(captured.orElse(Value.UNKNOWN.typed(field.result())));
@@ -68,10 +70,7 @@ record Fields(Body body) {
         } else if (Coroutines.kindOf(field.result()) != Value.Kind.COMPUTED) {
             body.push(Value.stable(name, field.result()).as(Coroutines.kindOf(field.result())));
         } else {
-            boolean isFinal = field.result().equals("kotlin.Unit")
-                    || classes.find(field.owner()).stream()
-                            .flatMap(type -> type.fields().stream())
-                            .anyMatch(each -> each.ref().equals(field) && each.is(ClassFile.FINAL));
+            boolean isFinal = field.result().equals("kotlin.Unit") || classes.isFinal(field);
             body.push(
                     isFinal && holder.isStable()
                             ? Value.stable(name, field.result())
@@ -139,7 +138,7 @@ record Fields(Body body) {
         if ((value.kind() != Value.Kind.COMPUTED && value.kind() != Value.Kind.STABLE)
                 || value.text().equals("this")
                 || value.equals(Value.NULL)
-                || classes.isSubtype(value.type(), type, MAX_HIERARCHY)) {
+                || classes.isSubtype(value.type(), type)) {
             return value;
         } else if (KotlinLibrary.isGeneric(type)
                 || type.equals("java.lang.Number")

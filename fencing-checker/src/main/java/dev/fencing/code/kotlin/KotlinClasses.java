@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 /** The compiled Kotlin classes of a build, and the Java names of their types and members. */
 public final class KotlinClasses {
 
+    private static final int MAX_HIERARCHY = 8;
     private static final Pattern INVALID = Pattern.compile("[^\\p{L}\\p{N}_$]");
     private static final Set<String> KEYWORDS = Set.of("""
             _ abstract assert boolean break byte case catch char class const continue default do double else enum extends
@@ -30,6 +31,9 @@ public final class KotlinClasses {
     private final Set<String> moduleSuffixes = new HashSet<>();
     private final Map<String, List<Ref>> constants = new HashMap<>();
 
+    /** For the name of a getter, the classes that declare it. */
+    private final Map<String, List<String>> getters = new HashMap<>();
+
     public KotlinClasses(List<ClassFile> classes) {
         for (ClassFile type : classes) {
             byName.putIfAbsent(type.name(), type);
@@ -39,6 +43,10 @@ public final class KotlinClasses {
                     .map(Declared::name)
                     .filter(name -> name.indexOf('$') > 0)
                     .forEach(name -> moduleSuffixes.add(name.substring(name.indexOf('$'))));
+            type.methods().stream()
+                    .filter(each -> each.name().startsWith("get") && !each.is(ClassFile.STATIC))
+                    .forEach(each -> getters.computeIfAbsent(each.name(), key -> new ArrayList<>())
+                            .add(type.name()));
             for (Declared field : type.fields()) {
                 if (field.is(ClassFile.STATIC)
                         && field.attribute("ConstantValue")
@@ -61,6 +69,17 @@ public final class KotlinClasses {
         return constants.getOrDefault(value, List.of());
     }
 
+    boolean isFinal(Ref field) {
+        return find(field.owner()).stream()
+                .flatMap(type -> type.fields().stream())
+                .anyMatch(each -> each.ref().equals(field) && each.is(ClassFile.FINAL));
+    }
+
+    boolean isOverridden(Ref getter) {
+        return getters.getOrDefault(getter.name(), List.of()).stream()
+                .anyMatch(type -> !type.equals(getter.owner()) && isSubtype(type, getter.owner()));
+    }
+
     /** Whether a class is anonymous, or is declared in a function. */
     boolean isLocal(String name) {
         return find(name)
@@ -79,7 +98,11 @@ public final class KotlinClasses {
     }
 
     /** Whether a class of the build extends a type. The depth is bounded, because stale classes can form a cycle. */
-    boolean isSubtype(String name, String parent, int depth) {
+    boolean isSubtype(String name, String parent) {
+        return isSubtype(name, parent, MAX_HIERARCHY);
+    }
+
+    private boolean isSubtype(String name, String parent, int depth) {
         return name.equals(parent)
                 || (depth > 0
                         && find(name).stream()

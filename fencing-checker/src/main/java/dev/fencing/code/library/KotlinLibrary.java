@@ -40,6 +40,9 @@ public final class KotlinLibrary {
     private static final Map<String, String> IN_JAVA = """
             kotlin.jvm.internal.Intrinsics areEqual 2 java.util.Objects.equals($0, $1)
             kotlin.jvm.internal.Intrinsics stringPlus 2 ($0 + $1)
+            kotlin.jvm.internal.Reflection getOrCreateKotlinClass 1 $0
+            kotlin.jvm.JvmClassMappingKt getJavaClass 1 $0
+            kotlin.reflect.KClass getQualifiedName 1 $0.getName()
             kotlin.TuplesKt to 2 new kotlin.Pair($0, $1)
             kotlin.text.StringsKt trimIndent 1 $0
             kotlin.text.StringsKt trim 1 $0.trim()
@@ -64,6 +67,10 @@ public final class KotlinLibrary {
             kotlin.collections.CollectionsKt lastOrNull 1 $0.getLast()
             kotlin.collections.CollectionsKt toList 1 java.util.List.copyOf($0)
             kotlin.collections.CollectionsKt toMutableList 1 new java.util.ArrayList<>($0)
+            kotlin.collections.CollectionsKt maxOrThrow 1 java.util.Collections.max($0)
+            kotlin.collections.CollectionsKt maxOrNull 1 java.util.Collections.max($0)
+            kotlin.collections.CollectionsKt minOrThrow 1 java.util.Collections.min($0)
+            kotlin.collections.CollectionsKt minOrNull 1 java.util.Collections.min($0)
             kotlin.collections.CollectionsKt asSequence 1 $0.stream()
             kotlin.sequences.SequencesKt map 2 $0.map($1)
             kotlin.sequences.SequencesKt filter 2 $0.filter($1)

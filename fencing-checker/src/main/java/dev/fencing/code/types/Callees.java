@@ -144,7 +144,8 @@ public final class Callees {
             Generics.infer(parameter(target, i), types.type(argument), bindings);
             if (withCallbacks
                     && !Callbacks.returnsNothing(parameter(target, i).name())
-                    && !parameter(target, i).name().endsWith("Predicate")) {
+                    && !parameter(target, i).name().endsWith("Predicate")
+                    && !parameter(target, i).name().endsWith("Comparator")) {
                 Generics.infer(parameter(target, i).element(), new LambdaParameters(types).result(argument), bindings);
             }
         }

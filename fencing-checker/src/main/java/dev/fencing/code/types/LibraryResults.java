@@ -104,7 +104,13 @@ record LibraryResults(BodyTypes types) {
             return StaticType.FOREIGN.with(Callbacks.wraps(name) ? List.of(first) : first.arguments());
         }
         StaticType result = callbackResult(call, call.arguments().size() - 1);
-        return Callbacks.flow(name) == Callbacks.Flow.MAP ? result : result.guess();
+        if (Callbacks.flow(name) == Callbacks.Flow.MAP) {
+            return result;
+        }
+        // With a comparator or a predicate, the method returns elements of its first argument.
+        boolean selects = first.isContainer()
+                && (result.name().equals("int") || result.name().equals("boolean"));
+        return selects ? StaticType.FOREIGN : result.guess();
     }
 
     /** Recognises {@code newRecord(STOCK)} and {@code selectFrom(STOCK)}, whose generated classes may be missing. */

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param properties the build's properties
  * @param plugins the configurations of the Flyway and Liquibase plugins, with keys such as {@code flyway.locations}
  * @param classes the folders into which its Kotlin code is compiled
+ * @param isCompiled whether this build has brought those folders up to date, whatever the times of their files say
  */
 public record Project(
         Path folder,
@@ -24,7 +25,8 @@ public record Project(
         List<Path> otherResources,
         Map<String, String> properties,
         List<Map<String, String>> plugins,
-        List<Path> classes) {
+        List<Path> classes,
+        boolean isCompiled) {
 
     /** Creates a project whose class folders are unknown. */
     public Project(
@@ -34,7 +36,7 @@ public record Project(
             List<Path> otherResources,
             Map<String, String> properties,
             List<Map<String, String>> plugins) {
-        this(folder, resources, sourceRoots, otherResources, properties, plugins, List.of());
+        this(folder, resources, sourceRoots, otherResources, properties, plugins, List.of(), false);
     }
 
     public Project {
@@ -48,8 +50,8 @@ public record Project(
                 classes.stream().map(each -> each.toAbsolutePath().normalize()).toList();
     }
 
-    public Project withClasses(List<Path> folders) {
-        return new Project(folder, resources, sourceRoots, otherResources, properties, plugins, folders);
+    public Project withClasses(List<Path> folders, boolean areCurrent) {
+        return new Project(folder, resources, sourceRoots, otherResources, properties, plugins, folders, areCurrent);
     }
 
     /**

@@ -21,6 +21,7 @@ import dev.fencing.migration.PlainScriptTarget;
 import dev.fencing.migration.run.MigrationTargets.Candidate;
 import dev.fencing.migration.run.MigrationTargets.Loaded;
 import dev.fencing.report.Printable;
+import dev.fencing.rule.Finding;
 import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.Chars;
 import java.io.IOException;
@@ -107,11 +108,11 @@ public final class MigrationRun {
         }
         run.modules.forEach(MigrationRun::requireReadableSettings);
         run.modules.forEach(MigrationRun::requireReadableMigrations);
+        run.modules.forEach(run::noteUnreadDeclarations);
         List<Candidate> targets = MigrationTargets.in(run.modules);
         options.requireDeclared(
                 run.modules.stream().flatMap(each -> each.declared().stream()).toList());
         targets.forEach(target -> run.plan(target, targets, now));
-        run.modules.forEach(run::noteUnreadDeclarations);
         run.files.forEach(MigrationRun::create);
         run.messages.addAll(effects);
         run.brokenFiles.forEach(each -> run.steps.addAll(each.get()));
@@ -165,13 +166,18 @@ public final class MigrationRun {
         }
     }
 
-    /** A table that is declared in Kotlin, for example, gets no guards. */
+    /** A table that is declared in Groovy gets no guards. One in uncompiled Kotlin would lose those that it has. */
     private void noteUnreadDeclarations(Loaded module) {
-        ForeignDeclarations.in(
-                        module.inputs(), module.declarations(), module.config().frontEnd())
-                .findings()
-                .forEach(finding -> steps.add(finding.path() + ": " + finding.message()
-                        + finding.remedy().map(remedy -> " " + remedy).orElse("")));
+        FrontEnd frontEnd = module.config().frontEnd();
+        for (Finding finding : ForeignDeclarations.in(module.inputs(), module.declarations(), frontEnd)
+                .findings()) {
+            String text = finding.path() + ": " + finding.message()
+                    + finding.remedy().map(remedy -> " " + remedy).orElse("");
+            if (finding.path().endsWith(".kt")) {
+                throw new ConfigurationException(Printable.clean(text + " Nothing was written."));
+            }
+            steps.add(text);
+        }
     }
 
     private void plan(Candidate target, List<Candidate> all, LocalDateTime now) {

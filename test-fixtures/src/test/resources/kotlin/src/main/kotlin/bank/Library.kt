@@ -34,7 +34,8 @@ class Basket(@Id val id: Long, @OneToMany(cascade = [CascadeType.ALL], orphanRem
     internal fun shut() { isOpen = false }
 }
 @Entity @FencedTable("line", fence = Fence.TRANSACTION)
-data class Line(@Id val id: Long, var qty: Int = 0)
+data class Line(@Id val id: Long, var qty: Int = 0) { val unit: String get() = UNIT }
+val UNIT = listOf("piece").first()
 interface Baskets : org.springframework.data.jpa.repository.JpaRepository<Basket, Long>
 interface Lines : org.springframework.data.jpa.repository.JpaRepository<Line, Long>
 interface Wiper { fun wipe() }
@@ -62,7 +63,7 @@ class LibraryCalls(
     @Scheduled(cron = "-") fun otherMargin() { jdbc.update("#DELETE FROM\n  #account".trimMargin("#")) } // expect: UnfencedWrite
     @Scheduled(cron = "-") fun formatted() { jdbc.update("DELETE FROM %s".format("account")) } // expect: UnfencedWrite
     @Scheduled(cron = "-") fun replaced() { jdbc.update("DELETE FROM {t}".replace("{t}", "account")) } // expect: UnfencedWrite
-    @Scheduled(cron = "-") fun joined() { jdbc.update(listOf("DELETE", "FROM", "account").joinToString(" ")) } // expect: UnverifiableSql
+    @Scheduled(cron = "-") fun joined() { jdbc.update(listOf("DELETE", "FROM", "account").joinToString(" ")) } // expect: UnfencedWrite
     @Scheduled(cron = "-") fun eachTable() { listOf("other", "account").forEach { jdbc.update("DELETE FROM $it") } } // expect: UnfencedWrite
     @Scheduled(cron = "-") fun queryExtension() { jdbc.query("DELETE FROM account WHERE id = ? RETURNING id", 1) { rs, _ -> rs.getLong(1) } } // expect: UnfencedWrite
     @Scheduled(cron = "-") fun reifiedQuery() { jdbc.queryForObject<Long>("DELETE FROM account RETURNING id") } // expect: UnfencedWrite
@@ -103,6 +104,15 @@ class LibraryCalls(
     @Scheduled(cron = "-") @Transactional fun castToFunction(task: Any) { (task as (Accounts) -> Unit)(accounts) }
     @Scheduled(cron = "-") fun eachConstant() = Purge.entries.forEach { jdbc.update(it.sql) }
     @Scheduled(cron = "-") fun constantWithABody() { jdbc.update(Special.ALL.sql) }
+    @Scheduled(cron = "-") @Transactional fun sortedCopy() { accounts.findAll().filter { it.id > 0 }.sortedBy { it.id }.forEach { it.balance = 0 } } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun smallestWith() { accounts.findAll().filter { it.id > 0 }.minWith(compareBy { it.id }).balance = 0 } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun sortedSequence() { accounts.findAll().asSequence().sortedBy { it.id }.forEach { it.balance = 0 } } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun cutSequence() { accounts.findAll().filter { it.id > 0 }.asSequence().takeWhile { it.id > 0 }.distinctBy { it.id }.filterNot { it.id > 2 }.first().balance = 0 } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun sortedSet() { accounts.findAll().filter { it.id > 0 }.toSortedSet(compareBy { it.id }).first().balance = 0 } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun sortedMap() { accounts.findAll().associateBy { it.id }.toSortedMap(compareBy { -it }).values.forEach { it.balance = 0 } } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun sortedArray() { accounts.findAll().toTypedArray().sortedBy { it.id }.forEach { it.balance = 0 } } // expect: UnfencedWrite
+    @Scheduled(cron = "-") @Transactional fun windows() { accounts.findAll().mapNotNull { it.takeIf { a -> a.id > 0 } }.chunked(2).forEach { rows -> rows.forEach { it.balance = 0 } } } // expect: UnfencedWrite
+    @Scheduled(cron = "-") fun constantOfAResult() = lines.save(Line(1)).unit // expect: UnfencedWrite
     private fun find(): Found = accounts.findByIdOrNull(1)?.let(Found::One) ?: Found.None
     @Scheduled(cron = "-") @Transactional fun changesCopies() = baskets.findAll().flatMap { it.lines }.sortedBy { it.qty }.map { it.copy(qty = 1) }.toMutableList().apply { clear() }.size
     @Scheduled(cron = "-") @Transactional fun readsACollection() = (baskets.getReferenceById(1).lines + Line(1)).size

@@ -130,7 +130,15 @@ class Unleased(private val accounts: Accounts, private val jdbc: JdbcTemplate, p
         jdbc.update("DELETE FROM account WHERE id = 7")
     }
 
+    @Scheduled(cron = "-")
+    fun allowedAtItsConstant() {
+        jdbc.update(MAINTENANCE)
+    }
+
     companion object {
+        // fencing:allow account because it runs only in the maintenance window
+        const val MAINTENANCE = "DELETE FROM account WHERE id = 8"
+
         fun purge(accounts: Accounts) = accounts.deleteAllInBatch()
     }
 }
@@ -154,6 +162,17 @@ class Leased(private val accounts: Accounts, private val jdbc: JdbcTemplate) {
     @FencedJob("suspending") // expect: InvalidJob
     suspend fun suspending() {
         kotlinx.coroutines.delay(1)
+    }
+
+    @FencedJob("constant")
+    fun constant() {
+        jdbc.update(SHARED)
+    }
+
+    companion object {
+        val SHARED = """
+            UPDATE account SET balance = 4
+        """.trimIndent()
     }
 
     private fun twice(block: () -> Unit) = repeat(2) { block() }

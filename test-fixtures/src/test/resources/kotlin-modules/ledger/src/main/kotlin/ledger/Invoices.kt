@@ -12,3 +12,5 @@ class Invoices(private val store: InvoiceStore) {
 }
 
 inline fun JdbcTemplate.reopen(id: () -> Long) = update("UPDATE invoice SET sent = 0 WHERE id = ?", id())
+
+inline fun JdbcTemplate.discardAll(then: () -> Unit) = update("DELETE FROM invoice").also { then() }

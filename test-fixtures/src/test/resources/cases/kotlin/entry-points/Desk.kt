@@ -1,0 +1,15 @@
+package com.example.depot
+
+import dev.fencing.annotations.NonJobWriter
+import org.springframework.jdbc.core.JdbcTemplate
+
+class Dao(private val jdbc: JdbcTemplate) {
+    fun close() {
+        jdbc.update("UPDATE parcel SET open = false")
+    }
+}
+
+@NonJobWriter(tables = ["parcel"], reason = "the counter's web page")
+open class Desk(private val dao: Dao) {
+    open fun close() = dao.close()
+}
