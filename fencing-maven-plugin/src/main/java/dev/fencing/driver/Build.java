@@ -28,14 +28,15 @@ public final class Build implements AutoCloseable {
         JavaCallers callers = new JavaCallers(configs);
         for (ModuleConfig module : configs) {
             try {
-                modules.add(new LoadedModule(module, kotlin, callers));
+                modules.add(new LoadedModule(module, kotlin, name -> callers.mayCall(module, name)));
             } catch (ConfigurationException wrong) {
                 if (configs.size() == 1) {
                     throw wrong;
                 } else if (module.checked()) {
                     failures.put(module.name(), wrong);
                 }
-                modules.add(new LoadedModule(module.withDefaultInputs(), kotlin, callers));
+                ModuleConfig defaults = module.withDefaultInputs();
+                modules.add(new LoadedModule(defaults, kotlin, name -> callers.mayCall(defaults, name)));
             }
         }
         this.programs = declaring(() -> Programs.of(modules));

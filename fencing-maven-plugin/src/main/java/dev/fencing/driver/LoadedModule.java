@@ -12,6 +12,7 @@ import dev.fencing.table.TableOptions;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -26,11 +27,13 @@ public final class LoadedModule {
     private final Overrides overrides;
     private @Nullable Map<String, Path> classes;
 
-    /** @throws ConfigurationException if an option is invalid */
-    LoadedModule(ModuleConfig module, KotlinCompilation compilation, JavaCallers callers) {
+    /**
+     * @param calledFromJava tells whether Java code in the build may call the Kotlin class of this name
+     * @throws ConfigurationException if an option is invalid
+     */
+    LoadedModule(ModuleConfig module, KotlinCompilation compilation, Predicate<String> calledFromJava) {
         this.module = module;
-        this.kotlin = KotlinFiles.of(
-                module.config(), read(module.config()), compilation, name -> callers.mayCall(module, name));
+        this.kotlin = KotlinFiles.of(module.config(), read(module.config()), compilation, calledFromJava);
         this.inputs = kotlin.inputs();
         this.overrides = module.config()
                 .controls()

@@ -127,11 +127,22 @@ class FlywayMigrationTest extends MigratedProject {
     }
 
     @Test
-    void aTableThatIsDeclaredInKotlinIsNamedAsUnguarded() throws IOException {
+    void aTableThatIsDeclaredInGroovyIsNamedAsUnguarded() throws IOException {
+        resource("db/migration/V1__init.sql", CREATE);
+        write("src/main/java/Coupon.groovy", "@FencedTable(\"coupon\") class Coupon {}");
+
+        assertThat(migrate("postgresql").steps()).anyMatch(step -> step.startsWith("src/main/java/Coupon.groovy: "));
+    }
+
+    @Test
+    void aTableThatIsDeclaredInUncompiledKotlinStopsTheMigration() throws IOException {
         resource("db/migration/V1__init.sql", CREATE);
         write("src/main/java/Coupon.kt", "@FencedTable(\"coupon\") class Coupon");
 
-        assertThat(migrate("postgresql").steps()).anyMatch(step -> step.startsWith("src/main/java/Coupon.kt: "));
+        assertThatThrownBy(() -> migrate("postgresql"))
+                .hasMessageStartingWith("src/main/java/Coupon.kt: ")
+                .hasMessageContaining("Compile the Kotlin code first")
+                .hasMessageEndingWith("Nothing was written.");
     }
 
     @Test
