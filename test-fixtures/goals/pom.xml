@@ -35,10 +35,15 @@
                 <!-- Each folder of src/it is a project that is built with the plugin, using a separate local repository. -->
                 <artifactId>maven-invoker-plugin</artifactId>
                 <configuration>
+                    <!-- The profile "lint" adds the projects that start Maven many times. -->
                     <pomIncludes>
                         <pomInclude>*/pom.xml</pomInclude>
-                        <pomInclude>no-project</pomInclude>
                     </pomIncludes>
+                    <pomExcludes>
+                        <pomExclude>database/pom.xml</pomExclude>
+                        <pomExclude>modules/pom.xml</pomExclude>
+                        <pomExclude>reactor/pom.xml</pomExclude>
+                    </pomExcludes>
                     <cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
                     <localRepositoryPath>${project.build.directory}/local-repo</localRepositoryPath>
                     <settingsFile>src/it/settings.xml</settingsFile>
@@ -69,4 +74,23 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <id>lint</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-invoker-plugin</artifactId>
+                        <configuration>
+                            <pomIncludes combine.children="append">
+                                <pomInclude>no-project</pomInclude>
+                            </pomIncludes>
+                            <pomExcludes combine.self="override"/>
+                        </configuration>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+    </profiles>
 </project>
