@@ -102,7 +102,9 @@ final class ModuleReports {
                                         !module.overrides().excludedPaths().contains(path))
                                 .toList())
                 .ifPresent(notes::add);
-        uncompiledNeighbours(module).ifPresent(notes::add);
+        if (!module.inputs().analysed().isEmpty()) {
+            uncompiledNeighbours(module).ifPresent(notes::add);
+        }
         config.declaring().warning().ifPresent(notes::add);
         module.inputs().sources().stream()
                 .filter(file -> file.malformed().isPresent())
@@ -128,7 +130,6 @@ final class ModuleReports {
                         && each.inputs().unread().stream().anyMatch(part -> KotlinFiles.isKotlin(part.path())))
                 .map(LoadedModule::name)
                 .reduce((one, other) -> one + ", " + other)
-                .filter(any -> !module.inputs().analysed().isEmpty())
                 .map(names -> "The Kotlin code in " + names + " is not read, so its tables and callers are unknown."
                         + " Compile the whole build first.");
     }
@@ -156,6 +157,7 @@ final class ModuleReports {
                                                     module.config().frontEnd())
                                     : " is not read, because it is not in Java."))
                     .findFirst()
+                    .or(() -> uncompiledNeighbours(module).map(warning -> " " + warning))
                     .orElse("");
             throw new ConfigurationException(
                     frontEnd -> DeclaredNames.nothingDeclared(frontEnd) + orAllowEmpty(frontEnd) + unread);
