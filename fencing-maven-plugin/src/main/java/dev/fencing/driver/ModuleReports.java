@@ -103,7 +103,7 @@ final class ModuleReports {
                                 .toList())
                 .ifPresent(notes::add);
         if (!module.inputs().analysed().isEmpty()) {
-            uncompiledNeighbours(module).ifPresent(notes::add);
+            uncompiledNeighbours().ifPresent(notes::add);
         }
         config.declaring().warning().ifPresent(notes::add);
         module.inputs().sources().stream()
@@ -124,7 +124,7 @@ final class ModuleReports {
     }
 
     /** A module that is not checked has no report in which to say that its Kotlin code is unread. */
-    private Optional<String> uncompiledNeighbours(LoadedModule module) {
+    private Optional<String> uncompiledNeighbours() {
         return build.inGroup(program.tableGroup()).stream()
                 .filter(each -> !each.module().checked()
                         && each.inputs().unread().stream().anyMatch(part -> KotlinFiles.isKotlin(part.path())))
@@ -157,7 +157,7 @@ final class ModuleReports {
                                                     module.config().frontEnd())
                                     : " is not read, because it is not in Java."))
                     .findFirst()
-                    .or(() -> uncompiledNeighbours(module).map(warning -> " " + warning))
+                    .or(() -> uncompiledNeighbours().map(warning -> " " + warning))
                     .orElse("");
             throw new ConfigurationException(
                     frontEnd -> DeclaredNames.nothingDeclared(frontEnd) + orAllowEmpty(frontEnd) + unread);
