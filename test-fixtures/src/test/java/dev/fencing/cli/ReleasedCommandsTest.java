@@ -7,7 +7,11 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -20,14 +24,25 @@ final class ReleasedCommandsTest {
     /** Each line is an exit code and the arguments. The commands run in order, in a copy of the release's project. */
     @ParameterizedTest
     @EnumSource(mode = Mode.EXCLUDE, names = "FIRST")
-    void everyCommandKeepsItsExitCode(Release release, @TempDir Path folder) throws IOException {
+    void everyCommandKeepsItsExitCode(Release release, @TempDir Path folder) throws Exception {
         FileSystemUtils.copyRecursively(release.file("project"), folder);
+        try (Connection live = DriverManager.getConnection("jdbc:h2:" + folder + "/live", "operator", "secret");
+                Statement sql = live.createStatement()) {
+            for (String script : List.of("schema-h2.sql", "application.sql", "marks-h2.sql")) {
+                Release.SIXTH.run(script, sql, "h2");
+            }
+            sql.execute("UPDATE job_epoch SET epoch = 100");
+        }
 
         for (String line : release.lines("commands.txt")) {
             StringWriter output = new StringWriter();
             PrintWriter printed = new PrintWriter(output, true);
             int exit = Main.run(
-                    folder, new Terminal(printed, printed), line.substring(2).split(" ", -1));
+                    folder,
+                    new Terminal(printed, printed),
+                    Stream.of(line.substring(2).split(" ", -1))
+                            .map(word -> word.replace("${folder}", folder.toString()))
+                            .toArray(String[]::new));
 
             assertThat(exit).as("%s%n%s", line, output).isEqualTo(Integer.parseInt(line.substring(0, 1)));
         }
