@@ -12,6 +12,7 @@ import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.message.Language;
 import dev.fencing.rule.message.SwitchedOff;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -47,20 +48,22 @@ public final class UnseenStatements {
                 type.methods().stream()
                         .filter(method -> interfaces.needsMapperFile(file, method))
                         .findFirst()
-                        .ifPresent(method -> findings.add(problem(type, method).in(file)));
+                        .ifPresent(method -> findings.add(
+                                problem(type, method, Language.of(file.path())).in(file)));
             }
         }
         return Suppressions.in(file).apply(new CheckResult(findings, List.of()));
     }
 
-    private static Problem problem(TypeDeclaration type, Method method) {
+    private static Problem problem(TypeDeclaration type, Method method, Language language) {
         return new Problem(
                 Rule.UnverifiableSql,
                 method.span(),
                 "No mapper file was found for " + type.name() + "." + method.name()
                         + ", so it may write a fenced table.",
                 "Add the folder of the mapper file to the checked files (in a build, the option 'mappers'). If "
-                        + type.name() + " writes no fenced table, add @SuppressWarnings(\"UnverifiableSql\"). "
+                        + type.name() + " writes no fenced table, add " + language.suppression(Rule.UnverifiableSql)
+                        + ". "
                         + SwitchedOff.EVERY_CALLER);
     }
 }

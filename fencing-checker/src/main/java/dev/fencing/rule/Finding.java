@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param statement a hash of the SQL, by which a baseline recognises the finding; {@link #equals} ignores it
  * @param paths the entry points and writes of a finding about who runs a write; {@link #equals} ignores them
  * @param indirection the foreign keys and triggers that it concerns, for internal use; {@link #equals} ignores them
+ * @param fixKind what the remedy asks for, for internal use; {@link #equals} ignores it
  */
 public record Finding(
         Rule rule,
@@ -33,10 +34,27 @@ public record Finding(
         List<Edit> edits,
         Optional<StatementDigest> statement,
         Optional<CallPaths> paths,
-        Optional<Indirection> indirection) {
+        Optional<Indirection> indirection,
+        FixKind fixKind) {
 
     public Finding {
         edits = List.copyOf(edits);
+    }
+
+    /** Creates a finding whose fix is of no special kind. */
+    public Finding(
+            Rule rule,
+            String path,
+            int start,
+            int end,
+            Optional<String> table,
+            String message,
+            Optional<String> remedy,
+            List<Edit> edits,
+            Optional<StatementDigest> statement,
+            Optional<CallPaths> paths,
+            Optional<Indirection> indirection) {
+        this(rule, path, start, end, table, message, remedy, edits, statement, paths, indirection, FixKind.OTHER);
     }
 
     /** Creates a finding that concerns no foreign key or trigger. */
@@ -95,23 +113,37 @@ public record Finding(
 
     /** Returns a copy with another range in the same file. */
     public Finding at(int newStart, int newEnd) {
-        return new Finding(rule, path, newStart, newEnd, table, message, remedy, edits, statement, paths, indirection);
+        return new Finding(
+                rule, path, newStart, newEnd, table, message, remedy, edits, statement, paths, indirection, fixKind);
     }
 
     /** Returns a copy with another rule. */
     public Finding as(Rule other) {
-        return new Finding(other, path, start, end, table, message, remedy, edits, statement, paths, indirection);
+        return new Finding(
+                other, path, start, end, table, message, remedy, edits, statement, paths, indirection, fixKind);
     }
 
     /** Returns a copy for another table. The message and the fix are unchanged. */
     public Finding withTable(String declared) {
         return new Finding(
-                rule, path, start, end, Optional.of(declared), message, remedy, edits, statement, paths, indirection);
+                rule,
+                path,
+                start,
+                end,
+                Optional.of(declared),
+                message,
+                remedy,
+                edits,
+                statement,
+                paths,
+                indirection,
+                fixKind);
     }
 
     /** Returns a copy whose fix is only shown, and cannot be applied automatically. */
     public Finding withoutEdits() {
-        return new Finding(rule, path, start, end, table, message, remedy, List.of(), statement, paths, indirection);
+        return new Finding(
+                rule, path, start, end, table, message, remedy, List.of(), statement, paths, indirection, fixKind);
     }
 
     /**
@@ -134,7 +166,8 @@ public record Finding(
                 edits,
                 statement,
                 paths,
-                indirection);
+                indirection,
+                fixKind);
     }
 
     /**
@@ -163,7 +196,8 @@ public record Finding(
                         .toList(),
                 statement,
                 paths,
-                indirection);
+                indirection,
+                fixKind);
     }
 
     /** Returns a copy with another message and fix, and no edits. */
@@ -179,24 +213,41 @@ public record Finding(
                 List.of(),
                 statement,
                 paths,
-                indirection);
+                indirection,
+                FixKind.OTHER);
+    }
+
+    /** Returns a copy whose fix is of this kind. For internal use. */
+    public Finding fixedBy(FixKind kind) {
+        return new Finding(rule, path, start, end, table, message, remedy, edits, statement, paths, indirection, kind);
     }
 
     /** Returns a copy that concerns these foreign keys and triggers. For internal use. */
     public Finding through(Optional<Indirection> other) {
-        return new Finding(rule, path, start, end, table, message, remedy, edits, statement, paths, other);
+        return new Finding(rule, path, start, end, table, message, remedy, edits, statement, paths, other, fixKind);
     }
 
     /** Returns a copy with the call paths that it is about. */
     public Finding along(CallPaths found) {
         return new Finding(
-                rule, path, start, end, table, message, remedy, edits, statement, Optional.of(found), indirection);
+                rule,
+                path,
+                start,
+                end,
+                table,
+                message,
+                remedy,
+                edits,
+                statement,
+                Optional.of(found),
+                indirection,
+                fixKind);
     }
 
     /** Returns a copy with another statement digest, the hash by which a baseline recognises the finding. */
     public Finding about(StatementDigest other) {
         return new Finding(
-                rule, path, start, end, table, message, remedy, edits, Optional.of(other), paths, indirection);
+                rule, path, start, end, table, message, remedy, edits, Optional.of(other), paths, indirection, fixKind);
     }
 
     /**

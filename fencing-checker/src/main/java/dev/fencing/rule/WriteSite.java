@@ -31,6 +31,11 @@ public record WriteSite(
         return new WriteSite(table, kind, path, start, Status.ALLOWED, reason, indirection);
     }
 
+    /** Returns a copy that a non-job writer with this reason allows. For internal use. */
+    public WriteSite ofNonJobWriter(String reason) {
+        return allowed("Not a job: " + reason);
+    }
+
     /** The status of a write. */
     public enum Status {
         FENCED,

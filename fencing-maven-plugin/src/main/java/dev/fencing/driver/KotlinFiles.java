@@ -4,6 +4,7 @@ import dev.fencing.input.Inputs;
 import dev.fencing.input.format.LineComments;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.rule.check.UnreadPart;
+import dev.fencing.rule.message.SwitchedOff;
 import dev.fencing.source.KotlinCompilation;
 import dev.fencing.source.KotlinCompilation.Decompiled;
 import dev.fencing.sql.Chars;
@@ -61,7 +62,8 @@ record KotlinFiles(Inputs inputs, Map<String, Decompiled> decompiled, List<SqlSo
                                 path,
                                 "Only the SQL strings in this file are checked, and not its classes: " + not.why()
                                         + ".",
-                                "Compile it again. If that does not help, review it and add a comment at its top: fencing:allow-file <table> because <reason>"));
+                                SwitchedOff.after(
+                                        "Compile it again. If that does not help, review it and add a comment at its top: fencing:allow-file <table> because <reason>")));
             } else {
                 uncompiled.add(path);
             }

@@ -18,19 +18,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Moves what the analysis has found in decompiled code to the Kotlin files, and words its fixes in Kotlin. */
+/** Moves what the analysis has found in decompiled code to the Kotlin files. */
 final class KotlinFindings {
 
-    private static final Pattern ARRAY_ELEMENT =
-            Pattern.compile("\\b(tables = |@FencedWrite\\((?=\\{))\\{?(\"[^\"]*+\"(?:, \"[^\"]*+\")*+)}?");
-    private static final Pattern PARAMETER = Pattern.compile("@FencingEpoch long (?!parameter)(\\w++)");
-    private static final Pattern LAMBDA =
-            Pattern.compile("\\((?:\\(\\) -> |(\\w++ -> ))([^()]*+(?:\\([^()]*+\\))?)\\)");
     private static final Pattern WORDS = Pattern.compile("\"?(\\w++ [\\w. ]{4,40})");
     private static final Pattern NEXT_DECLARATION = Pattern.compile("\\n.*\\b(?:fun|const)\\s");
-
-    private static final String CARRY_COROUTINE =
-            " For a coroutine, create its dispatcher in the job: CurrentJob.executor(Dispatchers.IO.asExecutor()).asCoroutineDispatcher().";
 
     private record File(String kotlin, Decompiled code) {}
 
@@ -95,13 +87,7 @@ final class KotlinFindings {
         }
         int start = start(finding.path(), finding.start());
         int end = file.kotlin().indexOf('\n', start);
-        Finding placed =
-                finding.at(start, end < 0 ? file.kotlin().length() : end).withoutEdits();
-        return placed.remedy()
-                .map(fix -> placed.saying(
-                        placed.message(),
-                        inKotlin(fix) + (placed.message().contains("BuildersKt.") ? CARRY_COROUTINE : "")))
-                .orElse(placed);
+        return finding.at(start, end < 0 ? file.kotlin().length() : end).withoutEdits();
     }
 
     private CallPaths moved(CallPaths paths) {
@@ -169,21 +155,5 @@ final class KotlinFindings {
                                 .count()
                         % 2
                 == 1;
-    }
-
-    static String inKotlin(String fix) {
-        String text = ARRAY_ELEMENT
-                .matcher(fix)
-                .replaceAll(found -> Matcher.quoteReplacement(
-                        found.group(1).startsWith("@")
-                                ? found.group(1) + found.group(2)
-                                : found.group(1) + "[" + found.group(2) + "]"));
-        text = PARAMETER.matcher(text).replaceAll("@FencingEpoch $1: Long");
-        return LAMBDA.matcher(text)
-                .replaceAll(" { $1$2 }")
-                .replace("@FencingEpoch long", "@FencingEpoch Long")
-                .replace(".class", "::class")
-                .replace("@SuppressWarnings", "@Suppress")
-                .replaceAll("\\bnew (?=[A-Z]\\w*+\\()", "");
     }
 }

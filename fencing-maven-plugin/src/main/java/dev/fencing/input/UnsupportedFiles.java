@@ -7,6 +7,7 @@ import dev.fencing.input.format.TextFile;
 import dev.fencing.input.mybatis.MapperTemplates;
 import dev.fencing.input.script.JavaScriptFiles;
 import dev.fencing.rule.check.UnreadPart;
+import dev.fencing.rule.message.SwitchedOff;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
@@ -38,8 +39,8 @@ final class UnsupportedFiles {
     private static final Pattern LIBRARY =
             Pattern.compile("Repository|Dao\\b|EntityManager|\\b(?:persistence|hibernate|jooq|exposed|slick|gorm)\\b");
 
-    private static final String REMEDY =
-            "Move its SQL to a .sql file, or review it and add a comment at its top: fencing:allow-file <table> because <reason>";
+    private static final String REMEDY = SwitchedOff.after(
+            "Move its SQL to a .sql file, or review it and add a comment at its top: fencing:allow-file <table> because <reason>");
 
     private UnsupportedFiles() {}
 
@@ -61,7 +62,7 @@ final class UnsupportedFiles {
                     path,
                     UnreadPart.Kind.EXECUTED,
                     "Compressed SQL is not analysed.",
-                    "Unpack it, or review it and add it to the baseline.");
+                    SwitchedOff.after("Unpack it, or review it and add it to the baseline."));
         } else if (FileKind.runsNoSql(path)) {
             ledger.exclude(ledger.path(path), "documentation, data or a binary file");
         } else {
@@ -121,6 +122,7 @@ final class UnsupportedFiles {
                                 writes ? UnreadPart.Kind.EXECUTED : UnreadPart.Kind.UNKNOWN,
                                 "",
                                 "Only the SQL strings in this file are analysed, not its calls to persistence libraries.",
-                                "Move writes to protected tables to Java, or review the file and add a comment at its top: fencing:allow-file <table> because <reason>"));
+                                SwitchedOff.after(
+                                        "Move writes to protected tables to Java, or review the file and add a comment at its top: fencing:allow-file <table> because <reason>")));
     }
 }

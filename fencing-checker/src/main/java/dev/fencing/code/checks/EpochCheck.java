@@ -2,8 +2,10 @@ package dev.fencing.code.checks;
 
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Permissions;
+import dev.fencing.code.state.Problem;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Rule;
 
 /** Checks the origin of the arguments of {@code @FencingEpoch} parameters. */
@@ -18,11 +20,13 @@ final class EpochCheck {
 
         for (MethodState.Passed passed : body.passed()) {
             if (passed.source() instanceof Source.Other other) {
-                body.report(
-                        Rule.EpochNotFromClaim,
-                        passed.at(),
-                        "The epoch passed to '" + passed.to() + "' does not come from the claim: " + other.what() + ".",
-                        FIX);
+                body.report(new Problem(
+                                Rule.EpochNotFromClaim,
+                                passed.at(),
+                                "The epoch passed to '" + passed.to() + "' does not come from the claim: "
+                                        + other.what() + ".",
+                                FIX)
+                        .fixedBy(FixKind.TAKE_EPOCH));
             } else if (passed.source() instanceof Source.Unknown
                     && reportsUnknown(body)
                     && !body.place().claims()) {

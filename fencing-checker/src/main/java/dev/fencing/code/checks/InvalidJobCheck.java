@@ -57,7 +57,8 @@ record InvalidJobCheck(CallGraph graph, JobSettings job) {
         if (isCalledOnTheBeanItself(member)) {
             return refuse(
                     "Spring calls it without the proxy when it creates or destroys the bean",
-                    "To run a job at startup, use a @FencedJob method with @EventListener(ApplicationReadyEvent.class).");
+                    "To run a job at startup, use a @FencedJob method with "
+                            + PathMessages.language(member).startupListener() + ".");
         } else if (method.parameters().stream().anyMatch(each -> KotlinLibrary.isContinuation(each.type()))) {
             return refuse(
                     "it is a suspend function, which could go on after the job has ended",

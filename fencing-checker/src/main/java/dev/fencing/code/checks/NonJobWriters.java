@@ -32,9 +32,6 @@ import java.util.Optional;
 /** Applies {@code @NonJobWriter} declarations to SQL, and validates them. */
 final class NonJobWriters {
 
-    /** How the report begins the note of a non-job writer's write. */
-    static final String NOTE = "Not a job: ";
-
     private final ProgramIndex module;
 
     NonJobWriters(ProgramIndex module) {
@@ -53,6 +50,12 @@ final class NonJobWriters {
                 : tables;
     }
 
+    /** Whether a write is allowed by one of these declarations, and not by an allowance. */
+    boolean allow(MethodState body, SqlUse use, WriteSite site) {
+        return site.status() == WriteSite.Status.ALLOWED
+                && at(body, use).values().stream().map(site::ofNonJobWriter).anyMatch(site::equals);
+    }
+
     /** Returns the write of a jOOQ record that leaves the epoch alone, if that is what a generated statement is. */
     Optional<WriteSite> recordWrite(MethodState body, SqlUse use, Declarations declared) {
         return use.generated()
@@ -69,7 +72,7 @@ final class NonJobWriters {
                                                 use.at().start(),
                                                 WriteSite.Status.FENCED,
                                                 "")
-                                        .allowed(NOTE + reason))));
+                                        .ofNonJobWriter(reason))));
     }
 
     /** Returns the invalid declarations in a type and its members. */

@@ -20,7 +20,8 @@ final class OrmMessages {
             return JobAdvice.WITHOUT_SPRING;
         }
         return new JobMethods(graph).isLifecycleCallback(member)
-                ? "To run a job at startup, use a @FencedJob method with @EventListener(ApplicationReadyEvent.class) instead."
+                ? "To run a job at startup, use a @FencedJob method with "
+                        + PathMessages.language(member).startupListener() + " instead."
                 : "Make it a public instance method of a bean, and remove final from it and its class. A record is final.";
     }
 

@@ -23,6 +23,7 @@ import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.message.Language;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -64,7 +66,7 @@ public final class PathCheck {
     private final Paths paths;
     private final OrmRules rules;
     private final PathMessages messages;
-    private final PathFixes fixes;
+    private final Function<Language, PathFixes> fixes;
     private final OrmAnalysis orm;
     private final boolean checksEveryFile;
     private @Nullable Remedies remedies;
@@ -83,7 +85,7 @@ public final class PathCheck {
         this.paths = paths;
         this.rules = new OrmRules(orm);
         this.messages = new PathMessages(graph);
-        this.fixes = new PathFixes(graph, contexts, seesBuild);
+        this.fixes = language -> new PathFixes(graph, contexts, seesBuild, language);
     }
 
     /** Adds the findings and writes of a file, and returns its entry points. */
@@ -222,7 +224,9 @@ public final class PathCheck {
                 .collect(Collectors.groupingBy(PathCheck::need, LinkedHashMap::new, Collectors.toList()))
                 .values();
         return byNeed.stream()
-                .map(group -> fixes.fix(group, chain(group.get(0))))
+                .map(group -> fixes.apply(
+                                PathMessages.language(group.get(0).step().member()))
+                        .fix(group, chain(group.get(0))))
                 .distinct()
                 .collect(Collectors.joining(" For the other callers: "));
     }
@@ -266,13 +270,10 @@ public final class PathCheck {
                 findings.addUnlessListed(
                         Contexts.areFenced(all)
                                 ? site
-                                : site.allowed(
-                                        all.isEmpty()
-                                                ? "No caller in this module"
-                                                : NonJobWriters.NOTE
-                                                        + reasons.stream()
-                                                                .findFirst()
-                                                                .orElse("inherited by a non-job writer")));
+                                : all.isEmpty()
+                                        ? site.allowed("No caller in this module")
+                                        : site.ofNonJobWriter(
+                                                reasons.stream().findFirst().orElse("inherited by a non-job writer")));
             }
         });
     }

@@ -10,12 +10,15 @@ import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.JobMethods;
 import dev.fencing.code.execution.SpringPresence;
 import dev.fencing.code.execution.Start;
+import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.Route;
 import dev.fencing.code.paths.Step;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.message.Language;
 import dev.fencing.rule.message.SwitchedOff;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +33,8 @@ final class PathFixes {
             " To handle messages in parallel, end the name with the message's id, such as -#{#message.id}.";
     private static final String USE_POOL =
             "In a job, use the application's own DataSource, and take each connection inside the job.";
+    private static final String CARRY_COROUTINE =
+            " For a coroutine, create its dispatcher in the job: CurrentJob.executor(Dispatchers.IO.asExecutor()).asCoroutineDispatcher().";
     private static final String HARMLESS = " If a stale run can do no harm, ";
     private static final String OUTSIDE_REQUESTS =
             " If it runs outside a web request, as at startup, also set background = true, or the runtime warns.";
@@ -42,8 +47,12 @@ final class PathFixes {
     private final PathMessages messages;
     private final JobAdvice jobs;
     private final boolean seesBuild;
+    private final Language language;
+    private final WriterAdvice writers;
 
-    PathFixes(CallGraph graph, Contexts contexts, boolean seesBuild) {
+    PathFixes(CallGraph graph, Contexts contexts, boolean seesBuild, Language language) {
+        this.language = language;
+        this.writers = new WriterAdvice(graph, language);
         this.graph = graph;
         this.contexts = contexts;
         this.messages = new PathMessages(graph);
@@ -71,11 +80,21 @@ final class PathFixes {
                 && !EntryPoints.of(graph).mayBeJob(route.first().member());
         return remedy(routes, chain)
                 + (reach.open().isPresent() && route.verdict() == Reach.Verdict.REJECTED
-                        ? " If the object is never one of this table, declare its class where it is passed, or add"
-                                + " @SuppressWarnings(\"" + route.step().rule().id() + "\") to "
+                        ? " If the object is never one of this table, declare its class where it is passed, or add "
+                                + language.suppression(route.step().rule()) + " to "
                                 + PathMessages.name(route.step().member()) + ". " + SwitchedOff.EVERY_CALLER
                         : "")
-                + (unseen ? PARTIAL_VIEW : "");
+                + (unseen ? PARTIAL_VIEW : "")
+                + (language == Language.KOTLIN && startsCoroutine(chain) ? CARRY_COROUTINE : "");
+    }
+
+    private boolean startsCoroutine(List<Step> chain) {
+        return messages.handOff(chain)
+                .flatMap(step -> new HandOffs(graph)
+                        .around(step.member(), step.at())
+                        .filter(call -> KotlinLibrary.startsCoroutine(
+                                graph.body(step.member()).owner(call), call.name())))
+                .isPresent();
     }
 
     private String remedy(List<Route> routes, List<Step> chain) {
@@ -100,7 +119,7 @@ final class PathFixes {
             case NON_JOB, REQUEST, EVENT -> capitalize(declare(route, chain, false));
             case UNCALLED ->
                 startJob(route) + " If only code outside this " + (seesBuild ? "build" : "module")
-                        + " calls it, add @SuppressWarnings(\"UnknownEntryPoint\") instead. "
+                        + " calls it, add " + language.suppression(Rule.UnknownEntryPoint) + " instead. "
                         + SwitchedOff.UNKNOWN_CALLERS;
             case UNKNOWN ->
                 (route.isMoved() ? "If " + PathMessages.name(route.first().member()) : "If it") + " is a job, "
@@ -110,15 +129,15 @@ final class PathFixes {
     }
 
     private String declare(Route route, List<Step> chain, boolean background) {
-        return new WriterAdvice(graph).declare(chain, route.steps().size() - 1, background);
+        return writers.declare(chain, route.steps().size() - 1, background);
     }
 
     private String notAJob(Step step) {
-        WriterAdvice writers = new WriterAdvice(graph);
+
         return writers.fits(step.member())
                 ? writers.on(step.member(), step.reach(), false) + OUTSIDE_REQUESTS
-                : "add @SuppressWarnings(\"UnknownEntryPoint\") to " + PathMessages.name(step.member()) + ". "
-                        + SwitchedOff.UNKNOWN_CALLERS;
+                : "add " + language.suppression(Rule.UnknownEntryPoint) + " to " + PathMessages.name(step.member())
+                        + ". " + SwitchedOff.UNKNOWN_CALLERS;
     }
 
     /** Many entry points share the finding, but each needs an annotation of its own. */
@@ -136,7 +155,7 @@ final class PathFixes {
                 + list + ". For the first, " + uncapitalize(startJob(route))
                 + (route.lacksLease()
                         ? ""
-                        : " If none is a job, add @SuppressWarnings(\"UnknownEntryPoint\") to "
+                        : " If none is a job, add " + language.suppression(Rule.UnknownEntryPoint) + " to "
                                 + PathMessages.name(route.step().member()) + ". " + SwitchedOff.UNKNOWN_CALLERS);
     }
 
@@ -158,15 +177,15 @@ final class PathFixes {
                     : stay(chain) + " " + "Otherwise, " + uncapitalize(ownLease(first));
         }
         return stay(chain) + " If no job runs this code, "
-                + (messages.isAsynchronous(first.member()) && new WriterAdvice(graph).fits(first.member())
-                        ? new WriterAdvice(graph).on(first.member(), first.reach(), true)
+                + (messages.isAsynchronous(first.member()) && writers.fits(first.member())
+                        ? writers.on(first.member(), first.reach(), true)
                         : declare(route, chain, certain));
     }
 
     /** Returns how to settle a task whoever starts it. */
     private String ownLease(Step step) {
-        String harmless = HARMLESS + "annotate that method with " + WriterAdvice.annotation(step.reach(), true)
-                + " instead." + WriterAdvice.effect(step.reach(), true);
+        String harmless = HARMLESS + "annotate that method with " + writers.annotation(step.reach(), true) + " instead."
+                + WriterAdvice.effect(step.reach(), true);
         return (messages.isAsynchronous(step.member())
                         ? "Give the asynchronous " + PathMessages.name(step.member()) + " a lease of its own with "
                                 + jobs.annotation(step.member()) + "." + jobs.changeResult(step.member())
@@ -209,7 +228,7 @@ final class PathFixes {
         if (methods.isLifecycleCallback(member)) {
             return route.start() == Start.SHUTDOWN
                     ? "Move the write into a @FencedJob method."
-                    : "Move the work into a @FencedJob method with @EventListener(ApplicationReadyEvent.class).";
+                    : "Move the work into a @FencedJob method with " + language.startupListener() + ".";
         } else if (route.foreign()) {
             return "Annotate the method that begins the work, in the other module, with " + jobs.forLauncher(member)
                     + ".";
@@ -265,12 +284,12 @@ final class PathFixes {
 
     private String optOut(Route route) {
         Step first = route.first();
-        String annotation = WriterAdvice.annotation(first.reach(), true);
+        String annotation = writers.annotation(first.reach(), true);
         if (route.foreign()) {
             return "";
         }
         return HARMLESS
-                + (!isPart(route) && new WriterAdvice(graph).fits(first.member())
+                + (!isPart(route) && writers.fits(first.member())
                         ? "annotate " + PathMessages.name(first.member()) + " itself with " + annotation + "."
                         : "move the work to a method of another bean with " + annotation + ".")
                 + WriterAdvice.effect(first.reach(), true);

@@ -16,6 +16,7 @@ import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.message.Language;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -48,6 +49,10 @@ record PathMessages(CallGraph graph) {
     static String name(Member member) {
         String method = member.field().map(Field::name).orElse(member.method().name());
         return member.in().type().name() + (method.equals(BodySyntax.CONSTRUCTOR) ? "" : "." + method);
+    }
+
+    static Language language(Member member) {
+        return Language.of(member.in().file().path());
     }
 
     /** Returns the kind of an entry point as the report shows it. */

@@ -9,6 +9,7 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Rule;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
@@ -48,7 +49,7 @@ public final class RequestAdvice {
     private Optional<Finding> advised(SourceFile file, Finding finding) {
         boolean asksForEpoch = (finding.rule() == Rule.UnfencedWrite || finding.rule() == Rule.EpochNotFromClaim)
                 && finding.paths().isEmpty()
-                && finding.remedy().filter(fix -> fix.contains("@FencingEpoch")).isPresent();
+                && finding.fixKind() == FixKind.TAKE_EPOCH;
         List<FencedTable> tables = finding
                 .table()
                 .map(name -> declarations.fenced(Names.table(name)).stream().toList())
@@ -67,8 +68,8 @@ public final class RequestAdvice {
     }
 
     private static String advice(Finding finding, Member member, List<FencedTable> tables) {
-        String annotation = "@NonJobWriter(tables = \""
-                + (tables.size() == 1 ? tables.get(0).name() : "…") + "\", reason = \"…\")";
+        String annotation = PathMessages.language(member)
+                .nonJobWriter(tables.size() == 1 ? tables.get(0).name().toString() : "…", false);
         return "Only web requests reach this code, and they have no claim. "
                 + (finding.rule() == Rule.UnfencedWrite
                         ? "Annotate " + PathMessages.name(member) + " with " + annotation

@@ -39,8 +39,7 @@ record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, FileWrite
                     .forEach(site -> record(use, site, Optional.empty(), Optional.empty()));
         }
         alone.sites().stream()
-                .filter(site ->
-                        site.status() == WriteSite.Status.ALLOWED && site.note().startsWith(NonJobWriters.NOTE))
+                .filter(site -> new NonJobWriters(body.module()).allow(body, use, site))
                 .forEach(site -> ofNonJobWriter(use, site, digest(use, text)));
         if (!statements.needsJob(alone) || hasAllowance(text, alone) || suppressesUnparsable(use, alone)) {
             return alone;

@@ -11,6 +11,7 @@ import dev.fencing.code.paths.Step;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.message.Language;
 import dev.fencing.rule.message.SwitchedOff;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -23,16 +24,17 @@ final class WriterAdvice {
 
     private final CallGraph graph;
     private final Components beans;
+    private final Language language;
 
-    WriterAdvice(CallGraph graph) {
+    WriterAdvice(CallGraph graph, Language language) {
+        this.language = language;
         this.graph = graph;
         this.beans = Components.of(graph);
     }
 
     /** Returns the annotation for a table. */
-    static String annotation(Reach reach, boolean background) {
-        return "@NonJobWriter(tables = \"" + reach.table().name() + "\", reason = \"…\""
-                + (background ? ", background = true)" : ")");
+    String annotation(Reach reach, boolean background) {
+        return language.nonJobWriter(reach.table().name().toString(), background);
     }
 
     /** Returns what the annotation switches off, as a sentence after a space. No job may ignore an epoch column. */

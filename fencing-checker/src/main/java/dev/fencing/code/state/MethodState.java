@@ -179,6 +179,10 @@ public final class MethodState {
         problems.add(new Problem(rule, at, message, fix));
     }
 
+    public void report(Problem problem) {
+        problems.add(problem);
+    }
+
     /** Records an argument that must be the claim's epoch. */
     public void passEpoch(String to, Span at, Source source) {
         passed.add(new Passed(to, at, source));

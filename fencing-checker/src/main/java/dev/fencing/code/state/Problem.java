@@ -3,6 +3,7 @@ package dev.fencing.code.state;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Rule;
 import dev.fencing.text.TextExpression;
 import java.util.Optional;
@@ -17,7 +18,18 @@ public record Problem(
         Optional<String> table,
         String message,
         Optional<String> remedy,
-        Optional<TextExpression> query) {
+        Optional<TextExpression> query,
+        FixKind fixKind) {
+
+    public Problem(
+            Rule rule,
+            Span at,
+            Optional<String> table,
+            String message,
+            Optional<String> remedy,
+            Optional<TextExpression> query) {
+        this(rule, at, table, message, remedy, query, FixKind.OTHER);
+    }
 
     public Problem(Rule rule, Span at, Optional<String> table, String message, Optional<String> remedy) {
         this(rule, at, table, message, remedy, Optional.empty());
@@ -36,7 +48,11 @@ public record Problem(
                 "Return int, and stop the job if it is 0.");
     }
 
+    public Problem fixedBy(FixKind kind) {
+        return new Problem(rule, at, table, message, remedy, query, kind);
+    }
+
     public Finding in(SourceFile file) {
-        return new Finding(rule, file.path(), at.start(), at.end(), table, message, remedy);
+        return new Finding(rule, file.path(), at.start(), at.end(), table, message, remedy).fixedBy(fixKind);
     }
 }

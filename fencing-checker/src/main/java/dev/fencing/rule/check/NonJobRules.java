@@ -60,7 +60,7 @@ final class NonJobRules {
     private static WriteSite markAllowed(WriteSite site, WriteContext context) {
         return context.nonJobReason(TableName.parse(site.table()).orElseGet(() -> TableName.of(site.table())))
                 .filter(reason -> site.status() == WriteSite.Status.FENCED)
-                .map(reason -> site.allowed("Not a job: " + reason))
+                .map(site::ofNonJobWriter)
                 .orElse(site);
     }
 }

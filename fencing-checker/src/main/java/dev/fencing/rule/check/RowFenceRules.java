@@ -60,7 +60,7 @@ final class RowFenceRules {
                             ? notPermitted.get()
                             : notPermitted
                                     .get()
-                                    .withFurtherStep(diagnostic.get().advice().text()));
+                                    .withFurtherStep(diagnostic.get().advice()));
         }
         if (diagnostic.isEmpty()) {
             return WriteOutcome.of(claimCheckRules.insert(write, table, verdict));

@@ -12,7 +12,6 @@ import dev.fencing.rule.context.DeclaredTable;
 import dev.fencing.rule.context.DeclaredTables;
 import dev.fencing.rule.context.WriteMentions;
 import dev.fencing.rule.message.AllowanceSyntax;
-import dev.fencing.rule.message.SwitchedOff;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.StatementDigest;
 import dev.fencing.sql.Verbs;
@@ -182,10 +181,7 @@ public final class UnreadPartCheck {
                 part.end(),
                 table.map(TableName::toString),
                 part.reason() + consequence,
-                Optional.of(
-                        part.remedy().contains("fencing:allow") || part.remedy().contains("baseline")
-                                ? part.remedy() + "\n" + SwitchedOff.EVERY_CALLER
-                                : part.remedy()));
+                Optional.of(part.remedy()));
         // A baseline entry must stop matching when the unanalysed content changes. By default a baseline hashes only
         // the finding's range, which may be just a reference to a file. If the content is longer than that range,
         // attach a hash of the content.

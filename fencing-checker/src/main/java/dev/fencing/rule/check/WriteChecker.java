@@ -125,7 +125,7 @@ final class WriteChecker {
                             && !checkParsed(write).isRejected()
                     ? WriteOutcome.of(Optional.empty())
                     : WriteOutcome.violation(
-                            Messages.unparsable(write.kind(), declared.name(), unreadable.why(), write.wording()));
+                            Messages.unparsable(write.kind(), declared.name(), unreadable, write.wording()));
         }
         return checkParsed(write);
     }

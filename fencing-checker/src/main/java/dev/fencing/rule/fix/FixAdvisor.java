@@ -58,9 +58,7 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
     public Diagnostic forClaimTable(
             Diagnostic diagnostic, ClaimTable table, boolean isClaim, Predicate<Write.ToTable> isSound) {
         if (ClaimWrites.discardsRows(write)) {
-            return withoutClaim(table.name())
-                    .map(advice -> diagnostic.withFurtherStep(advice.text()))
-                    .orElse(diagnostic);
+            return withoutClaim(table.name()).map(diagnostic::withFurtherStep).orElse(diagnostic);
         }
         if (!isClaim && step.hasParameters() && ClaimWrites.isByNonHolder(table, write)) {
             return diagnostic;

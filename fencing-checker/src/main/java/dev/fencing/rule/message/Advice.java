@@ -1,57 +1,97 @@
 package dev.fencing.rule.message;
 
-import java.util.ArrayList;
+import dev.fencing.rule.FixKind;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Instructions for fixing a finding, with gaps for the epoch parameter, as in "Add to its SET list: writer_epoch = …".
- * The gaps are filled later, because the parameter may be {@code ?}, <code>#{epoch}</code> or a parameter of a stored
- * routine.
+ * A fix as a value. It becomes text only when the language of the file and the style of its parameters are known, so
+ * the user's SQL in it is never rewritten.
  *
- * @param parts the text before, between and after the gaps
- * @param epoch the parameter that fills the gaps
+ * @param epoch the spelling of the epoch parameter, such as {@code ?} or <code>#{epoch}</code>
  * @param fullStop whether to append a full stop; false if the text ends with SQL that the user may copy
  */
-public record Advice(List<String> parts, String epoch, boolean fullStop) {
+public record Advice(FixKind kind, List<Part> parts, String epoch, boolean fullStop) {
 
     /** The epoch parameter that advice shows if the style of the statement's parameters is unknown. */
     public static final String DEFAULT_EPOCH = ":epoch";
+
+    /** A piece of a fix. */
+    public sealed interface Part {}
+
+    /** Prose or SQL, which is shown as it is. */
+    private record Text(String text) implements Part {}
+
+    /** An annotation or a parameter. */
+    private record Code(String java, String kotlin) implements Part {}
+
+    private record Epoch() implements Part {}
 
     public Advice {
         parts = List.copyOf(parts);
     }
 
     public static Advice of(String text) {
-        return new Advice(List.of(text), DEFAULT_EPOCH, false);
+        return new Advice(FixKind.OTHER, List.of(new Text(text)), DEFAULT_EPOCH, false);
     }
 
     /** Appends text, before the full stop if there is one. */
     public Advice append(String text) {
-        List<String> longer = new ArrayList<>(parts);
-        longer.set(longer.size() - 1, longer.get(longer.size() - 1) + text);
-        return new Advice(longer, epoch, fullStop);
+        return with(Stream.of(new Text(text)));
+    }
+
+    /** Appends other advice, whose kind applies if this has none. */
+    public Advice append(Advice other) {
+        return with(other.parts.stream()).as(kind == FixKind.OTHER ? other.kind : kind);
+    }
+
+    public Advice appendCode(Function<Language, String> code) {
+        return with(Stream.of(new Code(code.apply(Language.JAVA), code.apply(Language.KOTLIN))));
     }
 
     /** Appends a gap for the epoch parameter. */
     public Advice appendEpoch() {
-        List<String> longer = new ArrayList<>(parts);
-        longer.add("");
-        return new Advice(longer, epoch, fullStop);
+        return with(Stream.of(new Epoch()));
+    }
+
+    /** Appends other advice on a new line. Each keeps its epoch parameter and its full stop. */
+    public Advice appendLine(Advice other) {
+        return filled().append("\n").append(other.filled());
+    }
+
+    public Advice as(FixKind other) {
+        return new Advice(other, parts, epoch, fullStop);
     }
 
     public Advice withFullStop(boolean present) {
-        return new Advice(parts, epoch, present);
+        return new Advice(kind, parts, epoch, present);
     }
 
     public Advice withEpoch(String spelling) {
-        return new Advice(parts, spelling, fullStop);
+        return new Advice(kind, parts, spelling, fullStop);
     }
 
     public boolean mentionsEpoch() {
-        return parts.size() > 1;
+        return parts.contains(new Epoch());
     }
 
-    public String text() {
-        return String.join(epoch, parts) + (fullStop ? "." : "");
+    public String text(Language language) {
+        return filled().parts.stream()
+                .map(part -> part instanceof Code code
+                        ? language == Language.JAVA ? code.java() : code.kotlin()
+                        : ((Text) part).text())
+                .collect(Collectors.joining());
+    }
+
+    private Advice filled() {
+        return of("").as(kind)
+                .with(parts.stream().map(part -> part instanceof Epoch ? new Text(epoch) : part))
+                .append(fullStop ? "." : "");
+    }
+
+    private Advice with(Stream<Part> more) {
+        return new Advice(kind, Stream.concat(parts.stream(), more).toList(), epoch, fullStop);
     }
 }

@@ -43,8 +43,8 @@ public record Diagnostic(Rule rule, String message, Advice advice, List<Edit> ed
      * Returns a copy whose advice has a further step on a new line. The copy has no edits, because they would not
      * perform that step.
      */
-    public Diagnostic withFurtherStep(String step) {
-        return withAdvice(Advice.of(advice.text() + "\n" + step));
+    public Diagnostic withFurtherStep(Advice step) {
+        return withAdvice(advice.appendLine(step));
     }
 
     /**
@@ -52,7 +52,7 @@ public record Diagnostic(Rule rule, String message, Advice advice, List<Edit> ed
      * fix.
      */
     public Diagnostic withAlternative(String alternative) {
-        return new Diagnostic(rule, message, Advice.of(advice.text() + "\n" + alternative), edits, isSummary);
+        return new Diagnostic(rule, message, advice.appendLine(Advice.of(alternative)), edits, isSummary);
     }
 
     /** Returns a copy that shows the corrected statement instead of instructions. */
@@ -63,6 +63,14 @@ public record Diagnostic(Rule rule, String message, Advice advice, List<Edit> ed
     /** Returns the finding for a range of a file. */
     public Finding at(String path, int start, int end, Optional<TableName> table) {
         return new Finding(
-                rule, path, start, end, table.map(TableName::toString), message, Optional.of(advice.text()), edits);
+                        rule,
+                        path,
+                        start,
+                        end,
+                        table.map(TableName::toString),
+                        message,
+                        Optional.of(advice.text(Language.of(path))),
+                        edits)
+                .fixedBy(advice.kind());
     }
 }

@@ -1,6 +1,7 @@
 package dev.fencing.rule.message;
 
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.FixKind;
 import dev.fencing.rule.JavaPlace.InterfaceMethod;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
@@ -17,21 +18,25 @@ import java.util.Optional;
 public final class Messages {
 
     /** The two ways in which a Java method receives the claim's epoch. */
-    private static final String EPOCH_PARAMETER = "a FencingToken or @FencingEpoch long parameter";
+    private static final Advice EPOCH_PARAMETER = Advice.of("a FencingToken or ")
+            .appendCode(Language::epochType)
+            .append(" parameter")
+            .as(FixKind.TAKE_EPOCH);
 
     private Messages() {}
 
-    public static Diagnostic unparsable(String kind, TableName table, String reason, Wording wording) {
+    public static Diagnostic unparsable(String kind, TableName table, Write.Unreadable write, Wording wording) {
         return Diagnostic.of(
                 Rule.UnparsableSql,
-                "This " + kind + " may write " + wording.table(table) + " and cannot be parsed: " + reason + ".",
-                "Correct the statement, or allow it: " + AllowanceSyntax.forTables(wording.table(table)) + "\n"
-                        + SwitchedOff.EVERY_CALLER);
+                "This " + kind + " may write " + wording.table(table) + " and cannot be parsed: " + write.why() + ".",
+                Advice.of("Correct the statement, or allow it: " + AllowanceSyntax.forTables(wording.table(table))
+                                + "\n" + SwitchedOff.EVERY_CALLER)
+                        .as(write.isIncomplete() ? FixKind.COMPLETE_STATEMENT : FixKind.OTHER));
     }
 
     /** Whether a finding of {@link #unparsable} is about a statement that every database rejects. */
     public static boolean isIncomplete(Finding finding) {
-        return finding.rule() == Rule.UnparsableSql && finding.message().contains(Write.Unreadable.INCOMPLETE);
+        return finding.rule() == Rule.UnparsableSql && finding.fixKind() == FixKind.COMPLETE_STATEMENT;
     }
 
     public static Diagnostic unverifiable(String kind, List<TableName> tables, SqlOrigin origin) {
@@ -45,16 +50,16 @@ public final class Messages {
         return Diagnostic.of(
                 Rule.UnverifiableWrite,
                 "The target table of this " + kind + " is computed at run time and may be " + which + ".",
-                "Use a constant table name"
-                        + (inJava
-                                ? ", or declare it with @ConfiguredTable(\"" + (tables.size() == 1 ? names : "<table>")
-                                        + "\")"
-                                : "")
-                        + ". If the name can never be a protected table, add: "
-                        + (inJava
-                                ? "@SuppressWarnings(\"" + Rule.UnverifiableWrite + "\")"
+                Advice.of("Use a constant table name"
+                                + (inJava
+                                        ? ", or declare it with @ConfiguredTable(\""
+                                                + (tables.size() == 1 ? names : "<table>") + "\")"
+                                        : "")
+                                + ". If the name can never be a protected table, add: ")
+                        .appendCode(language -> inJava
+                                ? language.suppression(Rule.UnverifiableWrite)
                                 : AllowanceSyntax.forTables(few ? names : "<table>, …"))
-                        + "\n" + SwitchedOff.EVERY_CALLER);
+                        .append("\n" + SwitchedOff.EVERY_CALLER));
     }
 
     public static Diagnostic unknownSql() {
@@ -70,29 +75,36 @@ public final class Messages {
         String ofRepository =
                 table.repository().map(repository -> " of " + repository).orElse("");
         Optional<InterfaceMethod> method = origin.java().method();
-        String advice;
+        Advice advice;
         if (method.isPresent() && table.repository().isEmpty()) {
             advice = annotate(method.get(), annotation, origin.notation());
         } else if (method.isEmpty() && !table.hasEpochColumn()) {
-            advice = "Move it into " + (table.repository().isEmpty() ? "a @FencedJob method, or " : "") + "a @"
-                    + annotation + " method" + ofRepository
-                    + " that takes a FencedTransaction. If no job runs this code, declare it with @NonJobWriter.";
+            advice = Advice.of(
+                    "Move it into " + (table.repository().isEmpty() ? "a @FencedJob method, or " : "") + "a @"
+                            + annotation + " method" + ofRepository
+                            + " that takes a FencedTransaction. If no job runs this code, declare it with @NonJobWriter.");
         } else {
-            advice = "Move it into a method annotated @" + annotation + ofRepository + " that takes " + EPOCH_PARAMETER
-                    + (kind.equals("INSERT") ? "." : " and returns the update count.");
+            advice = Advice.of("Move it into a method annotated @" + annotation + ofRepository + " that takes ")
+                    .append(EPOCH_PARAMETER)
+                    .append(kind.equals("INSERT") ? "." : " and returns the update count.");
         }
         return Diagnostic.of(
                 Rule.UnfencedWrite, "This " + kind + " writes " + name + " outside a @FencedWrite method.", advice);
     }
 
     /** A mapper or repository method has no body to move, so the advice is to annotate it. */
-    private static String annotate(InterfaceMethod method, String annotation, Notation notation) {
+    private static Advice annotate(InterfaceMethod method, String annotation, Notation notation) {
         String parameter = switch (notation) {
             case SQL, ENTITIES, SQL_MAP -> "";
             case MAPPER, DYNAMIC_MAPPER -> "@Param(\"epoch\") ";
         };
-        return "Annotate " + method.name() + " with @" + annotation
-                + (method.takesEpoch() ? "." : ", and add the parameter " + parameter + "@FencingEpoch long epoch.");
+        Advice annotate = Advice.of("Annotate " + method.name() + " with @" + annotation);
+        return method.takesEpoch()
+                ? annotate.append(".")
+                : annotate.append(", and add the parameter " + parameter)
+                        .appendCode(Language::epochParameter)
+                        .append(".")
+                        .as(FixKind.TAKE_EPOCH);
     }
 
     public static Diagnostic tableNotPermitted(String kind, FencedTable table, SqlOrigin.Code origin) {
@@ -202,11 +214,14 @@ public final class Messages {
                 Rule.EpochNotFromClaim,
                 "The epoch in this " + kind + preposition(kind) + wording.table(table.name())
                         + " does not come from the claim: " + reason + ".",
-                withPredicate(
-                        "Bind the claim's token"
-                                + (origin instanceof SqlOrigin.Code ? " (" + EPOCH_PARAMETER + ")" : "") + ": ",
-                        table,
-                        wording));
+                Advice.of("Bind the claim's token")
+                        .append(
+                                origin instanceof SqlOrigin.Code
+                                        ? Advice.of(" (")
+                                                .append(EPOCH_PARAMETER)
+                                                .append(")")
+                                        : Advice.of(""))
+                        .append(withPredicate(": ", table, wording)));
     }
 
     public static Diagnostic boundToOther(String kind, TableName table, String value, Wording wording) {
@@ -222,7 +237,7 @@ public final class Messages {
                 Rule.EpochNotFromClaim,
                 "The epoch in this " + kind + preposition(kind) + wording.table(table) + " is bound to " + value
                         + ", which is not the claim's token.",
-                "Bind the claim's token: " + EPOCH_PARAMETER + ".");
+                Advice.of("Bind the claim's token: ").append(EPOCH_PARAMETER).append("."));
     }
 
     public static Diagnostic notAdvanced(String kind, FencedTable table, String reason, Wording wording) {

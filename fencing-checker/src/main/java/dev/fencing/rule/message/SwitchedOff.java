@@ -16,4 +16,9 @@ public final class SwitchedOff {
             "That setting switches off the need for a lease, for every job that calls the method.";
 
     private SwitchedOff() {}
+
+    /** Returns a fix that ends by offering an allowance or a baseline entry, with what that switches off. */
+    public static String after(String offer) {
+        return offer + "\n" + EVERY_CALLER;
+    }
 }

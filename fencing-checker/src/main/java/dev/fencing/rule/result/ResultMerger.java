@@ -96,6 +96,7 @@ public final class ResultMerger {
                         finding.remedy(),
                         List.of(),
                         finding.statement())
+                .fixedBy(finding.fixKind())
                 .through(finding.indirection());
     }
 

@@ -3,6 +3,7 @@ package dev.fencing.input.file;
 import dev.fencing.input.format.LineComments;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.rule.check.UnreadPart;
+import dev.fencing.rule.message.SwitchedOff;
 import dev.fencing.sql.SqlText;
 
 /**
@@ -56,6 +57,7 @@ public record Region(TextFile file, int start, int end, SqlText comments) {
                 UnreadPart.Kind.EXECUTED,
                 "",
                 what + " was not found.",
-                "Correct the reference. If its target is outside this build, review it and add the comment: fencing:allow <table> because <reason>");
+                SwitchedOff.after(
+                        "Correct the reference. If its target is outside this build, review it and add the comment: fencing:allow <table> because <reason>"));
     }
 }

@@ -4,6 +4,7 @@ import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Region;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.rule.check.UnreadPart;
+import dev.fencing.rule.message.SwitchedOff;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -41,7 +42,8 @@ public final class MapperTemplates {
                 .unread(
                         UnreadPart.Kind.INERT,
                         "This template of a mapper file is not analysed.",
-                        "Check the generated mapper instead, and add a comment at the top of the template:"
-                                + " fencing:allow-file <table> because <reason>"));
+                        SwitchedOff.after(
+                                "Check the generated mapper instead, and add a comment at the top of the template:"
+                                        + " fencing:allow-file <table> because <reason>")));
     }
 }

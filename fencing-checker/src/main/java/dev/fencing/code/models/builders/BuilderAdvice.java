@@ -9,6 +9,8 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.FixKind;
+import dev.fencing.rule.message.Language;
 import dev.fencing.sql.Verbs;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.FencedTable.Comparison;
@@ -41,8 +43,10 @@ public final class BuilderAdvice {
     public Finding replacingValue(Finding finding, Bindings.Source bound) {
         if (!hasToken) {
             return finding.saying(
-                    finding.message(),
-                    "Pass the claim to this method, as a FencingToken or a @FencingEpoch long, and bind its epoch.");
+                            finding.message(),
+                            "Pass the claim to this method, as a FencingToken or a "
+                                    + Language.of(file.path()).epochType() + ", and bind its epoch.")
+                    .fixedBy(FixKind.TAKE_EPOCH);
         }
         String value = file.written(new Span(finding.start(), finding.end()));
         // If the value is inside a map or comes from a helper method, the finding covers more code than the value, so
@@ -60,7 +64,8 @@ public final class BuilderAdvice {
         String constant = name.toUpperCase(Locale.ROOT);
         String column = statement.contains(name + ".") || written.contains(constant)
                 ? constant + "." + table.epochColumn().toUpperCase(Locale.ROOT)
-                : field() + "(\"" + table.epochColumn() + "\", Long.class)";
+                : field() + "(\"" + table.epochColumn() + "\", "
+                        + Language.of(file.path()).classArgument("Long") + ")";
         if (statement.startsWith("INSERT")) {
             return "Add .set(" + column + ", " + token + "), or " + column + " to its columns and " + token
                     + " to each row of its values.";

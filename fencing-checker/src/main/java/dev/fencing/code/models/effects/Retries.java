@@ -11,6 +11,7 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Usages;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.message.Language;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -36,15 +37,16 @@ public final class Retries {
 
     /** Returns the retries of exceptions that report a rejected write. */
     public static List<Problem> check(MethodState body, Function<Span, Set<String>> thrownIn) {
+        Language language = Language.of(body.file().path());
         List<Problem> problems = new ArrayList<>();
         body.place().method().ifPresent(method -> {
             for (Annotation annotation : method.annotations()) {
                 if (ANNOTATIONS.stream().anyMatch(annotation::is)
                         && retries(annotation.values().entrySet(), thrownIn.apply(method.span()))) {
-                    problems.add(
-                            problem(
-                                    annotation.span(),
-                                    "Exclude the exception from retries, for example with noRetryFor = FencedOutException.class."));
+                    problems.add(problem(
+                            annotation.span(),
+                            "Exclude the exception from retries, for example with noRetryFor = "
+                                    + language.array(language.classLiteral("FencedOutException")) + "."));
                 }
             }
             Trees.forEachExpression(method, expression -> {

@@ -1,0 +1,10 @@
+package dev.fencing.rule;
+
+/** What a fix asks for, so that no code has to search its text. For internal use. */
+public enum FixKind {
+    /** The code must get the epoch of a claim. */
+    TAKE_EPOCH,
+    /** The statement lacks a part, so that every database rejects it. */
+    COMPLETE_STATEMENT,
+    OTHER
+}

@@ -1,0 +1,49 @@
+package dev.fencing.rule.message;
+
+import dev.fencing.rule.Rule;
+
+/** Spells the pieces of code in a fix for the language of the file that has the finding. */
+public enum Language {
+    JAVA,
+    KOTLIN;
+
+    public static Language of(String path) {
+        return path.endsWith(".kt") ? KOTLIN : JAVA;
+    }
+
+    public String suppression(Rule rule) {
+        return (this == JAVA ? "@SuppressWarnings" : "@Suppress") + "(\"" + rule.id() + "\")";
+    }
+
+    public String nonJobWriter(String table, boolean background) {
+        return "@NonJobWriter(tables = " + array("\"" + table + "\"") + ", reason = \"…\""
+                + (background ? ", background = true)" : ")");
+    }
+
+    /** Returns an array of one element in an annotation. */
+    public String array(String element) {
+        return this == JAVA ? element : "[" + element + "]";
+    }
+
+    /** Returns a class in an annotation. */
+    public String classLiteral(String type) {
+        return type + (this == JAVA ? ".class" : "::class");
+    }
+
+    /** Returns a class as the argument of a Java method. */
+    public String classArgument(String type) {
+        return type + (this == JAVA ? ".class" : "::class.java");
+    }
+
+    public String startupListener() {
+        return "@EventListener(" + classLiteral("ApplicationReadyEvent") + ")";
+    }
+
+    public String epochType() {
+        return this == JAVA ? "@FencingEpoch long" : "@FencingEpoch Long";
+    }
+
+    public String epochParameter() {
+        return this == JAVA ? "@FencingEpoch long epoch" : "@FencingEpoch epoch: Long";
+    }
+}
