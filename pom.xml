@@ -47,6 +47,7 @@
         <!-- Also tested: the oldest supported version, and the newest, which needs JDK 21. -->
         <error-prone.oldest.version>2.31.0</error-prone.oldest.version>
         <error-prone.newest.version>2.52.0</error-prone.newest.version>
+        <asm.version>9.10.1</asm.version>
         <jsqlparser.version>5.4</jsqlparser.version>
 
         <!-- The Maven plugin -->
@@ -236,6 +237,21 @@
                 <groupId>com.github.jsqlparser</groupId>
                 <artifactId>jsqlparser</artifactId>
                 <version>${jsqlparser.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.ow2.asm</groupId>
+                <artifactId>asm</artifactId>
+                <version>${asm.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.ow2.asm</groupId>
+                <artifactId>asm-tree</artifactId>
+                <version>${asm.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.ow2.asm</groupId>
+                <artifactId>asm-analysis</artifactId>
+                <version>${asm.version}</version>
             </dependency>
 
             <!-- The Maven plugin: compiled against the oldest Maven that it supports -->

@@ -36,6 +36,12 @@
             <groupId>com.github.jsqlparser</groupId>
             <artifactId>jsqlparser</artifactId>
         </dependency>
+        <!-- The jar has a relocated copy, so users do not get this dependency. -->
+        <dependency>
+            <groupId>org.ow2.asm</groupId>
+            <artifactId>asm-analysis</artifactId>
+            <optional>true</optional>
+        </dependency>
         <dependency>
             <groupId>com.google.errorprone</groupId>
             <artifactId>error_prone_check_api</artifactId>
@@ -124,13 +130,14 @@
                         <configuration>
                             <rules>
                                 <bannedDependencies>
-                                    <message>This goes on users' processor paths, so it may depend only on the annotations and JSqlParser.</message>
+                                    <message>This goes on users' processor paths, so it may depend only on the annotations, JSqlParser and the relocated ASM.</message>
                                     <excludes>
                                         <exclude>*:*:*:*:compile</exclude>
                                         <exclude>*:*:*:*:runtime</exclude>
                                     </excludes>
                                     <includes>
                                         <include>dev.fencing:fencing-annotations:*:*:compile</include>
+                                        <include>org.ow2.asm:*:*:*:compile</include>
                                         <include>com.github.jsqlparser:jsqlparser:*:*:compile</include>
                                     </includes>
                                 </bannedDependencies>
@@ -138,6 +145,46 @@
                         </configuration>
                     </execution>
                 </executions>
+            </plugin>
+            <plugin>
+                <artifactId>maven-jar-plugin</artifactId>
+                <configuration>
+                    <!-- Otherwise a second build would shade the shaded jar. -->
+                    <forceCreation>true</forceCreation>
+                </configuration>
+            </plugin>
+            <plugin>
+                <!-- Another version of ASM may be on the user's processor path. -->
+                <artifactId>maven-shade-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <goals>
+                            <goal>shade</goal>
+                        </goals>
+                    </execution>
+                </executions>
+                <configuration>
+                    <createDependencyReducedPom>false</createDependencyReducedPom>
+                    <artifactSet>
+                        <includes>
+                            <include>org.ow2.asm:*</include>
+                        </includes>
+                    </artifactSet>
+                    <filters>
+                        <filter>
+                            <artifact>org.ow2.asm:*</artifact>
+                            <includes>
+                                <include>org/**</include>
+                            </includes>
+                        </filter>
+                    </filters>
+                    <relocations>
+                        <relocation>
+                            <pattern>org.objectweb.asm</pattern>
+                            <shadedPattern>shaded.fencing.asm</shadedPattern>
+                        </relocation>
+                    </relocations>
+                </configuration>
             </plugin>
             <plugin>
                 <artifactId>maven-source-plugin</artifactId>

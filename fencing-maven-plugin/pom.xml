@@ -25,6 +25,12 @@
             <groupId>dev.fencing</groupId>
             <artifactId>fencing-checker</artifactId>
         </dependency>
+        <!-- The checker's classes need it until they are packaged. -->
+        <dependency>
+            <groupId>org.ow2.asm</groupId>
+            <artifactId>asm-analysis</artifactId>
+            <scope>test</scope>
+        </dependency>
         <dependency>
             <groupId>dev.fencing</groupId>
             <artifactId>fencing-runtime-core</artifactId>

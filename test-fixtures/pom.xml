@@ -25,6 +25,11 @@
             <groupId>dev.fencing</groupId>
             <artifactId>fencing-checker</artifactId>
         </dependency>
+        <!-- The checker's classes need it until they are packaged. -->
+        <dependency>
+            <groupId>org.ow2.asm</groupId>
+            <artifactId>asm-analysis</artifactId>
+        </dependency>
         <dependency>
             <groupId>dev.fencing</groupId>
             <artifactId>fencing-runtime-core</artifactId>
@@ -397,6 +402,11 @@
                                     <groupId>dev.fencing</groupId>
                                     <artifactId>fencing-checker</artifactId>
                                     <version>${project.version}</version>
+                                </path>
+                                <path>
+                                    <groupId>org.ow2.asm</groupId>
+                                    <artifactId>asm-analysis</artifactId>
+                                    <version>${asm.version}</version>
                                 </path>
                             </annotationProcessorPaths>
                         </configuration>

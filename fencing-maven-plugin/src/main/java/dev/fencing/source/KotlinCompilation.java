@@ -129,7 +129,7 @@ public final class KotlinCompilation {
     private Optional<ClassFile> read(Path file) {
         try {
             ClassFile type = new ClassFile(Files.readAllBytes(file));
-            String source = type.text(type.self(), "SourceFile").orElse("");
+            String source = type.sourceFile();
             if (!source.endsWith(".kt")) {
                 return Optional.empty();
             }

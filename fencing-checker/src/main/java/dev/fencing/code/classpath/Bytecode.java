@@ -1,150 +1,197 @@
 package dev.fencing.code.classpath;
 
-import java.lang.constant.ClassDesc;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
 
-/** The constant pool and method code of a class file, as in chapter 4 of the JVM specification. */
+/** Searches the constant pool of a class file, and reads the code of single methods on demand. */
 final class Bytecode {
 
     private static final int TEXT = 1;
     private static final int CLASS = 7;
-    private static final int STRING = 8;
     private static final int FIELD = 9;
-
     private static final int INTERFACE_METHOD = 11;
     private static final int METHOD_HANDLE = 15;
-    private static final int FIRST_ACCESS = 178;
-    private static final int LAST_ACCESS = 185;
+    private static final int VERSION_OFFSET = 4;
     private static final Pattern LAMBDA = Pattern.compile("lambda\\$(?!new\\$|static\\$|null\\$)([^$]+)\\$\\d+");
 
-    private static final Pattern TYPE = Pattern.compile("\\[*(?:L[^;]+;|[A-Z])");
+    private final byte[] content;
+    private final ClassReader reader;
+    private final char[] buffer;
+    private final String name;
+    private final Map<String, List<MethodNode>> methods = new HashMap<>();
 
-    /** A field or method. {@code result} is the type of a field. */
-    record Symbol(String owner, String name, List<String> parameters, String result) {}
+    /** For the owner, name and descriptor of a member, the methods that use it. */
+    private final Map<List<String>, List<String>> users = new HashMap<>();
 
-    record Code(Symbol method, boolean isStatic, ByteBuffer instructions) {}
-
-    private final ByteBuffer bytes;
-    private final int[] constants;
-    private final int header;
-    private final int body;
-    private final String owner;
-    private final List<Integer> parents = new ArrayList<>();
-    private final List<Integer> bootstraps = new ArrayList<>();
-    private final Map<String, List<Code>> methods = new HashMap<>();
-    private boolean isRead;
-
-    Bytecode(byte[] content) {
-        bytes = ByteBuffer.wrap(content).position(8);
-        constants = new int[bytes.getChar()];
-        for (int i = 1; i < constants.length; ) {
-            int tag = bytes.get();
-            constants[i] = bytes.position();
-            skip(
-                    switch (tag) {
-                        case 1 -> bytes.getChar();
-                        case 7, 8, 16, 19, 20 -> 2;
-                        case 15 -> 3;
-                        case 5, 6 -> 8;
-                        default -> 4;
-                    });
-            i += tag == 5 || tag == 6 ? 2 : 1;
-        }
-        header = bytes.position();
-        skip(2);
-        owner = className(bytes.getChar());
-        parents.add((int) bytes.getChar());
-        for (int count = bytes.getChar(); count > 0; count--) {
-            parents.add((int) bytes.getChar());
-        }
-        body = bytes.position();
+    Bytecode(byte[] original) {
+        content = withKnownVersion(original);
+        reader = new ClassReader(content);
+        buffer = new char[reader.getMaxStringLength()];
+        name = qualified(reader.getClassName());
     }
 
-    /** Most classes are only searched for their constants, so the rest is read on first use. */
-    private void readBody() {
-        if (isRead) {
-            return;
-        }
-        isRead = true;
-        bytes.position(body);
-        // Fields and methods have the same layout.
-        readMembers(owner);
-        readMembers(owner);
-        attribute("BootstrapMethods").ifPresent(start -> {
-            for (int count = bytes.position(start).getChar(); count > 0; count--) {
-                bootstraps.add(bytes.position());
-                skip(2);
-                skip(2 * bytes.getChar());
-            }
-        });
+    /** ASM refuses a version that is newer than itself, although new versions rarely change what is read here. */
+    static byte[] withKnownVersion(byte[] content) {
+        return ByteBuffer.wrap(content).getChar(VERSION_OFFSET + 2) <= Opcodes.V25
+                ? content
+                : ByteBuffer.wrap(content.clone())
+                        .putInt(VERSION_OFFSET, Opcodes.V25)
+                        .array();
     }
 
-    /** Returns the content after the constants. */
-    ByteBuffer declarations() {
-        return bytes.slice(header, bytes.limit() - header);
+    /** Returns a type's name as source code writes it. */
+    static String qualified(Type type) {
+        return type.getClassName().replace('$', '.');
     }
 
-    /** Returns the content from a constant on. */
-    ByteBuffer at(int constant) {
-        return bytes.slice(constants[constant], bytes.limit() - constants[constant]);
+    static String qualified(String internalName) {
+        return qualified(Type.getObjectType(internalName));
+    }
+
+    static List<String> parameters(String descriptor) {
+        return Stream.of(Type.getArgumentTypes(descriptor))
+                .map(Bytecode::qualified)
+                .toList();
     }
 
     String name() {
-        return owner;
+        return name;
     }
 
     /** Returns the superclass and the interfaces that the class names. */
     List<String> supertypes() {
-        return parents.stream()
-                .filter(constant -> constant != 0)
-                .map(this::className)
+        return Stream.concat(Stream.ofNullable(reader.getSuperName()), Stream.of(reader.getInterfaces()))
+                .map(Bytecode::qualified)
                 .toList();
     }
 
-    /** Returns the methods of this name, without bridge methods. */
-    List<Code> methods(String name) {
-        readBody();
-        return methods.getOrDefault(name, List.of());
+    /** Returns the methods of this name that have code, without bridge methods. */
+    List<MethodNode> methods(String wanted) {
+        return methods.computeIfAbsent(wanted, key -> read(wanted::equals));
     }
 
     String binaryName() {
-        return text(operand(bytes.getChar(header + 2), 0)).replace('/', '.');
+        return reader.getClassName().replace('/', '.');
     }
 
     boolean isInterface() {
-        return (bytes.getChar(header) & 0x200) != 0;
+        return (reader.getAccess() & Opcodes.ACC_INTERFACE) != 0;
     }
 
     /** Returns the binary names of the classes that the code refers to. */
     Stream<String> namedClasses() {
-        return tagged(CLASS, CLASS).mapToObj(i -> text(operand(i, 0)).replace('/', '.'));
+        return tagged(CLASS, CLASS).mapToObj(at -> reader.readUTF8(at, buffer).replace('/', '.'));
     }
 
     /** Whether the constants contain some ASCII text. */
     boolean contains(String text) {
-        return new String(bytes.array(), 0, header, StandardCharsets.ISO_8859_1).contains(text);
+        return new String(content, 0, reader.header, StandardCharsets.ISO_8859_1).contains(text);
     }
 
     /** Returns the strings, names and descriptors that contain an ASCII character. */
     Stream<String> textsWith(char wanted) {
-        return tagged(TEXT, TEXT).filter(i -> has(i, wanted)).mapToObj(this::text);
+        return tagged(TEXT, TEXT).filter(at -> has(at, wanted)).mapToObj(this::text);
+    }
+
+    /** Returns the constants for the fields and methods that the class uses, as offsets. */
+    IntStream members() {
+        return tagged(FIELD, INTERFACE_METHOD);
+    }
+
+    String memberName(int constant) {
+        return reader.readUTF8(follow(constant + 2), buffer);
+    }
+
+    String memberOwner(int constant) {
+        return qualified(reader.readClass(constant, buffer));
+    }
+
+    /**
+     * Returns the names of the methods that use a field or method, themselves or in a lambda; none if that is not
+     * known.
+     */
+    Set<String> methodsUsing(int constant) {
+        if (tagged(METHOD_HANDLE, METHOD_HANDLE).anyMatch(at -> follow(at + 1) == constant)) {
+            return Set.of();
+        } else if (users.isEmpty()) {
+            read(any -> true).forEach(this::recordUses);
+        }
+        List<String> member = List.of(
+                reader.readClass(constant, buffer),
+                memberName(constant),
+                reader.readUTF8(follow(constant + 2) + 2, buffer));
+        Set<String> names = new TreeSet<>();
+        for (String user : users.getOrDefault(member, List.of())) {
+            Matcher lambda = LAMBDA.matcher(user);
+            if (!lambda.matches() && user.contains("$")) {
+                return Set.of();
+            }
+            names.add(lambda.matches() ? lambda.group(1) : user);
+        }
+        return names;
+    }
+
+    private void recordUses(MethodNode method) {
+        for (AbstractInsnNode each : method.instructions) {
+            if (each instanceof MethodInsnNode call) {
+                users.computeIfAbsent(List.of(call.owner, call.name, call.desc), key -> new ArrayList<>())
+                        .add(method.name);
+            } else if (each instanceof FieldInsnNode field) {
+                users.computeIfAbsent(List.of(field.owner, field.name, field.desc), key -> new ArrayList<>())
+                        .add(method.name);
+            }
+        }
+    }
+
+    private List<MethodNode> read(Predicate<String> names) {
+        ClassNode type = new ClassNode(Opcodes.ASM9) {
+            @Override
+            public @Nullable MethodVisitor visitMethod(
+                    int flags, String method, String descriptor, String generic, String[] thrown) {
+                return (flags & (Opcodes.ACC_BRIDGE | Opcodes.ACC_ABSTRACT | Opcodes.ACC_NATIVE)) == 0
+                                && names.test(method)
+                        ? super.visitMethod(flags, method, descriptor, generic, thrown)
+                        : null;
+            }
+        };
+        reader.accept(type, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+        return type.methods;
+    }
+
+    /** The slot after a long or double has no constant. */
+    private IntStream tagged(int first, int last) {
+        return IntStream.range(1, reader.getItemCount())
+                .map(reader::getItem)
+                .filter(at -> at > 0 && content[at - 1] >= first && content[at - 1] <= last);
+    }
+
+    private int follow(int reference) {
+        return reader.getItem(reader.readUnsignedShort(reference));
     }
 
     private boolean has(int text, char wanted) {
-        byte[] content = bytes.array();
-        for (int at = constants[text] + 2, end = at + operand(text, 0); at < end; at++) {
+        for (int at = text + 2, end = at + reader.readUnsignedShort(text); at < end; at++) {
             if (content[at] == wanted) {
                 return true;
             }
@@ -152,153 +199,8 @@ final class Bytecode {
         return false;
     }
 
-    /** Returns the constants for the fields and methods that the class uses. */
-    IntStream members() {
-        return tagged(FIELD, INTERFACE_METHOD);
-    }
-
-    String memberName(int constant) {
-        return text(operand(operand(constant, 2), 0));
-    }
-
-    String memberOwner(int constant) {
-        return className(operand(constant, 0));
-    }
-
-    /**
-     * Returns the names of the methods that may use a field or method, themselves or in a lambda; none if that is not
-     * known. It searches their bytes without decoding the instructions.
-     */
-    Set<String> methodsUsing(int constant) {
-        if (tagged(METHOD_HANDLE, METHOD_HANDLE).anyMatch(i -> operand(i, 1) == constant)) {
-            return Set.of();
-        }
-        readBody();
-        Set<String> names = new TreeSet<>();
-        for (Map.Entry<String, List<Code>> each : methods.entrySet()) {
-            if (each.getValue().stream().anyMatch(code -> mayUse(code.instructions(), constant))) {
-                Matcher lambda = LAMBDA.matcher(each.getKey());
-                if (!lambda.matches() && each.getKey().contains("$")) {
-                    return Set.of();
-                }
-                names.add(lambda.matches() ? lambda.group(1) : each.getKey());
-            }
-        }
-        return names;
-    }
-
-    private static boolean mayUse(ByteBuffer code, int constant) {
-        for (int at = 0; at + 2 < code.limit(); at++) {
-            int opcode = code.get(at) & 0xFF;
-            if (opcode >= FIRST_ACCESS && opcode <= LAST_ACCESS && code.getChar(at + 1) == constant) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private IntStream tagged(int first, int last) {
-        return IntStream.range(1, constants.length).filter(i -> tag(i) >= first && tag(i) <= last);
-    }
-
-    /** Returns the value of a constant, if it is a string. */
-    Optional<String> string(int constant) {
-        return tag(constant) == STRING ? Optional.of(text(operand(constant, 0))) : Optional.empty();
-    }
-
-    /** Returns the constant parts of a dynamic call that concatenates strings, with U+0001 for each other part. */
-    Optional<String> recipe(int constant) {
-        readBody();
-        int bootstrap = bootstraps.get(operand(constant, 0));
-        return bytes.getChar(bootstrap + 2) > 0 ? string(bytes.getChar(bootstrap + 4)) : Optional.empty();
-    }
-
-    String className(int constant) {
-        String name = text(operand(constant, 0));
-        return type(name.startsWith("[") ? name : "L" + name + ";");
-    }
-
-    Symbol member(int constant) {
-        return symbol(className(operand(constant, 0)), constants[operand(constant, 2)]);
-    }
-
-    Symbol dynamicCall(int constant) {
-        return symbol("", constants[operand(constant, 2)]);
-    }
-
-    /** Returns the method that implements a dynamic call, if the call creates a lambda or method reference. */
-    Optional<Symbol> implementation(int constant) {
-        readBody();
-        int bootstrap = bootstraps.get(operand(constant, 0));
-        return member(operand(bytes.getChar(bootstrap), 1)).owner().equals("java.lang.invoke.LambdaMetafactory")
-                ? Optional.of(member(operand(bytes.getChar(bootstrap + 6), 1)))
-                : Optional.empty();
-    }
-
-    private void readMembers(String owner) {
-        for (int count = bytes.getChar(); count > 0; count--) {
-            int flags = bytes.getChar();
-            boolean isStatic = (flags & 0x08) != 0;
-            boolean isBridge = (flags & 0x40) != 0;
-            Symbol member = symbol(owner, bytes.position());
-            skip(4);
-            attribute("Code")
-                    .filter(start -> !isBridge)
-                    .ifPresent(start -> methods.computeIfAbsent(member.name(), name -> new ArrayList<>())
-                            .add(new Code(member, isStatic, bytes.slice(start + 8, bytes.getInt(start + 4)))));
-        }
-    }
-
-    /** Skips a table of attributes, and returns the offset of the one with this name. */
-    private Optional<Integer> attribute(String name) {
-        Optional<Integer> found = Optional.empty();
-        for (int count = bytes.getChar(); count > 0; count--) {
-            if (text(bytes.getChar()).equals(name)) {
-                found = Optional.of(bytes.position() + 4);
-            }
-            skip(bytes.getInt());
-        }
-        return found;
-    }
-
-    private Symbol symbol(String owner, int nameAndType) {
-        List<String> types = TYPE.matcher(text(bytes.getChar(nameAndType + 2)))
-                .results()
-                .map(each -> type(each.group()))
-                .toList();
-        return new Symbol(
-                owner,
-                text(bytes.getChar(nameAndType)),
-                types.subList(0, types.size() - 1),
-                types.get(types.size() - 1));
-    }
-
-    private static String type(String descriptor) {
-        return switch (descriptor.charAt(0)) {
-            case '[' -> type(descriptor.substring(1)) + "[]";
-            case 'L' ->
-                descriptor
-                        .substring(1, descriptor.length() - 1)
-                        .replace('/', '.')
-                        .replace('$', '.');
-            default -> ClassDesc.ofDescriptor(descriptor).displayName();
-        };
-    }
-
-    String text(int constant) {
-        return new String(bytes.array(), constants[constant] + 2, operand(constant, 0), StandardCharsets.UTF_8);
-    }
-
-    /** The slot after a long or double has no constant. */
-    int tag(int constant) {
-        return constants[constant] == 0 ? 0 : bytes.get(constants[constant] - 1);
-    }
-
-    int operand(int constant, int offset) {
-        return bytes.getChar(constants[constant] + offset);
-    }
-
-    private void skip(int count) {
-        bytes.position(bytes.position() + count);
+    /** Good enough for a search for names: only characters such as emoji are stored otherwise than in UTF-8. */
+    private String text(int at) {
+        return new String(content, at + 2, reader.readUnsignedShort(at), StandardCharsets.UTF_8);
     }
 }

@@ -1,7 +1,5 @@
 package dev.fencing.code.classpath;
 
-import dev.fencing.code.classpath.Bytecode.Code;
-import dev.fencing.code.classpath.Bytecode.Symbol;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Facts;
 import dev.fencing.code.tree.Method;
@@ -10,14 +8,27 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.sql.SqlText;
-import java.nio.ByteBuffer;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.VarInsnNode;
+import org.objectweb.asm.tree.analysis.AnalyzerException;
+import org.objectweb.asm.tree.analysis.Frame;
+import org.objectweb.asm.tree.analysis.SourceInterpreter;
+import org.objectweb.asm.tree.analysis.SourceValue;
 
 /**
  * Converts bytecode to a flat list of statements that keeps its calls, its field accesses and the flow of object
@@ -30,14 +41,34 @@ final class CompiledBody {
 
     private static final Expression OPAQUE = new Expression.Operation(ALL, "", List.of());
 
-    private record Frame(List<Expression> stack, Map<Integer, Expression> locals) {}
+    /** An expression on the stack. ASM knows how many slots it fills, and moves it. */
+    private static final class Operand extends SourceValue {
+        private final Expression expression;
+
+        Operand(int size, Expression expression) {
+            super(size);
+            this.expression = expression;
+        }
+    }
+
+    private record State(List<SourceValue> stack, Map<Integer, Expression> locals) {}
+
+    /** Leaves a value as it is when an instruction duplicates it. */
+    private static final SourceInterpreter SIZES = new SourceInterpreter(Opcodes.ASM9) {
+        @Override
+        public SourceValue copyOperation(AbstractInsnNode node, SourceValue value) {
+            return node instanceof VarInsnNode
+                    ? new SourceValue(node.getOpcode() == Opcodes.LLOAD || node.getOpcode() == Opcodes.DLOAD ? 2 : 1)
+                    : value;
+        }
+    };
 
     private final Bytecode file;
     private final String prefix;
     private final List<Statement> statements = new ArrayList<>();
-    private final List<Expression> stack = new ArrayList<>();
+    private final List<SourceValue> stack = new ArrayList<>();
     private final Map<Integer, Expression> locals = new HashMap<>();
-    private final Map<Integer, Frame> jumps = new HashMap<>();
+    private final Map<Integer, State> jumps = new HashMap<>();
     private int names;
 
     private CompiledBody(Bytecode file, String prefix) {
@@ -48,7 +79,7 @@ final class CompiledBody {
     /** Returns the method with its body, or unchanged if it is abstract. */
     static Method of(Bytecode file, Method method, List<String> erasedParameters) {
         return file.methods(method.name()).stream()
-                .filter(code -> code.method().parameters().equals(erasedParameters))
+                .filter(code -> Bytecode.parameters(code.desc).equals(erasedParameters))
                 .findFirst()
                 .map(code -> new Method(
                         ALL,
@@ -69,21 +100,22 @@ final class CompiledBody {
                 .orElse(method);
     }
 
-    private Statement.Block convert(Code code, List<Expression> arguments) {
+    private Statement.Block convert(MethodNode code, List<Expression> arguments) {
         locals.put(0, name("this"));
-        int slot = code.isStatic() ? 0 : 1;
+        int slot = Modifier.isStatic(code.access) ? 0 : 1;
         for (int i = 0; i < arguments.size(); i++) {
             locals.put(slot, declare(arguments.get(i)));
-            slot += size(code.method().parameters().get(i));
+            slot += Type.getArgumentTypes(code.desc)[i].getSize();
         }
         Map<Integer, Map<Integer, Expression>> earlier = new HashMap<>();
         boolean reached = true;
-        for (ByteBuffer bytes = code.instructions().duplicate(); bytes.hasRemaining(); ) {
-            enter(bytes.position(), reached);
-            earlier.put(bytes.position(), Map.copyOf(locals));
-            Opcode opcode = Opcode.read(bytes);
-            execute(opcode);
-            for (int target : opcode.targets()) {
+        Frame<SourceValue> machine = new Frame<>(code.maxLocals, -1);
+        for (Map.Entry<Integer, Instruction> each : Instruction.of(code).entrySet()) {
+            enter(each.getKey(), reached);
+            earlier.put(each.getKey(), Map.copyOf(locals));
+            Instruction instruction = each.getValue();
+            execute(instruction, machine);
+            for (int target : instruction.targets()) {
                 jumps.merge(target, frame(), this::join);
                 // At a back edge, the variables of the loop head take the values of this iteration.
                 earlier.getOrDefault(target, Map.of()).forEach((index, variable) -> {
@@ -92,7 +124,7 @@ final class CompiledBody {
                     }
                 });
             }
-            reached = opcode.fallsThrough();
+            reached = instruction.fallsThrough();
         }
         return new Statement.Block(ALL, statements);
     }
@@ -102,122 +134,132 @@ final class CompiledBody {
             jumps.merge(offset, frame(), this::join);
         }
         // Code that nothing has jumped or fallen into is an exception handler, or a loop with its test at the end.
-        Frame frame = Objects.requireNonNullElseGet(
-                jumps.remove(offset), () -> new Frame(List.of(OPAQUE), Map.copyOf(locals)));
+        State frame = Objects.requireNonNullElseGet(
+                jumps.remove(offset), () -> new State(List.of(new SourceValue(1)), Map.copyOf(locals)));
         stack.clear();
         stack.addAll(frame.stack());
         locals.clear();
         locals.putAll(frame.locals());
     }
 
-    private Frame frame() {
-        return new Frame(List.copyOf(stack), Map.copyOf(locals));
+    private State frame() {
+        return new State(List.copyOf(stack), Map.copyOf(locals));
     }
 
-    private Frame join(Frame one, Frame other) {
+    private State join(State one, State other) {
         Map<Integer, Expression> joined = new HashMap<>(one.locals());
         joined.keySet().retainAll(other.locals().keySet());
         joined.replaceAll((slot, value) -> either(value, other.locals().getOrDefault(slot, value)));
         // The sizes differ after the body of a loop that was taken for an exception handler. The tops still correspond.
         boolean isLonger = one.stack().size() >= other.stack().size();
-        List<Expression> longer = new ArrayList<>(isLonger ? one.stack() : other.stack());
-        List<Expression> shorter = isLonger ? other.stack() : one.stack();
+        List<SourceValue> longer = new ArrayList<>(isLonger ? one.stack() : other.stack());
+        List<SourceValue> shorter = isLonger ? other.stack() : one.stack();
         for (int i = 0, at = longer.size() - shorter.size(); i < shorter.size(); i++, at++) {
-            longer.set(at, either(longer.get(at), shorter.get(i)));
+            longer.set(
+                    at,
+                    new Operand(longer.get(at).size, either(expression(longer.get(at)), expression(shorter.get(i)))));
         }
-        return new Frame(List.copyOf(longer), joined);
+        return new State(List.copyOf(longer), joined);
     }
 
     private Expression either(Expression one, Expression other) {
         return one.equals(other) ? one : declare(new Expression.Conditional(ALL, OPAQUE, one, other));
     }
 
-    private void execute(Opcode opcode) {
-        int code = opcode.code();
-        switch (code) {
-            case Opcode.LDC, Opcode.LDC_W -> {
-                file.string(opcode.operand()).ifPresent(this::mention);
-                stack.add(OPAQUE);
-            }
-            case Opcode.ALOAD -> stack.add(load(opcode.operand()));
-            case Opcode.ASTORE -> locals.put(opcode.operand(), declare(pop(1)));
-            case Opcode.AALOAD -> stack.add(new Expression.Element(ALL, pop(2), OPAQUE));
-            case Opcode.ARETURN -> statements.add(new Statement.Return(ALL, Optional.of(pop(1))));
-            case Opcode.CHECKCAST -> stack.add(new Expression.Cast(ALL, file.className(opcode.operand()), pop(1)));
-            case Opcode.NEW -> stack.add(name(newName()));
-            case Opcode.SWAP -> Collections.swap(stack, stack.size() - 1, stack.size() - 2);
-            case Opcode.GETSTATIC, Opcode.PUTSTATIC, Opcode.GETFIELD, Opcode.PUTFIELD ->
-                access(code, file.member(opcode.operand()));
-            case Opcode.INVOKEVIRTUAL, Opcode.INVOKESPECIAL, Opcode.INVOKESTATIC, Opcode.INVOKEINTERFACE ->
-                invoke(code, file.member(opcode.operand()));
-            case Opcode.INVOKEDYNAMIC -> {
-                Symbol call = file.dynamicCall(opcode.operand());
-                List<Expression> captured = arguments(call);
-                file.recipe(opcode.operand()).ifPresent(parts -> mention(parts.replace('\u0001', '?')));
-                push(
-                        file.implementation(opcode.operand())
-                                .map(method -> closure(method, captured))
-                                .orElse(OPAQUE),
-                        size(call.result()));
-            }
-            default -> {
-                if (code >= Opcode.DUP && code <= Opcode.DUP2_X2) {
-                    int from = stack.size() - 1 - (code - Opcode.DUP) / 3;
-                    stack.addAll(from - (code - Opcode.DUP) % 3, List.copyOf(stack.subList(from, stack.size())));
-                } else if (code >= Opcode.IASTORE && code <= Opcode.SASTORE) {
-                    assign(new Expression.Element(ALL, pop(opcode.pops()), OPAQUE), OPAQUE);
-                } else {
-                    pop(opcode.pops());
-                    push(code == Opcode.ACONST_NULL ? new Expression.Value(ALL, "null") : OPAQUE, opcode.pushes());
-                }
-            }
+    private void execute(Instruction instruction, Frame<SourceValue> machine) {
+        Expression result = evaluate(instruction);
+        machine.clearStack();
+        stack.forEach(machine::push);
+        try {
+            machine.execute(instruction.node(), SIZES);
+        } catch (AnalyzerException e) {
+            throw new IllegalArgumentException("The class file of " + file.name() + " is damaged.", e);
+        }
+        stack.clear();
+        for (int i = 0; i < machine.getStackSize(); i++) {
+            stack.add(machine.getStack(i));
+        }
+        if (!result.equals(OPAQUE)) {
+            stack.add(new Operand(stack.remove(stack.size() - 1).size, result));
         }
     }
 
-    private void access(int code, Symbol field) {
-        boolean reads = code == Opcode.GETFIELD || code == Opcode.GETSTATIC;
-        Expression value = pop(reads ? 0 : size(field.result()));
+    /** Adds the statements of an instruction, and returns what it pushes if that is of interest. */
+    private Expression evaluate(Instruction instruction) {
+        int code = instruction.code();
+        if (instruction.node() instanceof FieldInsnNode field) {
+            return access(code, field);
+        } else if (instruction.node() instanceof MethodInsnNode call) {
+            return invoke(code, call);
+        } else if (instruction.node() instanceof InvokeDynamicInsnNode call) {
+            if (call.bsm.getOwner().equals("java/lang/invoke/LambdaMetafactory")) {
+                return closure((Handle) call.bsmArgs[1], arguments(call.desc));
+            } else if (call.bsmArgs.length > 0 && call.bsmArgs[0] instanceof String recipe) {
+                mention(recipe.replace('\u0001', '?'));
+            }
+        } else if (instruction.node() instanceof LdcInsnNode constant && constant.cst instanceof String text) {
+            mention(text);
+        } else if (code == Opcodes.ASTORE) {
+            locals.put(instruction.operand(), declare(peek(0)));
+        } else if (code == Opcodes.ARETURN) {
+            statements.add(new Statement.Return(ALL, Optional.of(peek(0))));
+        } else if (code >= Opcodes.IASTORE && code <= Opcodes.SASTORE) {
+            assign(new Expression.Element(ALL, peek(2), OPAQUE), OPAQUE);
+        }
+        return switch (code) {
+            case Opcodes.ACONST_NULL -> new Expression.Value(ALL, "null");
+            case Opcodes.ALOAD -> load(instruction.operand());
+            case Opcodes.AALOAD -> new Expression.Element(ALL, peek(1), OPAQUE);
+            case Opcodes.CHECKCAST ->
+                new Expression.Cast(ALL, instruction.type().replace('$', '.'), peek(0));
+            case Opcodes.NEW -> name(newName());
+            default -> OPAQUE;
+        };
+    }
+
+    private Expression access(int code, FieldInsnNode field) {
+        boolean reads = code == Opcodes.GETFIELD || code == Opcodes.GETSTATIC;
+        String owner = Bytecode.qualified(field.owner);
         Expression holder =
-                code < Opcode.GETFIELD ? name(field.owner()) : new Expression.Cast(ALL, field.owner(), pop(1));
-        Expression select = new Expression.Select(ALL, holder, field.name(), Facts.NONE);
-        if (reads) {
-            push(select, size(field.result()));
-        } else {
-            assign(select, value);
+                code < Opcodes.GETFIELD ? name(owner) : new Expression.Cast(ALL, owner, peek(reads ? 0 : 1));
+        Expression select = new Expression.Select(ALL, holder, field.name, Facts.NONE);
+        if (!reads) {
+            assign(select, peek(0));
         }
+        return reads ? select : OPAQUE;
     }
 
-    private void invoke(int code, Symbol method) {
-        List<Expression> arguments = arguments(method);
-        Expression receiver = code == Opcode.INVOKESTATIC ? name(method.owner()) : pop(1);
-        if (method.name().equals("<init>") && receiver instanceof Expression.Name created && !Trees.isThis(created)) {
-            declare(created.name(), new Expression.New(ALL, method.owner(), arguments, Optional.empty(), Facts.NONE));
-            return;
+    private Expression invoke(int code, MethodInsnNode method) {
+        List<Expression> arguments = arguments(method.desc);
+        String owner = Bytecode.qualified(method.owner);
+        Expression receiver = code == Opcodes.INVOKESTATIC ? name(owner) : peek(arguments.size());
+        if (method.name.equals("<init>") && receiver instanceof Expression.Name created && !Trees.isThis(created)) {
+            declare(created.name(), new Expression.New(ALL, owner, arguments, Optional.empty(), Facts.NONE));
+            return OPAQUE;
         }
-        Expression typed = code == Opcode.INVOKESTATIC
+        Expression typed = code == Opcodes.INVOKESTATIC
                 ? receiver
                 : new Expression.Cast(
-                        ALL,
-                        method.owner(),
-                        code == Opcode.INVOKESPECIAL && Trees.isThis(receiver) ? name("super") : receiver);
-        Facts facts = new Facts(Optional.of(method.result()), Optional.empty(), Optional.empty());
-        push(
-                declare(new Expression.Call(ALL, Optional.of(typed), method.name(), arguments, facts)),
-                size(method.result()));
+                        ALL, owner, code == Opcodes.INVOKESPECIAL && Trees.isThis(receiver) ? name("super") : receiver);
+        String type = Bytecode.qualified(Type.getReturnType(method.desc));
+        Facts facts = new Facts(Optional.of(type), Optional.empty(), Optional.empty());
+        Expression result = declare(new Expression.Call(ALL, Optional.of(typed), method.name, arguments, facts));
+        return type.equals("void") ? OPAQUE : result;
     }
 
-    private Expression closure(Symbol method, List<Expression> captured) {
-        if (!method.name().startsWith("lambda$")) {
+    private Expression closure(Handle method, List<Expression> captured) {
+        if (!method.getName().startsWith("lambda$")) {
             return new Expression.Reference(
                     ALL,
-                    captured.isEmpty() ? name(method.owner()) : captured.get(0),
-                    method.name(),
+                    captured.isEmpty() ? name(Bytecode.qualified(method.getOwner())) : captured.get(0),
+                    method.getName(),
                     Facts.NONE,
                     Optional.empty());
         }
-        Code code = file.methods(method.name()).get(0);
-        List<Expression> arguments = new ArrayList<>(captured.subList(code.isStatic() ? 0 : 1, captured.size()));
-        List<Parameter> parameters = method.parameters().stream()
+        MethodNode code = file.methods(method.getName()).get(0);
+        List<Expression> arguments =
+                new ArrayList<>(captured.subList(Modifier.isStatic(code.access) ? 0 : 1, captured.size()));
+        List<Parameter> parameters = Bytecode.parameters(method.getDesc()).stream()
                 .skip(arguments.size())
                 .map(type -> new Parameter(ALL, type, List.of(), newName(), false, List.of()))
                 .toList();
@@ -226,12 +268,12 @@ final class CompiledBody {
                 ALL, parameters, new CompiledBody(file, newName()).convert(code, arguments), false, Optional.empty());
     }
 
-    private List<Expression> arguments(Symbol method) {
+    private List<Expression> arguments(String descriptor) {
+        List<String> types = Bytecode.parameters(descriptor);
         List<Expression> arguments = new ArrayList<>();
-        for (int i = method.parameters().size() - 1; i >= 0; i--) {
-            String type = method.parameters().get(i);
-            Expression value = pop(size(type));
-            arguments.add(0, value.equals(OPAQUE) ? new Expression.Cast(ALL, type, value) : value);
+        for (String type : types) {
+            Expression value = peek(types.size() - 1 - arguments.size());
+            arguments.add(value.equals(OPAQUE) ? new Expression.Cast(ALL, type, value) : value);
         }
         return arguments;
     }
@@ -241,17 +283,12 @@ final class CompiledBody {
         return locals.get(slot) instanceof Expression.Name variable ? name(variable.name()) : OPAQUE;
     }
 
-    private void push(Expression value, int slots) {
-        stack.addAll(Collections.nCopies(slots, value));
+    private Expression peek(int depth) {
+        return expression(stack.get(stack.size() - 1 - depth));
     }
 
-    /** Removes slots from the stack and returns the lowest. */
-    private Expression pop(int slots) {
-        Expression lowest = OPAQUE;
-        for (int i = 0; i < slots; i++) {
-            lowest = stack.remove(stack.size() - 1);
-        }
-        return lowest;
+    private static Expression expression(SourceValue value) {
+        return value instanceof Operand operand ? operand.expression : OPAQUE;
     }
 
     /** Keeps a string as a statement of its own, which is enough to tell which tables a method may write. */
@@ -278,13 +315,5 @@ final class CompiledBody {
 
     private static Expression name(String name) {
         return new Expression.Name(ALL, name, Facts.NONE);
-    }
-
-    private static int size(String type) {
-        return switch (type) {
-            case "void" -> 0;
-            case "long", "double" -> 2;
-            default -> 1;
-        };
     }
 }

@@ -1,101 +1,91 @@
 package dev.fencing.code.kotlin;
 
-import dev.fencing.code.classpath.ClassFile;
 import dev.fencing.code.classpath.ClassFile.Declared;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AnnotationNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /** Writes the annotations of a declaration as Java source. */
-record Annotations(Unit unit, ClassFile file, int declaration) {
+record Annotations(Unit unit, int declaration) {
 
     private static final Pattern OF_COMPILER = Pattern.compile("kotlin\\..*|.*\\.jetbrains\\.annotations\\..*");
 
-    /** The bytes of a type, a number of elements, an element's name and its tag. */
-    private static final int CONTAINER_HEAD = 7;
-
     String of(Declared declared) {
-        return Stream.of("RuntimeVisibleAnnotations", "RuntimeInvisibleAnnotations")
-                .flatMap(name -> declared.attribute(name).stream())
-                .map(this::list)
-                .collect(Collectors.joining());
+        return list(declared.annotations().stream());
     }
 
     /** The tables leave out leading parameters that the compiler has added, so {@code fromEnd} counts from 1. */
-    String ofParameter(Declared method, int fromEnd) {
-        StringBuilder text = new StringBuilder();
-        for (String name : List.of("RuntimeVisibleParameterAnnotations", "RuntimeInvisibleParameterAnnotations")) {
-            method.attribute(name).ifPresent(bytes -> {
-                for (int left = Byte.toUnsignedInt(bytes.get()); left >= fromEnd; left--) {
-                    String found = list(bytes);
-                    text.append(left == fromEnd ? found : "");
-                }
-            });
-        }
-        return text.toString();
+    String ofParameter(Declared declared, int fromEnd) {
+        MethodNode method = declared.method().orElseThrow();
+        return at(method.visibleParameterAnnotations, method.visibleAnnotableParameterCount - fromEnd)
+                + at(method.invisibleParameterAnnotations, method.invisibleAnnotableParameterCount - fromEnd);
     }
 
-    private String list(ByteBuffer bytes) {
-        StringBuilder text = new StringBuilder();
-        for (int count = bytes.getChar(); count > 0; count--) {
-            if (isContainer(bytes.slice())) {
-                bytes.position(bytes.position() + CONTAINER_HEAD);
-                for (int left = bytes.getChar(); left > 0; left--) {
-                    text.append(value(bytes)).append(' ');
-                }
-                continue;
-            }
-            String type = ClassFile.typeOf(file.text(bytes.getChar(bytes.position())));
-            String annotation = annotation(bytes);
-            if (!OF_COMPILER.matcher(type).matches()) {
-                text.append(annotation).append(' ');
-            }
-        }
-        return text.toString();
+    private String at(List<AnnotationNode> @Nullable [] table, int index) {
+        return table == null || index < 0
+                ? ""
+                : list(Stream.ofNullable(table[index]).flatMap(List::stream));
     }
 
-    /** Whether an annotation only lists several others, which is how the compiler stores a repeated annotation. */
-    private boolean isContainer(ByteBuffer bytes) {
-        return bytes.getChar(2) == 1
-                && file.text(bytes.getChar(4)).equals("value")
-                && bytes.get(6) == '['
-                && bytes.getChar(CONTAINER_HEAD) > 1
-                && bytes.get(CONTAINER_HEAD + 2) == '@';
+    private String list(Stream<AnnotationNode> annotations) {
+        return annotations
+                .filter(each -> !OF_COMPILER
+                        .matcher(Type.getType(each.desc).getClassName())
+                        .matches())
+                .flatMap(Annotations::repeated)
+                .map(each -> value(each) + " ")
+                .collect(Collectors.joining());
     }
 
-    private String annotation(ByteBuffer bytes) {
-        String type = type(bytes);
+    /** The compiler stores a repeated annotation in another that only lists them. */
+    private static Stream<?> repeated(AnnotationNode annotation) {
+        List<Object> pairs = Objects.requireNonNullElse(annotation.values, List.of());
+        return pairs.size() == 2
+                        && pairs.get(0).equals("value")
+                        && pairs.get(1) instanceof List<?> elements
+                        && elements.size() > 1
+                        && elements.get(0) instanceof AnnotationNode
+                ? elements.stream()
+                : Stream.of(annotation);
+    }
+
+    private String annotation(AnnotationNode annotation) {
+        String type = type(annotation.desc);
         List<String> values = new ArrayList<>();
-        for (int count = bytes.getChar(); count > 0; count--) {
-            values.add(KotlinClasses.identifier(file.text(bytes.getChar())) + " = " + value(bytes));
+        for (int i = 0; annotation.values != null && i < annotation.values.size(); i += 2) {
+            values.add(KotlinClasses.identifier((String) annotation.values.get(i)) + " = "
+                    + value(annotation.values.get(i + 1)));
         }
         String simple = type.substring(type.lastIndexOf('.') + 1);
         return Marks.position(unit.source().annotation(simple, declaration)) + "@" + unit.imported(type)
                 + (values.isEmpty() ? "" : "(" + String.join(", ", values) + ")");
     }
 
-    private String value(ByteBuffer bytes) {
-        return switch (bytes.get()) {
-            case 's' -> Marks.literal(file.text(bytes.getChar()));
-            case 'Z' -> String.valueOf(file.constant(bytes.getChar()).equals(1));
-            case 'e' -> type(bytes) + "." + KotlinClasses.identifier(file.text(bytes.getChar()));
-            case 'c' -> type(bytes) + ".class";
-            case '@' -> annotation(bytes);
-            case '[' -> {
-                List<String> elements = new ArrayList<>();
-                for (int count = bytes.getChar(); count > 0; count--) {
-                    elements.add(value(bytes));
-                }
-                yield elements.size() == 1 ? elements.get(0) : "{" + String.join(", ", elements) + "}";
-            }
-            default -> Value.number((Number) file.constant(bytes.getChar())).text();
-        };
+    private String value(Object value) {
+        if (value instanceof String[] constant) {
+            return type(constant[0]) + "." + KotlinClasses.identifier(constant[1]);
+        } else if (value instanceof Type literal) {
+            return type(literal.getDescriptor()) + ".class";
+        } else if (value instanceof AnnotationNode inner) {
+            return annotation(inner);
+        } else if (value instanceof List<?> elements) {
+            return elements.size() == 1
+                    ? value(elements.get(0))
+                    : elements.stream().map(this::value).collect(Collectors.joining(", ", "{", "}"));
+        } else if (value instanceof Number number) {
+            return Value.number(number).text();
+        }
+        return value instanceof Boolean ? value.toString() : Marks.literal(value.toString());
     }
 
-    private String type(ByteBuffer bytes) {
-        return unit.classes().type(ClassFile.typeOf(file.text(bytes.getChar())));
+    private String type(String descriptor) {
+        return unit.classes().type(Type.getType(descriptor).getClassName());
     }
 }

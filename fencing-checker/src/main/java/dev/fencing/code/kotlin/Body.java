@@ -2,7 +2,7 @@ package dev.fencing.code.kotlin;
 
 import dev.fencing.code.classpath.ClassFile;
 import dev.fencing.code.classpath.ClassFile.Ref;
-import dev.fencing.code.classpath.Opcode;
+import dev.fencing.code.classpath.Instruction;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -14,6 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.IincInsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.LookupSwitchInsnNode;
+import org.objectweb.asm.tree.TableSwitchInsnNode;
 
 /** Decompiles the instructions of one method, by running them on a stack of Java expressions. */
 final class Body {
@@ -238,7 +244,7 @@ final class Body {
             if (code.at(at).fallsThrough()
                     || (isInlined
                             && code.at(at).targets().isEmpty()
-                            && code.at(at).code() != Opcode.ATHROW)) {
+                            && code.at(at).code() != Opcodes.ATHROW)) {
                 pass(code.next(at));
             }
         }
@@ -258,7 +264,7 @@ final class Body {
     private void pass(int target) {
         if (loopHeads.contains(target) || target != code.next(at)) {
             stack.replaceAll(
-                    each -> code.at(at).code() == Opcode.GOTO && !loopHeads.contains(target) ? each : stable(each));
+                    each -> code.at(at).code() == Opcodes.GOTO && !loopHeads.contains(target) ? each : stable(each));
         }
         edges.computeIfAbsent(target, key -> new ArrayList<>()).add(new Edge(at, List.copyOf(stack)));
     }
@@ -290,49 +296,47 @@ final class Body {
         }
     }
 
-    private void execute(Opcode opcode) {
+    private void execute(Instruction opcode) {
         int op = opcode.code();
         Optional<Value> constant = Operations.constant(opcode);
         if (constant.isPresent()) {
             push(constant.get());
         } else if (!opcode.targets().isEmpty()) {
             branch(opcode);
-        } else if (op >= Opcode.LDC && op <= Opcode.LDC_W + 1) {
-            push(Fields.constant(this, file.constant(opcode.operand())));
-        } else if (op == Code.ILOAD) {
+        } else if (opcode.node() instanceof LdcInsnNode load) {
+            push(Fields.constant(this, load.cst));
+        } else if (op == Opcodes.ILOAD) {
             push(variables.getOrDefault(webs.loaded(at), Value.UNKNOWN));
-        } else if (op == Code.ISTORE) {
+        } else if (op == Opcodes.ISTORE) {
             store(pop());
-        } else if (op == Opcode.IINC) {
-            int step = code.next(at) - at == 3
-                    ? (byte) opcode.operand()
-                    : code.bytes().getShort(at + 4);
+        } else if (op == Opcodes.IINC) {
+            int step = ((IincInsnNode) opcode.node()).incr;
             emit(variables.getOrDefault(webs.loaded(at), Value.UNKNOWN).text()
                     + (step == 1 ? "++;" : " += " + step + ";"));
-        } else if (op >= 87 && op <= Opcode.SWAP) {
+        } else if (op >= Opcodes.POP && op <= Opcodes.SWAP) {
             rearrange(op);
-        } else if (op >= 96 && op <= 152) {
+        } else if (op >= Opcodes.IADD && op <= Opcodes.DCMPG) {
             push(Operations.arithmetic(op, this));
-        } else if (op >= 172 && op <= Opcode.RETURN) {
+        } else if (op >= Opcodes.IRETURN && op <= Opcodes.RETURN) {
             leave(op);
-        } else if (op >= Opcode.GETSTATIC && op <= Opcode.PUTFIELD) {
-            new Fields(this).access(op, file.ref(opcode.operand()), isStraight);
-        } else if (op >= Opcode.INVOKEVIRTUAL && op <= Opcode.INVOKEINTERFACE) {
-            new Calls(this).invoke(op, file.ref(opcode.operand()));
-        } else if (op == Opcode.INVOKEDYNAMIC) {
-            push(new Closures(this).dynamic(file.dynamic(opcode.operand())));
-        } else if (op == Opcode.NEW) {
-            push(new Value("new" + at, file.type(opcode.operand()), Value.Kind.UNINITIALIZED, List.of()));
-        } else if (op == Opcode.ATHROW) {
+        } else if (op >= Opcodes.GETSTATIC && op <= Opcodes.PUTFIELD) {
+            new Fields(this).access(op, opcode.member().orElseThrow(), isStraight);
+        } else if (op >= Opcodes.INVOKEVIRTUAL && op <= Opcodes.INVOKEINTERFACE) {
+            new Calls(this).invoke(op, opcode.member().orElseThrow());
+        } else if (opcode.node() instanceof InvokeDynamicInsnNode call) {
+            push(new Closures(this).dynamic(call));
+        } else if (op == Opcodes.NEW) {
+            push(new Value("new" + at, opcode.type(), Value.Kind.UNINITIALIZED, List.of()));
+        } else if (op == Opcodes.ATHROW) {
             emit("throw " + pop().source() + ";");
-        } else if (op != 0) {
+        } else if (op != Opcodes.NOP) {
             new Fields(this).arrayOrType(opcode, fillsArray(code.next(at)));
         }
     }
 
     /** Whether the code from an offset on stores the first element in the array on the stack, or never names it. */
     private boolean fillsArray(int from) {
-        return code.at(from).code() != Code.ISTORE
+        return code.at(from).code() != Opcodes.ISTORE
                 || code.local(code.at(from).operand(), code.next(from)).isEmpty();
     }
 
@@ -362,20 +366,20 @@ final class Body {
     }
 
     private void rearrange(int op) {
-        if (op <= Code.POP2) {
-            pop(Operations.values(stack, 0, op - 86)).forEach(this::discard);
+        if (op <= Opcodes.POP2) {
+            pop(Operations.values(stack, 0, op == Opcodes.POP ? 1 : 2)).forEach(this::discard);
             return;
         }
-        if (op != Opcode.DUP || !stack.get(stack.size() - 1).isStable()) {
+        if (op != Opcodes.DUP || !stack.get(stack.size() - 1).isStable()) {
             stack.replaceAll(this::stable);
         }
-        if (op == Opcode.SWAP) {
+        if (op == Opcodes.SWAP) {
             Collections.swap(stack, stack.size() - 1, stack.size() - 2);
         } else {
-            int copied = Operations.values(stack, 0, 1 + (op - Opcode.DUP) / 3);
+            int copied = Operations.values(stack, 0, 1 + (op - Opcodes.DUP) / 3);
             int from = stack.size() - copied;
             stack.addAll(
-                    from - Operations.values(stack, copied, (op - Opcode.DUP) % 3),
+                    from - Operations.values(stack, copied, (op - Opcodes.DUP) % 3),
                     List.copyOf(stack.subList(from, stack.size())));
         }
     }
@@ -384,7 +388,7 @@ final class Body {
         if (isInlined) {
             return;
         }
-        Optional<Value> value = op == Opcode.RETURN
+        Optional<Value> value = op == Opcodes.RETURN
                 ? Optional.empty()
                 : Optional.of(pop()).filter(each -> !each.type().equals("kotlin.Unit") || !each.isStable());
         pop(stack.size()).forEach(this::discard);
@@ -393,17 +397,17 @@ final class Body {
         }
     }
 
-    private void branch(Opcode opcode) {
+    private void branch(Instruction opcode) {
         List<Integer> targets = opcode.targets();
         List<Statements.Jump> jumps = new ArrayList<>();
         pop(code.droppedOperands(at));
-        if (opcode.code() == Opcode.TABLESWITCH || opcode.code() == Opcode.LOOKUPSWITCH) {
+        if (opcode.code() == Opcodes.TABLESWITCH || opcode.code() == Opcodes.LOOKUPSWITCH) {
             String selector = mark() + keep(pop()).text();
-            int table = (at + 4) & ~3;
+
             for (int i = 1; i < targets.size(); i++) {
-                int key = opcode.code() == Opcode.TABLESWITCH
-                        ? code.bytes().getInt(table + 4) + i - 1
-                        : code.bytes().getInt(table + 8 * i);
+                int key = opcode.node() instanceof TableSwitchInsnNode table
+                        ? table.min + i - 1
+                        : ((LookupSwitchInsnNode) opcode.node()).keys.get(i - 1);
                 jumps.add(new Statements.Jump(selector + " == " + key, selector + " != " + key, targets.get(i)));
             }
         }
@@ -415,7 +419,7 @@ final class Body {
             return;
         }
         isStraight = false;
-        if (opcode.code() != Opcode.GOTO) {
+        if (opcode.code() != Opcodes.GOTO) {
             stack.replaceAll(this::stable);
         }
         for (Statements.Jump jump : jumps) {
@@ -435,15 +439,18 @@ final class Body {
         int skip = code.next(first);
         int second = code.next(skip);
         if (jump.target() != second
-                || Math.min(code.at(first).code(), code.at(second).code()) != 3
-                || Math.max(code.at(first).code(), code.at(second).code()) != 4
-                || !code.at(skip).equals(new Opcode(Opcode.GOTO, 0, List.of(code.next(second))))
+                || Math.min(code.at(first).code(), code.at(second).code()) != Opcodes.ICONST_0
+                || Math.max(code.at(first).code(), code.at(second).code()) != Opcodes.ICONST_1
+                || code.at(skip).code() != Opcodes.GOTO
+                || code.at(skip).targets().get(0) != code.next(second)
                 || jumpsTo.getOrDefault(second, 0) != 1
                 || jumpsTo.containsKey(first)
                 || jumpsTo.containsKey(skip)) {
             return false;
         }
-        push(Value.computed("(" + (code.at(first).code() == 4 ? jump.negation() : jump.condition()) + ")", "boolean"));
+        push(Value.computed(
+                "(" + (code.at(first).code() == Opcodes.ICONST_1 ? jump.negation() : jump.condition()) + ")",
+                "boolean"));
         at = second;
         return true;
     }

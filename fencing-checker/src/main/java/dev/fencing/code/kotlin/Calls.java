@@ -3,7 +3,7 @@ package dev.fencing.code.kotlin;
 import dev.fencing.code.classpath.ClassFile;
 import dev.fencing.code.classpath.ClassFile.Declared;
 import dev.fencing.code.classpath.ClassFile.Ref;
-import dev.fencing.code.classpath.Opcode;
+import dev.fencing.code.classpath.Instruction;
 import dev.fencing.code.library.KotlinLibrary;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.objectweb.asm.Opcodes;
 
 /** Decompiles calls. It replaces those of the compiler's own methods by what the Kotlin source says. */
 record Calls(Body body) {
@@ -27,7 +28,7 @@ record Calls(Body body) {
 
     void invoke(int code, Ref method) {
         List<Value> arguments = body.pop(method.parameters().size());
-        call(code, method, code == Opcode.INVOKESTATIC ? Optional.empty() : Optional.of(body.pop()), arguments);
+        call(code, method, code == Opcodes.INVOKESTATIC ? Optional.empty() : Optional.of(body.pop()), arguments);
     }
 
     void call(int code, Ref method, Optional<Value> receiver, List<Value> arguments) {
@@ -38,26 +39,26 @@ record Calls(Body body) {
             withDefaults(method, receiver, arguments);
         } else if (method.name().equals(CONSTRUCTOR)) {
             construct(method, receiver.orElseThrow(), arguments);
-        } else if (declared.isPresent() && isAccessor(owner.orElseThrow(), declared.get(), receiver)) {
+        } else if (declared.isPresent() && isAccessor(declared.get(), receiver)) {
             // Only an accessor is sure to evaluate each of its arguments once.
             List<Value> values = Stream.concat(receiver.stream(), arguments.stream())
                     .map(each -> method.name().startsWith("access$") ? each : body.keep(each))
                     .toList();
             List<String> types = Stream.concat(receiver.map(Value::type).stream(), method.parameters().stream())
                     .toList();
-            inline(owner.get(), new Code(owner.get(), declared.get()), Body.slots(values, types))
+            inline(owner.orElseThrow(), new Code(declared.get()), Body.slots(values, types))
                     .ifPresent(body::push);
         } else if (method.owner().endsWith("$DefaultImpls")) {
             String type = method.owner().substring(0, method.owner().lastIndexOf('$'));
             call(
-                    Opcode.INVOKESPECIAL,
+                    Opcodes.INVOKESPECIAL,
                     withoutReceiver(type, method.name(), method),
                     Optional.of(arguments.get(0)),
                     arguments.subList(1, arguments.size()));
         } else if (!replaced(
                 method, Stream.concat(receiver.stream(), arguments.stream()).toList())) {
-            boolean isSuper = code == Opcode.INVOKESPECIAL
-                    && !declared.filter(each -> each.is(ClassFile.PRIVATE)).isPresent();
+            boolean isSuper = code == Opcodes.INVOKESPECIAL
+                    && !declared.filter(each -> each.is(Opcodes.ACC_PRIVATE)).isPresent();
             String target = receiver.map(
                             each -> each.text().equals("this") ? isSuper ? "super." : "" : each.source() + ".")
                     .orElse(classes().type(method.owner()) + ".");
@@ -73,14 +74,14 @@ record Calls(Body body) {
     }
 
     /** Whether a method is one that the compiler has added, so that its code belongs at the call. */
-    private boolean isAccessor(ClassFile owner, Declared method, Optional<Value> receiver) {
+    private boolean isAccessor(Declared method, Optional<Value> receiver) {
         Getters getters = new Getters(classes());
         return Declarations.isLambda(method)
                 || Declarations.isAdapter(method)
-                || getters.constant(owner, method).isPresent()
+                || getters.constant(method).isPresent()
                 || (receiver.filter(each -> each.text().matches("(?:[\\w.$]+\\.)?this"))
                                 .isPresent()
-                        && getters.returnsOwnField(owner, method));
+                        && getters.returnsOwnField(method));
     }
 
     private Optional<Value> inline(ClassFile owner, Code code, Map<Integer, Value> slots) {
@@ -110,11 +111,11 @@ record Calls(Body body) {
         String type = stub.owner().replaceFirst("\\$DefaultImpls$", "");
         Optional<ClassFile> owner = classes().find(stub.owner());
         Optional<Code> code = owner.flatMap(
-                file -> file.method(stub.name(), stub.parameters()).map(each -> new Code(file, each)));
+                file -> file.method(stub.name(), stub.parameters()).map(Code::new));
         int count = given.size() - 1;
         boolean hasMasks = !isConstructor
                 || code.map(each ->
-                                each.instructions().values().stream().anyMatch(opcode -> opcode.code() == Opcode.IFEQ))
+                                each.instructions().values().stream().anyMatch(opcode -> opcode.code() == Opcodes.IFEQ))
                         .orElse(count > 0 && stub.parameters().get(count - 1).equals("int"));
         count -= hasMasks ? (count + Integer.SIZE) / (Integer.SIZE + 1) : 0;
         List<String> types = stub.parameters().subList(0, count);
@@ -122,7 +123,7 @@ record Calls(Body body) {
                 && count > 0
                 && types.get(0).equals(type)
                 && owner.flatMap(file -> file.method(name, types))
-                        .filter(each -> each.is(ClassFile.STATIC) && type.equals(stub.owner()))
+                        .filter(each -> each.is(Opcodes.ACC_STATIC) && type.equals(stub.owner()))
                         .isEmpty();
         List<Value> arguments = new ArrayList<>(given.subList(0, count));
         if (code.isPresent() && hasMasks) {
@@ -135,12 +136,12 @@ record Calls(Body body) {
         Ref method = new Ref(type, name, types, stub.result());
         if (hasReceiver) {
             call(
-                    Opcode.INVOKEVIRTUAL,
+                    Opcodes.INVOKEVIRTUAL,
                     withoutReceiver(type, name, method),
                     Optional.of(arguments.get(0)),
                     arguments.subList(1, count));
         } else {
-            call(isConstructor ? Opcode.INVOKESPECIAL : Opcode.INVOKESTATIC, method, created, arguments);
+            call(isConstructor ? Opcodes.INVOKESPECIAL : Opcodes.INVOKESTATIC, method, created, arguments);
         }
     }
 
@@ -150,7 +151,7 @@ record Calls(Body body) {
         /** Each default is compiled to: load a mask, push a bit, and, jump if zero, the value, store. */
         void fill(List<Value> arguments, List<Value> masks) {
             Declared method = owner.method(stub.name(), stub.parameters()).orElseThrow();
-            Code code = new Code(owner, method);
+            Code code = new Code(method);
             List<String> types = Stream.concat(created.map(Value::type).stream(), stub.parameters().stream())
                     .toList();
             List<Integer> slots =
@@ -159,32 +160,31 @@ record Calls(Body body) {
             int first = created.isPresent() ? 1 : 0;
             for (int at : code.instructions().keySet()) {
                 int and = code.previous(at);
-                Opcode bit = code.at(code.previous(and));
-                Opcode load = code.at(code.previous(code.previous(and)));
+                Instruction bit = code.at(code.previous(and));
+                Instruction load = code.at(code.previous(code.previous(and)));
                 int mask = slots.indexOf(load.operand()) - first - arguments.size();
-                if (code.at(at).code() != Opcode.IFEQ
-                        || code.at(and).code() != 126
-                        || load.code() != Code.ILOAD
+                if (code.at(at).code() != Opcodes.IFEQ
+                        || code.at(and).code() != Opcodes.IAND
+                        || load.code() != Opcodes.ILOAD
                         || mask < 0
                         || mask >= masks.size()) {
                     continue;
                 }
-                Value bits =
-                        Operations.constant(bit).orElseGet(() -> Value.number((Number) owner.constant(bit.operand())));
+                Value bits = Operations.constant(bit).orElseThrow();
                 if ((number(masks.get(mask)) & number(bits)) != 0) {
                     int store = code.previous(code.at(at).targets().get(0));
                     int index = slots.indexOf(code.at(store).operand()) - first;
-                    Code value = new Code(owner, method);
+                    Code value = new Code(method);
                     value.restrictTo(code.next(at), store);
                     for (int i = 0; i < index; i++) {
                         int slot = slots.get(first + i);
-                        if (value.instructions().containsValue(new Opcode(Code.ILOAD, slot, List.of()))) {
+                        if (value.instructions().keySet().stream().anyMatch(each -> value.loads(each, slot))) {
                             arguments.set(i, calls.body().keep(arguments.get(i)));
                         }
                     }
                     List<Value> known =
                             Stream.concat(created.stream(), arguments.stream()).toList();
-                    if (code.at(store).code() == Code.ISTORE) {
+                    if (code.at(store).code() == Opcodes.ISTORE) {
                         arguments.set(
                                 index,
                                 calls.inline(owner, value, Body.slots(known, types))
@@ -296,7 +296,7 @@ record Calls(Body body) {
         boolean mayVary = classes()
                 .find(method.owner())
                 .flatMap(type -> type.method(method.name(), method.parameters()))
-                .map(each -> each.is(ClassFile.VARARGS))
+                .map(each -> each.is(Opcodes.ACC_VARARGS))
                 .orElse(true);
         List<String> texts = new ArrayList<>();
         for (int i = 0; i < arguments.size(); i++) {

@@ -3,7 +3,7 @@ package dev.fencing.code.kotlin;
 import dev.fencing.code.classpath.ClassFile;
 import dev.fencing.code.classpath.ClassFile.Declared;
 import dev.fencing.code.classpath.ClassFile.Ref;
-import dev.fencing.code.classpath.Opcode;
+import dev.fencing.code.classpath.Instruction;
 import dev.fencing.code.library.KotlinLibrary;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,34 +14,39 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 
 /** Puts lambdas, references and object expressions back where they are written, and decompiles string templates. */
 record Closures(Body body) {
 
     private static final Pattern FUNCTION = Pattern.compile("kotlin\\..*(?:Lambda|Reference\\w*)");
 
-    Value dynamic(ClassFile.Dynamic call) {
-        List<Value> values = body.pop(call.call().parameters().size());
-        if (call.bootstrap().name().equals("makeConcatWithConstants")) {
-            return concatenation(call, values);
-        } else if (!call.bootstrap().owner().equals("java.lang.invoke.LambdaMetafactory")) {
-            throw new IllegalArgumentException(
-                    "a dynamic call of " + call.bootstrap().name());
+    Value dynamic(InvokeDynamicInsnNode call) {
+        Ref site = Ref.of(call.bsm.getOwner(), call.name, call.desc);
+        List<Value> values = body.pop(site.parameters().size());
+        if (call.bsm.getName().equals("makeConcatWithConstants")) {
+            return concatenation(call, site, values);
+        } else if (!site.owner().equals("java.lang.invoke.LambdaMetafactory")) {
+            throw new IllegalArgumentException("a dynamic call of " + call.bsm.getName());
         }
-        Ref target = (Ref) body.file().constant(call.arguments().get(1));
-        Ref shape = (Ref) body.file().constant(call.arguments().get(2));
+        Handle handle = (Handle) call.bsmArgs[1];
+        Ref target = Ref.of(handle.getOwner(), handle.getName(), handle.getDesc());
+        Ref shape = Ref.of(handle.getOwner(), call.name, ((Type) call.bsmArgs[2]).getDescriptor());
         Optional<Declared> method = body.file()
                 .method(target.name(), target.parameters())
                 .filter(each -> target.owner().equals(body.file().name()));
         if (values.size() == 1 && method.filter(this::onlyInvokes).isPresent()) {
-            return values.get(0).typed(call.call().result());
+            return values.get(0).typed(site.result());
         }
         values.replaceAll(this::captured);
         if (method.filter(each -> Declarations.isLambda(each) || Declarations.isAdapter(each))
                 .isEmpty()) {
-            return reference(target, shape, values, call.call().result());
+            return reference(target, shape, values, site.result());
         }
-        Code code = new Code(body.file(), method.orElseThrow());
+        Code code = new Code(method.orElseThrow());
         List<Value> parameters = Declarations.parameters(body.unit(), code, method.get(), values.size());
         values.addAll(parameters);
         Body.Context context = new Body.Context(
@@ -50,10 +55,7 @@ record Closures(Body body) {
                 target.result(),
                 body.position(),
                 new Construction(false));
-        return lambda(
-                parameters,
-                new Body(body.unit(), body.file(), code, context).source(),
-                call.call().result());
+        return lambda(parameters, new Body(body.unit(), body.file(), code, context).source(), site.result());
     }
 
     /** Returns an instance of an anonymous class. */
@@ -73,12 +75,12 @@ record Closures(Body body) {
         }
         Map<Integer, Value> slots = Body.slots(
                 arguments, Stream.concat(Stream.of(name), types.stream()).toList());
-        Code constructor = new Code(type, type.method("<init>", types).orElseThrow());
+        Code constructor = new Code(type.method("<init>", types).orElseThrow());
         Map<String, Value> fields = new HashMap<>();
         constructor.instructions().forEach((at, opcode) -> {
-            Opcode load = constructor.at(constructor.previous(at));
-            if (opcode.code() == Opcode.PUTFIELD && load.code() == Code.ILOAD) {
-                String field = type.ref(opcode.operand()).name();
+            Instruction load = constructor.at(constructor.previous(at));
+            if (opcode.code() == Opcodes.PUTFIELD && load.code() == Opcodes.ILOAD) {
+                String field = opcode.member().orElseThrow().name();
                 if (field.contains("$") && slots.containsKey(load.operand())) {
                     fields.put(field, slots.get(load.operand()));
                 }
@@ -104,11 +106,11 @@ record Closures(Body body) {
 
     private Value function(ClassFile type, Map<String, Value> fields, Function<Ref, Optional<Value>> captured) {
         Declared method = Stream.of("invokeSuspend", "invoke", "get")
-                .flatMap(name ->
-                        type.methods().stream().filter(each -> each.name().equals(name) && !each.is(ClassFile.BRIDGE)))
+                .flatMap(name -> type.methods().stream()
+                        .filter(each -> each.name().equals(name) && !each.is(Opcodes.ACC_BRIDGE)))
                 .findFirst()
                 .orElseThrow();
-        Code code = new Code(type, method);
+        Code code = new Code(method);
         boolean suspends = method.name().equals("invokeSuspend");
         List<Value> parameters =
                 suspends ? suspendingParameters(type, fields) : Declarations.parameters(body.unit(), code, method, 0);
@@ -128,23 +130,22 @@ record Closures(Body body) {
     /** A suspending lambda gets the arguments that it uses in fields, which {@code create} or {@code invoke} sets. */
     private List<Value> suspendingParameters(ClassFile type, Map<String, Value> fields) {
         Declared invoke = type.methods().stream()
-                .filter(each -> each.name().equals("invoke") && !each.is(ClassFile.BRIDGE))
+                .filter(each -> each.name().equals("invoke") && !each.is(Opcodes.ACC_BRIDGE))
                 .findFirst()
                 .orElseThrow();
-        List<Value> parameters =
-                new ArrayList<>(Declarations.parameters(body.unit(), new Code(type, invoke), invoke, 0));
+        List<Value> parameters = new ArrayList<>(Declarations.parameters(body.unit(), new Code(invoke), invoke, 0));
         parameters.replaceAll(each -> each.type().equals(KotlinLibrary.SCOPE) ? each.as(Value.Kind.SCOPE) : each);
         Declared setter = type.methods().stream()
                 .filter(each -> each.name().equals("create"))
                 .findFirst()
                 .orElse(invoke);
-        Code code = new Code(type, setter);
+        Code code = new Code(setter);
         Map<Integer, Value> slots = Body.slots(parameters, setter.ref().parameters());
         int slot = 0;
         for (int at : code.instructions().keySet()) {
-            if (code.at(at).code() == Code.ILOAD) {
+            if (code.at(at).code() == Opcodes.ILOAD) {
                 slot = code.at(at).operand() - 1;
-            } else if (code.at(at).code() == Opcode.PUTFIELD && slots.containsKey(slot)) {
+            } else if (code.at(at).code() == Opcodes.PUTFIELD && slots.containsKey(slot)) {
                 fields.put(code.member(at).orElseThrow().name(), slots.get(slot));
             }
         }
@@ -176,7 +177,7 @@ record Closures(Body body) {
 
     /** Whether a method only adapts a Kotlin function to a Java interface. */
     private boolean onlyInvokes(Declared method) {
-        Code code = new Code(body.file(), method);
+        Code code = new Code(method);
         return code.local(0, 0).filter(first -> first.name().startsWith("$tmp")).isPresent();
     }
 
@@ -192,24 +193,19 @@ record Closures(Body body) {
                 body.mark() + head + " -> {\n" + statements + body.mark() + "}", type, Value.Kind.LAMBDA, List.of());
     }
 
-    private Value concatenation(ClassFile.Dynamic call, List<Value> values) {
+    private Value concatenation(InvokeDynamicInsnNode call, Ref site, List<Value> values) {
         List<String> parts = new ArrayList<>();
         int value = 0;
         int constant = 1;
-        for (String part : ((String) body.file().constant(call.arguments().get(0)))
-                .split("(?<=[\u0001\u0002])|(?=[\u0001\u0002])", -1)) {
+        for (String part : ((String) call.bsmArgs[0]).split("(?<=[\u0001\u0002])|(?=[\u0001\u0002])", -1)) {
             if (part.equals("\u0001")) {
                 if (parts.isEmpty() && !values.get(0).type().equals(Value.STRING)) {
                     parts.add("\"\"");
                 }
-                parts.add(values.get(value).to(call.call().parameters().get(value++)));
+                parts.add(values.get(value).to(site.parameters().get(value++)));
             } else if (!part.isEmpty()) {
                 parts.add(body.mark()
-                        + Marks.literal(
-                                part.equals("\u0002")
-                                        ? String.valueOf(body.file()
-                                                .constant(call.arguments().get(constant++)))
-                                        : part));
+                        + Marks.literal(part.equals("\u0002") ? String.valueOf(call.bsmArgs[constant++]) : part));
             }
         }
         return Value.computed("(" + String.join(" + ", parts) + ")", Value.STRING);

@@ -3,9 +3,8 @@ package dev.fencing.code.kotlin;
 import dev.fencing.code.classpath.ClassFile;
 import dev.fencing.code.classpath.ClassFile.Declared;
 import dev.fencing.code.classpath.ClassFile.Ref;
-import dev.fencing.code.classpath.Opcode;
+import dev.fencing.code.classpath.Instruction;
 import dev.fencing.code.library.KotlinLibrary;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -18,6 +17,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.LineNumberNode;
+import org.objectweb.asm.tree.LocalVariableNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TryCatchBlockNode;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /**
  * The instructions of a method that run if no call suspends. That undoes the state machine of a {@code suspend}
@@ -25,44 +32,37 @@ import java.util.TreeMap;
  */
 final class Code {
 
-    static final int ILOAD = 21;
-    static final int ISTORE = 54;
-    static final int POP2 = 88;
-    static final int IF_ACMPNE = 166;
-
-    private static final Opcode NOP = new Opcode(0, 0, List.of());
-
     /** An exception handler, with the whole range that it covers. */
     record Handler(int start, int end, int at, String type) {}
 
     /** An entry in the table of local variables. */
     record Local(int start, int end, String name, String type, int slot) {}
 
-    private final ClassFile file;
-    private final ByteBuffer bytes;
-    private final NavigableMap<Integer, Opcode> all = new TreeMap<>();
-    private final NavigableMap<Integer, Opcode> live = new TreeMap<>();
+    private final int end;
+    private final NavigableMap<Integer, Instruction> all = new TreeMap<>();
+    private final NavigableMap<Integer, Instruction> live = new TreeMap<>();
     private final NavigableMap<Integer, Integer> lines = new TreeMap<>();
     private final List<Handler> ranges = new ArrayList<>();
     private final List<Local> locals = new ArrayList<>();
     private final Map<Integer, Integer> droppedOperands = new HashMap<>();
 
-    Code(ClassFile file, Declared method) {
-        this.file = file;
-        ByteBuffer table = method.attribute("Code").orElseThrow();
-        bytes = table.slice(8, table.getInt(4));
-        for (ByteBuffer rest = bytes.duplicate(); rest.hasRemaining(); ) {
-            all.put(rest.position(), normalized(Opcode.read(rest)));
-        }
-        for (int count = table.position(8 + bytes.limit()).getChar(); count > 0; count--) {
-            Handler range = new Handler(table.getChar(), table.getChar(), table.getChar(), caught(table.getChar()));
+    Code(Declared method) {
+        MethodNode node = method.method().orElseThrow();
+        Instruction.of(node).forEach((at, each) -> all.put(at, normalized(each)));
+        end = 2 * (node.instructions.indexOf(at(all.lastKey()).node()) + 1);
+        for (TryCatchBlockNode each : node.tryCatchBlocks) {
+            Handler range = new Handler(
+                    Instruction.offset(node, each.start),
+                    Instruction.offset(node, each.end),
+                    Instruction.offset(node, each.handler),
+                    each.type == null ? "java.lang.Throwable" : ClassFile.binary(each.type));
             if (range.start() < range.at()) {
                 ranges.add(range);
             }
         }
-        readDebugTables(file.attributes(table));
+        readDebugTables(node);
         dropNullChecks();
-        restrictTo(skipStateMachine(method), bytes.limit());
+        restrictTo(skipStateMachine(method), end);
     }
 
     /** Keeps the instructions that are reached from one offset before another. */
@@ -76,24 +76,20 @@ final class Code {
         }
     }
 
-    NavigableMap<Integer, Opcode> instructions() {
+    NavigableMap<Integer, Instruction> instructions() {
         return live;
     }
 
-    Opcode at(int offset) {
-        return all.getOrDefault(offset, NOP);
+    Instruction at(int offset) {
+        return all.getOrDefault(offset, Instruction.NOP);
     }
 
     int next(int offset) {
-        return Objects.requireNonNullElse(all.higherKey(offset), bytes.limit());
+        return Objects.requireNonNullElse(all.higherKey(offset), end);
     }
 
     int previous(int offset) {
         return Objects.requireNonNullElse(all.lowerKey(offset), -1);
-    }
-
-    ByteBuffer bytes() {
-        return bytes;
     }
 
     List<Integer> successors(int offset) {
@@ -115,7 +111,7 @@ final class Code {
     List<Handler> handlers() {
         Map<Integer, Handler> merged = new TreeMap<>();
         for (Handler range : ranges) {
-            NavigableMap<Integer, Opcode> covered = live.subMap(range.start(), true, range.end(), false);
+            NavigableMap<Integer, Instruction> covered = live.subMap(range.start(), true, range.end(), false);
             if (!covered.isEmpty() && live.containsKey(range.at())) {
                 merged.merge(
                         range.at(),
@@ -150,10 +146,11 @@ final class Code {
 
     /** Returns the field or method that an instruction uses. */
     Optional<Ref> member(int offset) {
-        int code = at(offset).code();
-        return code >= Opcode.GETSTATIC && code <= Opcode.INVOKEINTERFACE
-                ? Optional.of(file.ref(at(offset).operand()))
-                : Optional.empty();
+        return at(offset).member();
+    }
+
+    boolean loads(int offset, int slot) {
+        return at(offset).code() == Opcodes.ILOAD && at(offset).operand() == slot;
     }
 
     private boolean uses(int offset, String name) {
@@ -168,11 +165,11 @@ final class Code {
             Optional<Ref> check = member(at).filter(ref -> KotlinLibrary.checksForNull(ref.owner(), ref.name()));
             if (check.isPresent()) {
                 int copy = check.get().parameters().size() == 1 ? previous(at) : previous(previous(at));
-                if (at(copy).code() == Opcode.DUP
+                if (at(copy).code() == Opcodes.DUP
                         && !targets.contains(at)
                         && !targets.contains(previous(at))
-                        && (next(copy) == at || at(next(copy)).code() <= Opcode.LDC_W)) {
-                    all.subMap(copy, true, at, true).replaceAll((offset, opcode) -> NOP);
+                        && (next(copy) == at || at(next(copy)).code() <= Opcodes.LDC)) {
+                    all.subMap(copy, true, at, true).replaceAll((offset, opcode) -> Instruction.NOP);
                 }
             }
         }
@@ -186,19 +183,19 @@ final class Code {
         if (marker.isEmpty()) {
             return 0;
         }
-        Opcode store = at(next(marker.get()));
-        Opcode load = new Opcode(ILOAD, store.code() == ISTORE ? store.operand() : -1, List.of());
+        Instruction store = at(next(marker.get()));
+        int slot = store.code() == Opcodes.ISTORE ? store.operand() : -1;
         for (int at : List.copyOf(all.keySet())) {
-            if (at(at).code() == IF_ACMPNE
-                    && (at(previous(at)).equals(load) || uses(previous(at), "getCOROUTINE_SUSPENDED"))) {
-                all.put(at, new Opcode(Opcode.GOTO, 0, at(at).targets()));
+            if (at(at).code() == Opcodes.IF_ACMPNE
+                    && (loads(previous(at), slot) || uses(previous(at), "getCOROUTINE_SUSPENDED"))) {
+                all.put(at, Instruction.jump(at(at).targets().get(0)));
                 droppedOperands.put(at, 2);
             }
         }
         for (int at : List.copyOf(all.keySet())) {
-            if (at(at).code() == Opcode.TABLESWITCH && uses(previous(at), "label")) {
+            if (at(at).code() == Opcodes.TABLESWITCH && uses(previous(at), "label")) {
                 int start = at(at).targets().get(1);
-                all.put(at, new Opcode(Opcode.GOTO, 0, List.of(start)));
+                all.put(at, Instruction.jump(start));
                 droppedOperands.put(at, 1);
                 // A lambda loads its arguments before the switch, where a function only creates its state.
                 return method.name().equals("invokeSuspend") ? 0 : start;
@@ -207,35 +204,30 @@ final class Code {
         return 0;
     }
 
-    private void readDebugTables(Map<String, ByteBuffer> attributes) {
-        ByteBuffer table = attributes.getOrDefault("LineNumberTable", ByteBuffer.allocate(2));
-        for (int count = table.getChar(); count > 0; count--) {
-            lines.put((int) table.getChar(), (int) table.getChar());
+    private void readDebugTables(MethodNode method) {
+        for (AbstractInsnNode each : method.instructions) {
+            if (each instanceof LineNumberNode line) {
+                lines.put(Instruction.offset(method, line), line.line);
+            }
         }
-        table = attributes.getOrDefault("LocalVariableTable", ByteBuffer.allocate(2));
-        for (int count = table.getChar(); count > 0; count--) {
-            int start = table.getChar();
+        for (LocalVariableNode each : method.localVariables) {
             locals.add(new Local(
-                    start,
-                    start + table.getChar(),
-                    file.text(table.getChar()),
-                    ClassFile.typeOf(file.text(table.getChar())),
-                    table.getChar()));
+                    Instruction.offset(method, each.start),
+                    Instruction.offset(method, each.end),
+                    each.name,
+                    Type.getType(each.desc).getClassName(),
+                    each.index));
         }
-    }
-
-    private String caught(int constant) {
-        return constant == 0 ? "java.lang.Throwable" : file.type(constant);
     }
 
     /** Gives all loads one opcode, and all stores another. */
-    private static Opcode normalized(Opcode opcode) {
-        for (int first : List.of(ILOAD, ISTORE)) {
-            int variant = opcode.code() - first;
-            if (variant >= 0 && variant < 25) {
-                return new Opcode(first, variant < 5 ? opcode.operand() : (variant - 5) % 4, List.of());
-            }
-        }
-        return opcode;
+    private static Instruction normalized(Instruction opcode) {
+        return opcode.node() instanceof VarInsnNode
+                ? new Instruction(
+                        opcode.code() < Opcodes.ISTORE ? Opcodes.ILOAD : Opcodes.ISTORE,
+                        opcode.operand(),
+                        List.of(),
+                        opcode.node())
+                : opcode;
     }
 }

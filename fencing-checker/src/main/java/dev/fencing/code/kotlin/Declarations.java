@@ -3,7 +3,6 @@ package dev.fencing.code.kotlin;
 import dev.fencing.code.classpath.ClassFile;
 import dev.fencing.code.classpath.ClassFile.Declared;
 import dev.fencing.code.classpath.ClassFile.Ref;
-import dev.fencing.code.classpath.Opcode;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.objectweb.asm.Opcodes;
 
 /** Writes a class with its fields and methods, without those that only the compiler calls. */
 final class Declarations {
@@ -50,21 +50,21 @@ final class Declarations {
     }
 
     static boolean isLambda(Declared method) {
-        return method.is(ClassFile.STATIC) && LAMBDA.matcher(method.name()).matches();
+        return method.is(Opcodes.ACC_STATIC) && LAMBDA.matcher(method.name()).matches();
     }
 
     /** Whether a method gives access to a private member, or fills in the default arguments of a function reference. */
     static boolean isAdapter(Declared method) {
-        return method.is(ClassFile.SYNTHETIC)
-                && !method.is(ClassFile.BRIDGE)
+        return method.is(Opcodes.ACC_SYNTHETIC)
+                && !method.is(Opcodes.ACC_BRIDGE)
                 && method.name().contains("$")
-                && method.attribute("Code").isPresent();
+                && method.hasCode();
     }
 
     /** Returns new variables for the parameters of a method, from one on. */
     static List<Value> parameters(Unit unit, Code code, Declared method, int first) {
         List<Value> parameters = new ArrayList<>();
-        int slot = method.is(ClassFile.STATIC) ? 0 : 1;
+        int slot = method.is(Opcodes.ACC_STATIC) ? 0 : 1;
         for (int i = 0; i < method.ref().parameters().size(); i++) {
             Value type = Value.stable("", method.ref().parameters().get(i));
             if (i >= first) {
@@ -87,26 +87,25 @@ final class Declarations {
      */
     String named(List<ClassFile> all, Predicate<String> isCalledFromJava) {
         Declared self = file.self();
-        boolean isInterface = self.is(ClassFile.INTERFACE);
-        Signature signature =
-                new Signature(classes, file.text(self, "Signature").orElse(" "));
+        boolean isInterface = self.is(Opcodes.ACC_INTERFACE);
+        Signature signature = new Signature(classes, self.signature().orElse(" "));
         String variables = signature.variables();
-        List<String> parents = self.attribute("Signature").isPresent()
+        List<String> parents = self.signature().isPresent()
                 ? signature.types()
                 : file.supertypes().stream().map(classes::type).toList();
         boolean isEnum = isEnum();
         boolean isNested = classes.outer(file.name()).isPresent();
         StringBuilder text = new StringBuilder(
-                Marks.position(position) + new Annotations(unit, file, position).of(self) + Marks.position(position));
+                Marks.position(position) + new Annotations(unit, position).of(self) + Marks.position(position));
         text.append(self.is(Modifier.PUBLIC) ? "public " : "").append(isNested ? "static " : "");
-        if (self.is(ClassFile.ANNOTATION)) {
+        if (self.is(Opcodes.ACC_ANNOTATION)) {
             text.append("@interface " + name);
         } else {
             text.append((isInterface
                             ? "interface "
                             : isEnum
                                     ? "enum "
-                                    : self.is(ClassFile.FINAL)
+                                    : self.is(Opcodes.ACC_FINAL)
                                             ? "final class "
                                             : self.is(Modifier.ABSTRACT) ? "abstract class " : "class ")
                     + name
@@ -140,7 +139,8 @@ final class Declarations {
         ofObject = new Construction(true);
         String initializer =
                 new Body(unit, file, constructor, new Body.Context(slots, fields, "void", position, ofObject)).source();
-        List<String> parents = file.text(file.self(), "Signature")
+        List<String> parents = file.self()
+                .signature()
                 .map(each -> new Signature(classes, each).supertypes())
                 .orElse(List.of(classes.type(file.name())));
         return "new "
@@ -170,7 +170,7 @@ final class Declarations {
         }
         return file.fields().stream()
                         .filter(each -> !isPlainConstant(each)
-                                && !(each.is(ClassFile.SYNTHETIC) && OF_ENUM.contains(each.name()))
+                                && !(each.is(Opcodes.ACC_SYNTHETIC) && OF_ENUM.contains(each.name()))
                                 && captured.apply(each.ref()).isEmpty())
                         .map(this::field)
                         .collect(Collectors.joining())
@@ -183,7 +183,7 @@ final class Declarations {
 
     /** An enum's constant with a body is written as a field, because its class is declared on its own. */
     private boolean isPlainConstant(Declared field) {
-        return field.is(ClassFile.ENUM)
+        return field.is(Opcodes.ACC_ENUM)
                 && classes.find(file.name() + "$" + field.name()).isEmpty();
     }
 
@@ -196,50 +196,48 @@ final class Declarations {
     }
 
     private boolean setsFields(Declared constructor) {
-        return new Code(file, constructor)
-                .instructions().values().stream().anyMatch(each -> each.code() == Opcode.PUTFIELD);
+        return new Code(constructor).instructions().values().stream().anyMatch(each -> each.code() == Opcodes.PUTFIELD);
     }
 
     private boolean isWritten(Declared method, Predicate<String> isCalledFromJava) {
         String own = method.name();
-        if (method.is(ClassFile.BRIDGE)
+        if (method.is(Opcodes.ACC_BRIDGE)
                 || isLambda(method)
-                || (method.is(ClassFile.STATIC)
+                || (method.is(Opcodes.ACC_STATIC)
                         && (own.endsWith("$suspendImpl") || (isEnum() && OF_ENUM.contains(own))))) {
             return false;
         } else if (own.startsWith("<") && classes.isAnonymous(file.name())) {
             return false;
-        } else if (method.is(ClassFile.SYNTHETIC)) {
+        } else if (method.is(Opcodes.ACC_SYNTHETIC)) {
             // What @JvmSynthetic hides from Java is still the user's code.
             return !own.contains("$") && !own.startsWith("<") && !isInline(method);
         }
         // An inline function is judged in its callers. A constant's getter would hand its SQL to unknown callers.
         boolean isInCallers = isInline(method)
-                || (new Getters(classes).constant(file, method).isPresent()
+                || (new Getters(classes).constant(method).isPresent()
                         && file.supertypes().equals(List.of(Value.OBJECT))
-                        && method.attribute("RuntimeVisibleAnnotations").isEmpty());
+                        && method.method().orElseThrow().visibleAnnotations == null);
         return !isInCallers || isCalledFromJava.test(own);
     }
 
     private boolean isInline(Declared method) {
-        return method.attribute("Code").isPresent()
-                && new Code(file, method)
+        return method.hasCode()
+                && new Code(method)
                         .locals().stream().anyMatch(each -> each.name().equals("$i$f$" + method.name()));
     }
 
     private String field(Declared field) {
         int at = unit.source().property(field.name(), position);
-        String type = file.text(field, "Signature")
+        String type = field.signature()
                 .map(each -> new Signature(classes, each).types().get(0))
                 .orElse(classes.type(field.ref().result()));
-        Optional<String> value = field.attribute("ConstantValue")
-                .map(bytes -> file.constant(bytes.getChar()))
+        Optional<String> value = field.constant()
                 .map(constant -> constant instanceof Number number
                         ? Value.number(number).to(type)
                         : Marks.literal((String) constant))
-                .or(() -> (field.is(ClassFile.STATIC) ? ofClass : ofObject).initializer(field.name()));
+                .or(() -> (field.is(Opcodes.ACC_STATIC) ? ofClass : ofObject).initializer(field.name()));
         int hidden = new Getters(classes).exposes(file, field.ref()) ? Modifier.PRIVATE : 0;
-        return Marks.position(at) + new Annotations(unit, file, at).of(field) + Marks.position(at)
+        return Marks.position(at) + new Annotations(unit, at).of(field) + Marks.position(at)
                 + Modifier.toString(field.flags() & ~hidden & (MODIFIERS | Modifier.TRANSIENT)) + " " + type + " "
                 + (field.name().equals("Companion") ? "INSTANCE$" : classes.member(field.name()))
                 + value.map(each -> " = " + each).orElse("") + ";\n";
@@ -248,22 +246,21 @@ final class Declarations {
     private String method(Declared method, Construction construction) {
         Ref ref = method.ref();
         List<String> types = Stream.concat(
-                        method.is(ClassFile.STATIC) ? Stream.empty() : Stream.of(file.name()),
+                        method.is(Opcodes.ACC_STATIC) ? Stream.empty() : Stream.of(file.name()),
                         ref.parameters().stream())
                 .toList();
         // The code of a default method or an open suspend function may be in a static method with the same slots.
         ClassFile holder = classes.find(file.name() + "$DefaultImpls")
-                .filter(any -> method.attribute("Code").isEmpty())
+                .filter(any -> !method.hasCode())
                 .orElse(file);
         Optional<Code> code = holder.method(holder.equals(file) ? ref.name() + "$suspendImpl" : ref.name(), types)
-                .or(() -> Optional.of(method)
-                        .filter(each -> each.attribute("Code").isPresent()))
-                .map(each -> new Code(holder, each));
+                .or(() -> Optional.of(method).filter(Declared::hasCode))
+                .map(Code::new);
         int at = position(method, code);
         List<Value> parameters =
                 code.map(each -> parameters(unit, each, method, 0)).orElseGet(() -> abstractParameters(method, at));
         List<Value> values = Stream.concat(
-                        method.is(ClassFile.STATIC) ? Stream.empty() : Stream.of(Value.stable("this", file.name())),
+                        method.is(Opcodes.ACC_STATIC) ? Stream.empty() : Stream.of(Value.stable("this", file.name())),
                         parameters.stream())
                 .toList();
         Optional<String> statements = code.map(each -> new Body(
@@ -286,10 +283,9 @@ final class Declarations {
     }
 
     private String head(Declared method, List<Value> parameters, int at, boolean hasBody) {
-        Signature signature =
-                new Signature(classes, file.text(method, "Signature").orElse(" "));
+        Signature signature = new Signature(classes, method.signature().orElse(" "));
         String variables = signature.variables();
-        List<String> generic = method.attribute("Signature").isPresent() ? signature.types() : List.of();
+        List<String> generic = method.signature().isPresent() ? signature.types() : List.of();
         List<String> types = generic.size() == parameters.size() + 1
                 ? generic
                 : Stream.concat(
@@ -297,20 +293,20 @@ final class Declarations {
                                 Stream.of(method.ref().result()))
                         .map(classes::type)
                         .toList();
-        Annotations annotations = new Annotations(unit, file, at);
+        Annotations annotations = new Annotations(unit, at);
         List<String> declared = new ArrayList<>();
         for (int i = 0; i < parameters.size(); i++) {
-            boolean varies = method.is(ClassFile.VARARGS) && i == parameters.size() - 1;
+            boolean varies = method.is(Opcodes.ACC_VARARGS) && i == parameters.size() - 1;
             declared.add(annotations.ofParameter(method, parameters.size() - i)
                     + (varies ? types.get(i).replaceFirst("\\[]$", "...") : types.get(i)) + " "
                     + parameters.get(i).text());
         }
-        boolean isInterface = file.self().is(ClassFile.INTERFACE);
+        boolean isInterface = file.self().is(Opcodes.ACC_INTERFACE);
         boolean isConstructor = method.name().equals("<init>");
         int flags = method.flags() & (MODIFIERS | (isInterface ? 0 : Modifier.ABSTRACT | Modifier.NATIVE));
         return Marks.position(at) + (forwardsToCompanion(method) ? "" : annotations.of(method)) + Marks.position(at)
                 + (unit.source().overrides(at) ? "@Override " : "") + Modifier.toString(flags)
-                + (isInterface && hasBody && !method.is(ClassFile.STATIC | ClassFile.PRIVATE) ? " default " : " ")
+                + (isInterface && hasBody && !method.is(Opcodes.ACC_STATIC | Opcodes.ACC_PRIVATE) ? " default " : " ")
                 + variables
                 + (isConstructor ? name : types.get(parameters.size()) + " " + classes.member(method.name()))
                 + "(" + String.join(", ", declared) + ")";
@@ -318,7 +314,7 @@ final class Declarations {
 
     /** For {@code @JvmStatic}, the compiler adds a static method with a copy of the function's annotations. */
     private boolean forwardsToCompanion(Declared method) {
-        return method.is(ClassFile.STATIC)
+        return method.is(Opcodes.ACC_STATIC)
                 && classes.find(file.name() + "$Companion")
                         .flatMap(companion ->
                                 companion.method(method.name(), method.ref().parameters()))

@@ -1,7 +1,7 @@
 package dev.fencing.code.kotlin;
 
 import dev.fencing.code.classpath.ClassFile.Ref;
-import dev.fencing.code.classpath.Opcode;
+import dev.fencing.code.classpath.Instruction;
 import dev.fencing.code.library.KotlinLibrary;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 
 /** Decompiles the instructions for constants, fields, arrays and casts. */
 record Fields(Body body) {
@@ -21,10 +23,8 @@ record Fields(Body body) {
 
     static Value constant(Body body, Object constant) {
         KotlinClasses classes = body.unit().classes();
-        if (constant instanceof Number number) {
-            return Value.number(number);
-        } else if (constant instanceof Ref type) {
-            return Value.stable(classes.type(type.owner()) + ".class", type.result());
+        if (constant instanceof Type type) {
+            return Value.stable(classes.type(type.getClassName()) + ".class", "java.lang.Class");
         }
         String text = (String) constant;
         return Value.stable(
@@ -42,8 +42,8 @@ record Fields(Body body) {
     void access(int code, Ref field, boolean isStraight) {
         KotlinClasses classes = body.unit().classes();
         Optional<Value> stored =
-                code == Opcode.PUTFIELD || code == Opcode.PUTSTATIC ? Optional.of(body.pop()) : Optional.empty();
-        Value holder = code >= Opcode.GETFIELD ? body.pop() : Value.stable(classes.type(field.owner()), field.owner());
+                code == Opcodes.PUTFIELD || code == Opcodes.PUTSTATIC ? Optional.of(body.pop()) : Optional.empty();
+        Value holder = code >= Opcodes.GETFIELD ? body.pop() : Value.stable(classes.type(field.owner()), field.owner());
         Optional<Value> captured = body.context().captured().apply(field);
         boolean isState = classes.isAnonymous(field.owner())
                 && SPILLED.matcher(field.name()).matches();
@@ -51,7 +51,7 @@ record Fields(Body body) {
                 holder.source() + "." + (field.name().equals("Companion") ? "INSTANCE$" : classes.member(field.name()));
         if (stored.isPresent()) {
             String value = stored.get().to(field.result());
-            boolean isOwn = code == Opcode.PUTSTATIC || holder.text().equals("this");
+            boolean isOwn = code == Opcodes.PUTSTATIC || holder.text().equals("this");
             if (captured.isPresent() || isState) {
                 body.discard(stored.get());
             } else if (!(isStraight && isOwn && body.context().construction().initialize(body.file(), field, value))) {
@@ -65,7 +65,7 @@ record Fields(Body body) {
             body.push(captured.orElse(Value.UNKNOWN.typed(field.result())));
         } else if (field.name().equals("TYPE") && field.owner().startsWith("java.lang.")) {
             body.push(Value.stable(holder.text() + ".class", field.result()));
-        } else if (code == Opcode.GETSTATIC && classes.isAnonymous(field.owner())) {
+        } else if (code == Opcodes.GETSTATIC && classes.isAnonymous(field.owner())) {
             body.push(new Closures(body).create(field.owner(), List.of(), List.of()));
         } else if (Coroutines.kindOf(field.result()) != Value.Kind.COMPUTED) {
             body.push(Value.stable(name, field.result()).as(Coroutines.kindOf(field.result())));
@@ -79,22 +79,22 @@ record Fields(Body body) {
     }
 
     /** @param isLiteral whether a new array is only filled and passed on, as for a variable number of arguments */
-    void arrayOrType(Opcode opcode, boolean isLiteral) {
+    void arrayOrType(Instruction opcode, boolean isLiteral) {
         int code = opcode.code();
         KotlinClasses classes = body.unit().classes();
-        if (code >= 46 && code <= 53) {
+        if (code >= Opcodes.IALOAD && code <= Opcodes.SALOAD) {
             Value index = body.pop();
             Value array = body.pop();
             String type = array.type().endsWith("[]")
                     ? array.type().substring(0, array.type().length() - 2)
                     : List.of("int", "long", "double", "double", Value.OBJECT, "int", "char", "int")
-                            .get(code - 46);
+                            .get(code - Opcodes.IALOAD);
             body.push(Value.computed(array.source() + "[" + index.text() + "]", type));
-        } else if (code >= Opcode.IASTORE && code <= Opcode.SASTORE) {
+        } else if (code >= Opcodes.IASTORE && code <= Opcodes.SASTORE) {
             storeElement(body.pop(), body.pop(), body.pop());
-        } else if (code == 188 || code == 189) {
+        } else if (code == Opcodes.NEWARRAY || code == Opcodes.ANEWARRAY) {
             String element =
-                    code == 188 ? ARRAYS.get(opcode.operand() - 4) : body.file().type(opcode.operand());
+                    code == Opcodes.NEWARRAY ? ARRAYS.get(opcode.operand() - Opcodes.T_BOOLEAN) : opcode.type();
             String size = body.pop().text();
             body.push(
                     isLiteral && size.matches("\\d+")
@@ -106,16 +106,14 @@ record Fields(Body body) {
                                                     .replaceFirst("\\[]", Matcher.quoteReplacement("[" + size + "]"))
                                             + ")",
                                     element + "[]"));
-        } else if (code == 190) {
+        } else if (code == Opcodes.ARRAYLENGTH) {
             body.push(Value.computed(body.pop().source() + ".length", "int"));
-        } else if (code == Opcode.CHECKCAST) {
-            body.push(cast(body.pop(), body.file().type(opcode.operand())));
-        } else if (code == 193) {
+        } else if (code == Opcodes.CHECKCAST) {
+            body.push(cast(body.pop(), opcode.type()));
+        } else if (code == Opcodes.INSTANCEOF) {
             body.push(Value.computed(
-                    "(" + body.pop().source() + " instanceof "
-                            + classes.type(body.file().type(opcode.operand())) + ")",
-                    "boolean"));
-        } else if (code == 194 || code == 195) {
+                    "(" + body.pop().source() + " instanceof " + classes.type(opcode.type()) + ")", "boolean"));
+        } else if (code == Opcodes.MONITORENTER || code == Opcodes.MONITOREXIT) {
             body.discard(body.pop());
         } else {
             throw new IllegalArgumentException("the instruction " + code);

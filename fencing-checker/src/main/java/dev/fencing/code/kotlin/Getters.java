@@ -3,9 +3,9 @@ package dev.fencing.code.kotlin;
 import dev.fencing.code.classpath.ClassFile;
 import dev.fencing.code.classpath.ClassFile.Declared;
 import dev.fencing.code.classpath.ClassFile.Ref;
-import dev.fencing.code.classpath.Opcode;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.objectweb.asm.Opcodes;
 
 /**
  * Recognises the getters that the compiler writes for a {@code val}. The analysis learns more from the field itself.
@@ -13,19 +13,19 @@ import java.util.stream.Stream;
 record Getters(KotlinClasses classes) {
 
     /** Returns the static field that a getter of a file, an object or a companion returns. */
-    Optional<Ref> constant(ClassFile owner, Declared method) {
-        return plain(owner, method, 2)
+    Optional<Ref> constant(Declared method) {
+        return plain(method, 2)
                 .flatMap(code -> code.member(0)
                         .flatMap(read ->
-                                code.at(0).code() == Opcode.GETSTATIC ? Optional.of(read) : throughAccessor(read)))
+                                code.at(0).code() == Opcodes.GETSTATIC ? Optional.of(read) : throughAccessor(read)))
                 .filter(classes::isFinal)
                 .filter(any -> !classes.isOverridden(method.ref()));
     }
 
     /** Whether a getter only returns a final field of its object, and no subclass overrides it. */
-    boolean returnsOwnField(ClassFile owner, Declared method) {
-        return plain(owner, method, 3)
-                        .flatMap(code -> code.member(1))
+    boolean returnsOwnField(Declared method) {
+        return plain(method, 3)
+                        .flatMap(code -> code.member(code.next(0)))
                         .filter(classes::isFinal)
                         .isPresent()
                 && !classes.isOverridden(method.ref());
@@ -36,15 +36,14 @@ record Getters(KotlinClasses classes) {
         return Stream.concat(Stream.of(owner), classes.find(owner.name() + "$Companion").stream())
                 .anyMatch(type -> type.methods().stream()
                         .filter(each -> each.name().equalsIgnoreCase("get" + field.name()))
-                        .anyMatch(each -> constant(type, each).isPresent()));
+                        .anyMatch(each -> constant(each).isPresent()));
     }
 
-    private static Optional<Code> plain(ClassFile owner, Declared method, int instructions) {
+    private static Optional<Code> plain(Declared method, int instructions) {
         return Optional.of(method)
-                .filter(each -> each.name().startsWith("get")
-                        && each.ref().parameters().isEmpty()
-                        && each.attribute("Code").isPresent())
-                .map(each -> new Code(owner, each))
+                .filter(each ->
+                        each.name().startsWith("get") && each.ref().parameters().isEmpty() && each.hasCode())
+                .map(Code::new)
                 .filter(code -> code.instructions().size() == instructions);
     }
 
@@ -53,6 +52,6 @@ record Getters(KotlinClasses classes) {
         return classes.find(call.owner())
                 .filter(any -> call.name().endsWith("$cp"))
                 .flatMap(outer ->
-                        outer.method(call.name(), call.parameters()).flatMap(each -> new Code(outer, each).member(0)));
+                        outer.method(call.name(), call.parameters()).flatMap(each -> new Code(each).member(0)));
     }
 }

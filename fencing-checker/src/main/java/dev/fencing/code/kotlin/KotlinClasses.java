@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.objectweb.asm.Opcodes;
 
 /** The compiled Kotlin classes of a build, and the Java names of their types and members. */
 public final class KotlinClasses {
@@ -39,20 +40,17 @@ public final class KotlinClasses {
             byName.putIfAbsent(type.name(), type);
             // The compiler appends the module's name to that of an internal member.
             type.methods().stream()
-                    .filter(each -> !each.is(ClassFile.STATIC | ClassFile.SYNTHETIC | ClassFile.PRIVATE))
+                    .filter(each -> !each.is(Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC | Opcodes.ACC_PRIVATE))
                     .map(Declared::name)
                     .filter(name -> name.indexOf('$') > 0)
                     .forEach(name -> moduleSuffixes.add(name.substring(name.indexOf('$'))));
             type.methods().stream()
-                    .filter(each -> each.name().startsWith("get") && !each.is(ClassFile.STATIC))
+                    .filter(each -> each.name().startsWith("get") && !each.is(Opcodes.ACC_STATIC))
                     .forEach(each -> getters.computeIfAbsent(each.name(), key -> new ArrayList<>())
                             .add(type.name()));
             for (Declared field : type.fields()) {
-                if (field.is(ClassFile.STATIC)
-                        && field.attribute("ConstantValue")
-                                        .map(at -> type.constant(at.getChar()))
-                                        .orElse(0)
-                                instanceof String text
+                if (field.is(Opcodes.ACC_STATIC)
+                        && field.constant().orElse(0) instanceof String text
                         && text.contains(" ")) {
                     constants.computeIfAbsent(text, key -> new ArrayList<>()).add(field.ref());
                 }
@@ -72,7 +70,7 @@ public final class KotlinClasses {
     boolean isFinal(Ref field) {
         return find(field.owner()).stream()
                 .flatMap(type -> type.fields().stream())
-                .anyMatch(each -> each.ref().equals(field) && each.is(ClassFile.FINAL));
+                .anyMatch(each -> each.ref().equals(field) && each.is(Opcodes.ACC_FINAL));
     }
 
     boolean isOverridden(Ref getter) {
@@ -82,9 +80,7 @@ public final class KotlinClasses {
 
     /** Whether a class is anonymous, or is declared in a function. */
     boolean isLocal(String name) {
-        return find(name)
-                .flatMap(type -> type.self().attribute("EnclosingMethod"))
-                .isPresent();
+        return find(name).filter(ClassFile::isLocal).isPresent();
     }
 
     boolean isAnonymous(String name) {

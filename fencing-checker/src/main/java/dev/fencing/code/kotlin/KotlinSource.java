@@ -1,7 +1,6 @@
 package dev.fencing.code.kotlin;
 
 import dev.fencing.code.classpath.ClassFile;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -110,10 +109,7 @@ final class KotlinSource {
 
     /** Reads the stratum of the source map that leads from inlined lines to their call sites. */
     private static Map<Integer, Integer> callSites(ClassFile file) {
-        String map = file.self()
-                .attribute("SourceDebugExtension")
-                .map(bytes -> StandardCharsets.UTF_8.decode(bytes).toString())
-                .orElse("");
+        String map = file.sourceMap();
         Map<Integer, Integer> sites = new HashMap<>();
         int stratum = map.indexOf("*S KotlinDebug");
         LINE_RANGE.matcher(stratum < 0 ? "" : map.substring(stratum)).results().forEach(range -> {

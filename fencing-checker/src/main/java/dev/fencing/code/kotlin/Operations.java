@@ -1,8 +1,10 @@
 package dev.fencing.code.kotlin;
 
-import dev.fencing.code.classpath.Opcode;
+import dev.fencing.code.classpath.Instruction;
 import java.util.List;
 import java.util.Optional;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.LdcInsnNode;
 
 /** The instructions that only work on the operand stack: constants, arithmetic, comparisons and copies. */
 final class Operations {
@@ -15,53 +17,60 @@ final class Operations {
 
     private Operations() {}
 
-    /** Returns the constant that an instruction without a reference to the constant pool pushes. */
-    static Optional<Value> constant(Opcode opcode) {
+    /** Returns the number or null that an instruction pushes. */
+    static Optional<Value> constant(Instruction opcode) {
         int code = opcode.code();
-        if (code < 2 || code > 17) {
-            return code == Opcode.ACONST_NULL ? Optional.of(Value.NULL) : Optional.empty();
-        } else if (code <= 8 || code >= 16) {
-            return Optional.of(Value.number(
-                    code <= 8 ? code - 3 : code == 16 ? (byte) opcode.operand() : (int) (short) opcode.operand()));
+        if (opcode.node() instanceof LdcInsnNode load && load.cst instanceof Number number) {
+            return Optional.of(Value.number(number));
+        } else if (code < Opcodes.ICONST_M1 || code > Opcodes.SIPUSH) {
+            return code == Opcodes.ACONST_NULL ? Optional.of(Value.NULL) : Optional.empty();
+        } else if (code <= Opcodes.ICONST_5 || code >= Opcodes.BIPUSH) {
+            return Optional.of(Value.number(code <= Opcodes.ICONST_5 ? code - Opcodes.ICONST_0 : opcode.operand()));
         }
-        return Optional.of(code <= 10 ? Value.number(code - 9L) : Value.number(code - (code <= 13 ? 11.0 : 14.0)));
+        return Optional.of(
+                code <= Opcodes.LCONST_1
+                        ? Value.number((long) code - Opcodes.LCONST_0)
+                        : Value.number(
+                                (double) code - (code <= Opcodes.FCONST_2 ? Opcodes.FCONST_0 : Opcodes.DCONST_0)));
     }
 
     /** Runs an instruction with an opcode from {@code iadd} to {@code dcmpg}, other than {@code iinc}. */
     static Value arithmetic(int code, Body body) {
         Value right = body.pop();
-        if (code >= 133 && code <= 147) {
-            return Value.computed(right.to("int"), CONVERSIONS.get(code - 133))
+        if (code >= Opcodes.I2L && code <= Opcodes.I2S) {
+            return Value.computed(right.to("int"), CONVERSIONS.get(code - Opcodes.I2L))
                     .as(right.isStable() ? Value.Kind.STABLE : Value.Kind.COMPUTED);
-        } else if (code >= 116 && code <= 119) {
+        } else if (code >= Opcodes.INEG && code <= Opcodes.DNEG) {
             return Value.computed("(-" + right.text() + ")", right.type());
         }
         Value left = body.pop();
-        if (code >= 148) {
+        if (code >= Opcodes.LCMP) {
             return new Value(
                     "Long.compare(" + left.text() + ", " + right.text() + ")",
                     "int",
                     Value.Kind.COMPARISON,
                     List.of(left, right));
         }
-        String operator = code < 116
-                ? List.of("+", "-", "*", "/", "%").get((code - 96) / 4)
-                : List.of("<<", ">>", ">>>", "&", "|", "^").get((code - 120) / 2);
-        String type = code >= 126 && left.type().equals("boolean") ? "boolean" : TYPES.get(code % (code < 116 ? 4 : 2));
+        String operator = code < Opcodes.INEG
+                ? List.of("+", "-", "*", "/", "%").get((code - Opcodes.IADD) / 4)
+                : List.of("<<", ">>", ">>>", "&", "|", "^").get((code - Opcodes.ISHL) / 2);
+        String type = code >= Opcodes.IAND && left.type().equals("boolean")
+                ? "boolean"
+                : TYPES.get(code % (code < Opcodes.INEG ? 4 : 2));
         return Value.computed("(" + left.to(type) + " " + operator + " " + right.to(type) + ")", type);
     }
 
     /** Returns the jump of a conditional instruction. */
-    static Statements.Jump test(Opcode opcode, Body body, String position) {
+    static Statements.Jump test(Instruction opcode, Body body, String position) {
         int code = opcode.code();
         int target = opcode.targets().get(0);
-        int relation = code >= Opcode.IFNULL ? code - Opcode.IFNULL : (code - Opcode.IFEQ) % 6;
-        Value right = code >= Opcode.IFNULL ? Value.NULL : code < 159 ? Value.number(0) : body.pop();
+        int relation = code >= Opcodes.IFNULL ? code - Opcodes.IFNULL : (code - Opcodes.IFEQ) % 6;
+        Value right = code >= Opcodes.IFNULL ? Value.NULL : code < Opcodes.IF_ICMPEQ ? Value.number(0) : body.pop();
         Value left = body.pop();
-        if (code < 159 && left.kind() == Value.Kind.COMPARISON) {
+        if (code < Opcodes.IF_ICMPEQ && left.kind() == Value.Kind.COMPARISON) {
             right = left.parts().get(1);
             left = left.parts().get(0);
-        } else if (code < 155 && left.type().equals("boolean")) {
+        } else if (code < Opcodes.IFLT && left.type().equals("boolean")) {
             List<String> tests = List.of(position + "!" + left.text(), position + left.text());
             return new Statements.Jump(tests.get(relation), tests.get(relation ^ 1), target);
         }

@@ -1,8 +1,8 @@
 package dev.fencing.code.kotlin;
 
-import dev.fencing.code.classpath.ClassFile;
 import java.util.ArrayList;
 import java.util.List;
+import org.objectweb.asm.Type;
 
 /** Reads a generic signature from left to right, and returns its parts as Java source. */
 final class Signature {
@@ -60,7 +60,7 @@ final class Signature {
             case '+' -> "? extends " + type();
             case '-' -> "? super " + type();
             case 'T', 'L' -> named();
-            default -> ClassFile.typeOf(String.valueOf(kind));
+            default -> Type.getType(String.valueOf(kind)).getClassName();
         };
     }
 

@@ -3,7 +3,6 @@ package dev.fencing.code.kotlin;
 import dev.fencing.code.classpath.ClassFile;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -40,7 +39,7 @@ final class Unit {
 
     /** Whether the line numbers of a class refer to this file. */
     boolean contains(ClassFile file) {
-        return file.text(file.self(), "SourceFile").equals(Optional.of(fileName));
+        return file.sourceFile().equals(fileName);
     }
 
     /** Returns the simple name of an annotation if that is free, because the analysis searches texts for such names. */

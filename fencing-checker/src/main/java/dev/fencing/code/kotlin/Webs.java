@@ -1,6 +1,5 @@
 package dev.fencing.code.kotlin;
 
-import dev.fencing.code.classpath.Opcode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.objectweb.asm.Opcodes;
 
 /**
  * Splits the slots of a method into variables. The stores that can reach one load belong to the same variable, which is
@@ -34,12 +34,12 @@ final class Webs {
                             .add(at));
         }
         code.instructions().forEach((at, opcode) -> {
-            if (opcode.code() == Code.ILOAD || opcode.code() == Opcode.IINC) {
+            if (opcode.code() == Opcodes.ILOAD || opcode.code() == Opcodes.IINC) {
                 trace(slot(at), at);
             }
         });
         code.instructions().forEach((at, opcode) -> {
-            if (opcode.code() == Opcode.IINC) {
+            if (opcode.code() == Opcodes.IINC) {
                 reassigned.add(loaded(at));
             }
         });
@@ -50,8 +50,7 @@ final class Webs {
     }
 
     int slot(int offset) {
-        boolean hasIncrement = Byte.toUnsignedInt(code.bytes().get(offset)) == Opcode.IINC;
-        return code.at(offset).operand() >> (hasIncrement ? 8 : 0);
+        return code.at(offset).operand();
     }
 
     int loaded(int offset) {
@@ -84,7 +83,8 @@ final class Webs {
                     stores.add(stored(onEntry(slot)));
                 }
                 for (int before : predecessors.getOrDefault(at, List.of())) {
-                    if (code.at(before).code() == Code.ISTORE && code.at(before).operand() == slot) {
+                    if (code.at(before).code() == Opcodes.ISTORE
+                            && code.at(before).operand() == slot) {
                         stores.add(stored(before));
                     } else {
                         pending.push(before);

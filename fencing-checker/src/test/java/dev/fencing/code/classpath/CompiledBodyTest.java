@@ -10,10 +10,13 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class CompiledBodyTest {
+
+    private static final String LABEL = "sold 🎉";
 
     /** A wrong operand length or stack effect makes the conversion throw. */
     @ParameterizedTest
@@ -41,12 +44,12 @@ final class CompiledBodyTest {
                             .flatMap(each -> file.methods(each).stream()))
                     .isNotEmpty()
                     .allSatisfy(code -> {
-                        List<Parameter> parameters = code.method().parameters().stream()
+                        List<Parameter> parameters = Bytecode.parameters(code.desc).stream()
                                 .map(each -> new Parameter(span, each, List.of(), "p", false, List.of()))
                                 .toList();
                         Method method = new Method(
                                 span,
-                                code.method().name(),
+                                code.name,
                                 List.of(),
                                 "",
                                 List.of(),
@@ -55,10 +58,22 @@ final class CompiledBodyTest {
                                 false,
                                 List.of(),
                                 Optional.empty());
-                        assertThat(CompiledBody.of(file, method, code.method().parameters())
+                        assertThat(CompiledBody.of(file, method, Bytecode.parameters(code.desc))
                                         .body())
                                 .isPresent();
                     });
+        }
+    }
+
+    @Test
+    void readsAVersionThatAsmDoesNotKnowAndKeepsEmoji() throws IOException {
+        try (InputStream file = CompiledBodyTest.class.getResourceAsStream("CompiledBodyTest.class")) {
+            byte[] content = file.readAllBytes();
+            content[7] = 120;
+
+            assertThat(new ClassFile(content).fields().get(0).constant()).contains(LABEL);
+            assertThat(new Bytecode(content).methods("convertsEveryMethodOf")).hasSize(1);
+            assertThat(new ClassFile(content).sourceFile()).isEqualTo("CompiledBodyTest.java");
         }
     }
 }
