@@ -19,6 +19,7 @@ import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.paths.DeclaredWrites;
 import dev.fencing.code.paths.Paths;
+import dev.fencing.code.paths.UnexplainedCalls;
 import dev.fencing.code.paths.Write;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -67,6 +68,7 @@ public final class JavaChecker {
     private final OrmAnalysis orm;
     private final PathCheck pathCheck;
     private final DeclaredWrites declaredWrites;
+    private final UnexplainedCalls unexplained;
     private final boolean followsPaths;
     private final JobStartCheck jobStarts;
     private final ClaimEntityCheck claimEntities;
@@ -140,6 +142,7 @@ public final class JavaChecker {
         this.demand = new Demand(module, summaries, answering, declarations);
         this.orm = new OrmAnalysis(module, declarations, this.checker.indirect(), surroundings.otherFiles());
         this.declaredWrites = new DeclaredWrites(orm, surroundings.statements(), queries);
+        this.unexplained = new UnexplainedCalls(orm, mapperSql.keySet());
         this.followsPaths = orm.isNeeded()
                 || module.files().stream().anyMatch(file -> file.text().contains("NonJobWriter"));
         Paths paths = new Paths(orm, new OrmRules(orm), this::writesOf, this::writing, this::allows);
@@ -198,7 +201,7 @@ public final class JavaChecker {
     /** Entity changes and the paths to other files' writes are found without evaluating any member. */
     private Optional<Predicate<Span>> selected(SourceFile file) {
         return demand.in(file)
-                .or(() -> followsPaths || jobStarts.isNeeded() || claimEntities.isNeeded()
+                .or(() -> followsPaths || jobStarts.isNeeded() || claimEntities.isNeeded() || unexplained.isNeeded()
                         ? Optional.of(member -> false)
                         : Optional.empty());
     }
@@ -264,7 +267,7 @@ public final class JavaChecker {
                 .filter(member -> !member.budget().isExhausted())
                 .flatMap(member -> member.bodies().stream())
                 .toList();
-        rules.checkFile(bodies);
+        rules.checkFile(bodies, unexplained);
         claimEntities.check(file, bodies, rules.found());
         evaluated.forEach(new BudgetCheck(demand, rules.found())::check);
         Diagnostics.record(() -> evaluated.stream()

@@ -6,6 +6,7 @@ import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.models.mybatis.MapperScripts;
 import dev.fencing.code.models.orm.EntityNames;
 import dev.fencing.code.models.orm.EntityQueries;
+import dev.fencing.code.paths.UnexplainedCalls;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.Allowance;
@@ -119,8 +120,19 @@ public final class MemberChecker {
     }
 
     /** Runs the checks that look at the whole file. */
-    public void checkFile(List<MethodState> bodies) {
+    public void checkFile(List<MethodState> bodies, UnexplainedCalls unexplained) {
         orm.checkFile(file);
+        unexplained
+                .in(
+                        file,
+                        () -> bodies.stream()
+                                .flatMap(body -> body.uses().stream())
+                                .filter(use -> use.isRun()
+                                        || Expansion.strings(use.text())
+                                                .limit(SAMPLE_THRESHOLD)
+                                                .anyMatch(SqlShapes::hasTarget))
+                                .map(SqlUse::at))
+                .forEach(orm::possible);
         transactions.earlyCommits(bodies).forEach(inFile::put);
         file.types()
                 .forEach(type -> nonJobWriters

@@ -17,6 +17,7 @@ import dev.fencing.code.models.orm.RestExports;
 import dev.fencing.code.paths.OpenType;
 import dev.fencing.code.paths.Pools;
 import dev.fencing.code.paths.Reach;
+import dev.fencing.code.paths.UnexplainedCalls;
 import dev.fencing.code.paths.Write;
 import dev.fencing.code.paths.WrittenObjects;
 import dev.fencing.code.resolve.Member;
@@ -87,6 +88,27 @@ final class OrmCheck {
         }
     }
 
+    /**
+     * Records a call that may write a table. No path can supply an epoch predicate, so a job's call needs an allowance.
+     */
+    void possible(UnexplainedCalls.Found found) {
+        Mention at = found.call();
+        FencedTable table = found.table();
+        record(
+                at,
+                at.at().span(),
+                writes.reach(at, table).of(found.open()),
+                new Wording(
+                        "CALL", Rule.UnverifiableWrite, "The SQL of " + found.callee() + " is unknown, and may write"),
+                rules.fault(at, table, false)
+                        .map(fault -> table.hasEpochColumn()
+                                ? new Fault(
+                                        fault.problem(),
+                                        "Use an explicit statement with the epoch predicate in a @FencedWrite method, or declare"
+                                                + " the table with fence = Fence.TRANSACTION.")
+                                : fault));
+    }
+
     /** Whether SQL runs only in fenced jobs, which makes an insert into a table with an epoch column safe. */
     boolean isInJob(SqlUse use) {
         return orm.isNeeded()
@@ -130,6 +152,11 @@ final class OrmCheck {
         Mention at = place.get();
         recordIndirect(use, at);
         List<FencedTable> own = entities.fenced(named(use));
+        if (use.is(SqlUse.Trait.POSSIBLE) && own.stream().noneMatch(FencedTable::hasEpochColumn) && !own.isEmpty()) {
+            own.forEach(table ->
+                    possible(new UnexplainedCalls.Found(at, use.generated().orElseThrow(), table, Optional.empty())));
+            return true;
+        }
         boolean known = ImplicitWrites.table(use).isPresent();
         // The rules are applied at the call that tells the entity, where a remedy exists.
         boolean deferred = !known && rules.leavesToCallers(at, objects.saved(at.member(), at.at(), List.of()));

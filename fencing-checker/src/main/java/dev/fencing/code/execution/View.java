@@ -13,7 +13,7 @@ public enum View {
         module.shared(View.class, "", () -> this);
     }
 
-    static View of(ProgramIndex module) {
+    public static View of(ProgramIndex module) {
         return module.shared(View.class, "", () -> ONE_MODULE);
     }
 }

@@ -60,6 +60,11 @@ public final class SpringData {
                     SPRING + "r2dbc.core.ReactiveUpdateOperation",
                     SPRING + "r2dbc.core.ReactiveDeleteOperation")
             .method(new WritesEntity(0), "save*", "insert*", "update*", "delete*")
+            .types(
+                    SPRING + "r2dbc.core.ReactiveInsertOperation.InsertWithTable",
+                    SPRING + "r2dbc.core.ReactiveUpdateOperation.UpdateWithTable",
+                    SPRING + "r2dbc.core.ReactiveDeleteOperation.DeleteWithTable")
+            .method(new Operation.WritesTable(0), "into", "inTable", "from")
             .build();
 
     private static final Set<String> KNOWN = Set.copyOf(REPOSITORIES);

@@ -17,7 +17,8 @@ public final class ThreadTransactions {
     private static final String CURRENT_JOB = "dev.fencing.runtime.CurrentJob";
     private static final Pattern RUNS_IN_PLACE = Pattern.compile(
             "(?:with|use)(?:Handle|Extension)|(?:in|use)Transaction|transaction(?:Result)?|do(?:Returning)?Work"
-                    + "|executeWithLock|executeBatch");
+                    + "|executeWithLock|executeBatch|(?:run|call)(?:InTransaction|WithConnection)"
+                    + "|(?:in|from)(?:Stateless)?(?:Session|Transaction)");
     private static final Pattern COMPONENT = Pattern.compile(
             "Component|Service|Repository|(?:Rest|RepositoryRest)?Controller(?:Advice)?|(?:Auto)?Configuration|SpringBootApplication");
     private static final Set<String> SUSPENDING = Set.of("REQUIRES_NEW", "NOT_SUPPORTED", "NEVER");

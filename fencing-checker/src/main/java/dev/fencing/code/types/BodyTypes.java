@@ -1,6 +1,7 @@
 package dev.fencing.code.types;
 
 import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.Generics;
@@ -15,12 +16,17 @@ import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Facts;
 import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -108,6 +114,52 @@ public final class BodyTypes {
                         && (!type.guessed()
                                 || module.type(name).isPresent()
                                 || new Repositories(module).isWriter(name)));
+    }
+
+    /**
+     * Returns the expressions of which a value, or each of its elements, is one: the branches of a conditional, or the
+     * contents of {@code List.of(a, b)}. Their types say more than the one type that they share.
+     */
+    public Stream<Expression> alternatives(Expression value) {
+        List<Expression> found = new ArrayList<>();
+        Set<Expression> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (Deque<Expression> pending = new ArrayDeque<>(List.of(value)); !pending.isEmpty(); ) {
+            Expression next = pending.pop();
+            if (seen.add(next) && !pending.addAll(choices(next))) {
+                found.add(next);
+            }
+        }
+        return found.size() > 1 ? found.stream().filter(each -> !Trees.isLiteral(each, "null")) : Stream.of(value);
+    }
+
+    private List<Expression> choices(Expression value) {
+        if (value instanceof Expression.Conditional choice) {
+            return List.of(choice.whenTrue(), choice.whenFalse());
+        } else if (value instanceof Expression.Switch) {
+            return Trees.find(value, Statement.Yield.class)
+                    .map(Statement.Yield::value)
+                    .toList();
+        } else if (value instanceof Expression.Element element) {
+            return List.of(element.array());
+        } else if (value instanceof Expression.Call call) {
+            return !Containers.isContainer(callees.receiverType(call))
+                    ? List.of()
+                    : isStatic(call)
+                            ? Containers.stores(call.name()) ? call.arguments() : List.of()
+                            : call.name().equals("get")
+                                            || call.name().equals("stream")
+                                            || call.name().equals("filter")
+                                    ? List.of(receiver(call))
+                                    : List.of();
+        }
+        return syntax
+                .initialValue(value)
+                .or(() -> syntax.inputOf(value)
+                        .flatMap(syntax::consumer)
+                        .flatMap(Expression.Call::receiver)
+                        .filter(each -> type(each).isContainer()))
+                .stream()
+                .toList();
     }
 
     /** Returns the known type arguments of a collection, optional or query. */

@@ -1,0 +1,87 @@
+package dev.fencing.code.calls;
+
+import dev.fencing.code.library.Conventions;
+import dev.fencing.code.library.Libraries;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.tree.WrittenType;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Decides from the class path whether a library's type can reach a database. */
+public final class DatabaseTypes {
+
+    private final ProgramIndex module;
+    private final Map<String, Boolean> types = new HashMap<>();
+    private final Map<String, Boolean> packages = new HashMap<>();
+
+    /** The types from which no signature leads to a database API, so that each is searched only once. */
+    private final Set<String> exhausted = new HashSet<>();
+
+    public DatabaseTypes(ProgramIndex module) {
+        this.module = module;
+    }
+
+    /**
+     * Whether the type's signatures lead to a database API within its library, or the code of its package uses one. A
+     * whole jar would say too little, because toolkits bundle database code with everything else.
+     */
+    public boolean contains(String type) {
+        return types.computeIfAbsent(
+                type,
+                key -> Conventions.isDatabaseApi(type)
+                        || Libraries.ALL.isWriter(type)
+                        || (module.type(type).isEmpty()
+                                && module.signature(type).isPresent()
+                                && (leadsToApi(type) || packages.computeIfAbsent(packageOf(type), this::usesApi))));
+    }
+
+    private boolean leadsToApi(String start) {
+        String library = CallGraph.root(start) + ".";
+        Set<String> seen = new HashSet<>(Set.of(start));
+        for (Deque<String> pending = new ArrayDeque<>(seen); !pending.isEmpty(); ) {
+            for (String next : module.signature(pending.pop()).stream()
+                    .flatMap(in -> mentioned(in.type()))
+                    .toList()) {
+                if (Conventions.isDatabaseApi(next)) {
+                    return true;
+                } else if (next.startsWith(library) && !exhausted.contains(next) && seen.add(next)) {
+                    pending.add(next);
+                }
+            }
+        }
+        exhausted.addAll(seen);
+        return false;
+    }
+
+    private static Stream<String> mentioned(TypeDeclaration type) {
+        return Stream.of(
+                        type.supertypes().stream().map(WrittenType::name),
+                        type.fields().stream().map(Field::type),
+                        type.methods().stream().map(Method::result),
+                        type.methods().stream()
+                                .flatMap(each -> each.parameters().stream())
+                                .map(Parameter::type))
+                .flatMap(names -> names);
+    }
+
+    private boolean usesApi(String name) {
+        return module.outside()
+                .classesBelow(name)
+                .filter(classes -> Conventions.DATABASE_APIS.stream()
+                        .anyMatch(api -> !classes.naming(api.replace('.', '/')).isEmpty()))
+                .isPresent();
+    }
+
+    private static String packageOf(String type) {
+        return type.replaceFirst("\\.\\p{Lu}.*", "");
+    }
+}

@@ -1,0 +1,235 @@
+package dev.fencing.code.paths;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.Conventions;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Usages;
+import dev.fencing.table.TableName;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds the tables that a call is about, from the types and strings that it and its receiver were given. */
+final class CallSubjects {
+
+    /** A table, and the entity through which the code refers to it, if there is one. */
+    record Subject(TableName table, Optional<Entity> entity) {}
+
+    private final OrmAnalysis orm;
+    private final CallGraph graph;
+    private final ProgramIndex module;
+    private final Map<String, List<Subject>> classes = new HashMap<>();
+
+    CallSubjects(OrmAnalysis orm) {
+        this.orm = orm;
+        this.graph = orm.graph();
+        this.module = graph.module();
+    }
+
+    /**
+     * Returns the subjects of a call's arguments or, if they have none, the first ones of its statement. What a builder
+     * is given later are columns and values.
+     */
+    List<Subject> of(Mention call) {
+        Set<Expression> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        List<Subject> own = ofArguments(call, seen);
+        if (own.stream().anyMatch(each -> each.entity().isPresent() || isFenced(each.table()))) {
+            return own;
+        }
+        List<Subject> first = ofStatement(call, seen);
+        return first.isEmpty() ? own : first;
+    }
+
+    /** Returns the expressions that build and configure the object on which a call is made, in that order. */
+    List<Mention> steps(Mention value) {
+        Deque<Mention> steps = new ArrayDeque<>();
+        Set<Expression> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (Optional<Mention> next = Optional.of(value);
+                next.isPresent() && seen.add(next.get().at()); ) {
+            Mention step = next.get();
+            TypedBody body = graph.body(step.member());
+            boolean isRow = !steps.isEmpty() && isRow(body.type(step.at()));
+            // The query that has loaded a row says nothing about what is done with it.
+            if (isRow) {
+                steps.push(new Mention(
+                        step.member(),
+                        new Expression.ClassLiteral(
+                                new Span(0, 0), body.type(step.at()).content().name())));
+                break;
+            }
+            steps.push(step);
+            body.syntax().variable(step.at()).stream()
+                    .flatMap(variable -> body.syntax().uses(variable.declaration()).stream())
+                    .flatMap(use -> calledOn(body.syntax(), use).stream())
+                    .filter(call -> call.name().startsWith("set"))
+                    .forEach(call -> steps.add(new Mention(step.member(), call)));
+            next = step.at() instanceof Expression.Call call
+                    ? Optional.of(new Mention(step.member(), body.receiver(call)))
+                    : step.at() instanceof Expression.Assignment assignment
+                            ? Optional.of(new Mention(step.member(), assignment.value()))
+                            : new Usages(module).definitions(step).findFirst();
+        }
+        return List.copyOf(steps);
+    }
+
+    /** Returns the call whose receiver an expression is. */
+    static Optional<Expression.Call> calledOn(BodySyntax syntax, Expression value) {
+        return syntax.consumer(value).isEmpty() && syntax.parent(value).orElse(null) instanceof Expression.Call call
+                ? Optional.of(call)
+                : Optional.empty();
+    }
+
+    /** Whether the values of a type are rows, or collections of rows. */
+    boolean isRow(StaticType type) {
+        StaticType row = type.name().endsWith("Query") ? type : type.content();
+        return !ofClass(row.name()).isEmpty();
+    }
+
+    /**
+     * Returns the subjects of a class, of its type arguments, or of those that it gives to its supertypes and
+     * annotations.
+     */
+    List<Subject> ofType(StaticType type) {
+        List<Subject> own = Stream.concat(
+                        ofClass(type.name()).stream(), type.arguments().stream().flatMap(each -> ofType(each).stream()))
+                .toList();
+        return !own.isEmpty() || !graph.isApplication(type.name())
+                ? own
+                : module.withSupertypes(type.name()).stream()
+                        .filter(graph::isApplication)
+                        .flatMap(each -> module.signature(each).stream())
+                        .flatMap(in -> Stream.concat(
+                                        in.type().supertypes().stream().flatMap(each -> each.arguments().stream()),
+                                        in.type().annotations().stream()
+                                                .flatMap(each -> Trees.find(each, Expression.ClassLiteral.class))
+                                                .map(Expression.ClassLiteral::type))
+                                .flatMap(each -> ofClass(module.qualified(each, in)).stream()))
+                        .toList();
+    }
+
+    /** Returns the tables whose rows the objects of a class are. */
+    List<Subject> ofClass(String type) {
+        return classes.computeIfAbsent(
+                type,
+                key -> !graph.isApplication(type)
+                        ? List.of()
+                        : Entities.of(module)
+                                .ofRows(type)
+                                .map(entity -> tables(entity).stream()
+                                        .map(table -> new Subject(table, Optional.of(entity)))
+                                        .toList())
+                                .orElse(List.of()));
+    }
+
+    /**
+     * An unknown library takes the name from an annotation, from the constructor of its base class, or from the class.
+     */
+    private List<TableName> tables(Entity entity) {
+        Known in = entity.in();
+        if (Entities.of(module).of(in.type().qualifiedName()).isPresent()
+                && !entity.tables().isEmpty()) {
+            return entity.tables();
+        }
+        List<Annotation> mappings = in.type().annotations().stream()
+                .filter(each -> Conventions.mayMapClass(Names.simple(each.type())))
+                .toList();
+        List<TableName> annotated = mappings.stream()
+                .flatMap(each -> each.values().values().stream())
+                .flatMap(each -> named(each, in))
+                .toList();
+        Stream<TableName> passed = module.methods().of(in, BodySyntax.CONSTRUCTOR).stream()
+                .filter(any -> !in.type().supertypes().isEmpty())
+                .flatMap(each -> Trees.find(each, Expression.Call.class))
+                .filter(call -> call.name().equals("super"))
+                .flatMap(call -> call.arguments().stream())
+                .filter(Expression.Text.class::isInstance)
+                .flatMap(each -> named(each, in));
+        return !annotated.isEmpty()
+                ? annotated
+                : Stream.concat(passed, entity.tables().stream())
+                        .filter(table -> !mappings.isEmpty() || isFenced(table))
+                        .toList();
+    }
+
+    private List<Subject> ofStatement(Mention value, Set<Expression> seen) {
+        BodySyntax syntax = graph.body(value.member()).syntax();
+        Expression last = value.at();
+        while (calledOn(syntax, last).isPresent()) {
+            last = calledOn(syntax, last).orElseThrow();
+        }
+        List<Subject> named = List.of();
+        for (Mention step : Stream.concat(steps(value).stream(), steps(new Mention(value.member(), last)).stream())
+                .toList()) {
+            List<Subject> found = Stream.concat(
+                            ofArguments(step, seen).stream(),
+                            ofType(graph.body(step.member()).type(step.at())).stream())
+                    .toList();
+            if (found.stream().anyMatch(each -> each.entity().isPresent())) {
+                return Stream.concat(
+                                named.stream(),
+                                found.stream().filter(each -> each.entity().isPresent()))
+                        .toList();
+            }
+            named = named.isEmpty() ? found : named;
+        }
+        return named;
+    }
+
+    private List<Subject> ofArguments(Mention step, Set<Expression> seen) {
+        TypedBody body = graph.body(step.member());
+        if (!(step.at() instanceof Expression.Call || step.at() instanceof Expression.New) || !seen.add(step.at())) {
+            return List.of();
+        }
+        List<Subject> found = new ArrayList<>();
+        for (Expression argument : body.syntax().asCall(step.at()).arguments().stream()
+                .flatMap(body.types()::alternatives)
+                .toList()) {
+            StaticType type = body.type(argument);
+            if (Names.isTextType(type.name())) {
+                named(
+                                body.syntax().initialValue(argument).orElse(argument),
+                                step.member().in())
+                        .forEach(table -> found.add(new Subject(table, Optional.empty())));
+            } else if (!found.addAll(ofType(type))
+                    && !Containers.isValue(type.name())
+                    && !graph.isApplication(type.content().name())
+                    && found.isEmpty()) {
+                // As in insert(Row.of("account").set(...)).
+                found.addAll(ofStatement(new Mention(step.member(), argument), seen));
+            }
+        }
+        return found;
+    }
+
+    private Stream<TableName> named(Expression text, Known in) {
+        return text instanceof Expression.Call
+                ? Stream.empty()
+                : module.strings(text, in).stream().flatMap(name -> TableName.parse(name).stream());
+    }
+
+    private boolean isFenced(TableName table) {
+        return orm.declarations().fenced(table).isPresent();
+    }
+}
