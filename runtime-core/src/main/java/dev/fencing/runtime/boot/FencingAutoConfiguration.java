@@ -189,6 +189,10 @@ public final class FencingAutoConfiguration {
         Optional<String> found = setup.find(name, schemas);
         if (found.isEmpty() && isTest) {
             setup.create(name);
+            Optional<String> counter = properties.table(name).sharedCounter();
+            if (counter.isPresent()) {
+                setup.createCounter(counter.get());
+            }
         }
         return properties.table(found.orElse(name));
     }

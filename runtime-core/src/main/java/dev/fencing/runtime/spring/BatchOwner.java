@@ -2,16 +2,20 @@ package dev.fencing.runtime.spring;
 
 import dev.fencing.runtime.EpochCounter;
 import dev.fencing.runtime.FencingToken;
+import dev.fencing.runtime.internal.claim.ClaimState;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The run that created a Spring Batch {@code JobExecution}, as stored in that execution's context.
  *
  * @param lease the lease's table and name, without the database's URL, which may differ between workers
+ * @param formerLeases what workers without the shared counter call this lease
  */
-record BatchOwner(String lease, long epoch) {
+record BatchOwner(String lease, long epoch, List<String> formerLeases) {
     private static final String KEY = "fencing.owner";
 
     /** One string, because every serializer of execution contexts can store that. Later releases must read it. */
@@ -21,7 +25,14 @@ record BatchOwner(String lease, long epoch) {
     static BatchOwner of(FencingToken token) {
         EpochCounter counter = token.counter();
         String lease = counter instanceof EpochCounter.PerJob ? counter.toString() : counter + "/" + token.jobId();
-        return new BatchOwner(lease, token.epoch());
+        List<String> former = ClaimState.of(token).home().stream()
+                .filter(home -> counter instanceof EpochCounter.Shared)
+                .map(home -> home.jobs().name())
+                .flatMap(table ->
+                        Stream.of(table, table.replaceAll("[\"`]", ""), table.substring(table.indexOf('.') + 1)))
+                .map(table -> table + "/" + token.jobId())
+                .toList();
+        return new BatchOwner(lease, token.epoch(), former);
     }
 
     /**
@@ -35,7 +46,7 @@ record BatchOwner(String lease, long epoch) {
                 .map(entry -> FORMAT.matcher(entry.target().toString()))
                 .filter(Matcher::matches)
                 .filter(entry -> entry.group(1).equals(id(execution)))
-                .map(entry -> new BatchOwner(entry.group(3), Long.parseLong(entry.group(2))));
+                .map(entry -> new BatchOwner(entry.group(3), Long.parseLong(entry.group(2)), List.of()));
     }
 
     /** Puts this owner into the execution's context. The caller saves the context. */
@@ -48,7 +59,8 @@ record BatchOwner(String lease, long epoch) {
     boolean supersedes(BatchObject execution) {
         return execution.is("isRunning")
                 && read(execution)
-                        .filter(owner -> owner.lease().equals(lease) && owner.epoch() < epoch)
+                        .filter(owner -> (owner.lease().equals(lease) || formerLeases.contains(owner.lease()))
+                                && owner.epoch() < epoch)
                         .isPresent();
     }
 

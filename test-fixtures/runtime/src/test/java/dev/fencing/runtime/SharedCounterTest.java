@@ -6,7 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -75,22 +79,75 @@ class SharedCounterTest {
 
     @ParameterizedTest
     @EnumSource
-    void aCounterThatFellBehindIssuesNoEpochUntilItIsReset(TestDatabase database) throws Exception {
+    void aCounterThatFellFarBehindIssuesNoEpochUntilItIsReset(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         Arbiter arbiter = Arbiter.of(service.dataSource, service.sharedCounter());
         service.enqueue(1, 2);
-        service.execute("UPDATE jobs SET lease_epoch = 100");
+        service.execute("UPDATE jobs SET lease_epoch = 2000100");
 
         assertThatThrownBy(() -> arbiter.claim(JobId.of(1), "w", MINUTE))
                 .isInstanceOf(SQLException.class)
                 .hasMessageContaining("fallen behind");
         assertThatThrownBy(() -> arbiter.claimDue(2, "w", MINUTE)).hasMessageContaining("fallen behind");
-        assertThat(service.numbers("SELECT lease_epoch FROM jobs")).containsExactly(100L, 100L);
+        assertThat(service.numbers("SELECT lease_epoch FROM jobs")).containsExactly(2_000_100L, 2_000_100L);
 
-        assertThat(EpochReset.of(arbiter).runShared()).isEqualTo(1_000_000_100);
+        assertThat(EpochReset.of(arbiter).runShared()).isEqualTo(1_002_000_100);
         assertThat(arbiter.claimDue(2, "w", MINUTE)).hasSize(2);
         assertThat(service.numbers("SELECT lease_epoch FROM jobs ORDER BY lease_epoch"))
-                .containsExactly(1_000_000_101L, 1_000_000_102L);
+                .containsExactly(1_002_000_101L, 1_002_000_102L);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void queueWorkersWithAndWithoutTheCounterTakeTurns(TestDatabase database) throws Exception {
+        JobService service = JobService.on(database);
+        List<Arbiter> workers = List.of(service.arbiter(), Arbiter.of(service.dataSource, service.sharedCounter()));
+        service.enqueue(1, 2, 3);
+        Map<JobId, Long> last = new HashMap<>();
+        Random random = new Random(1);
+
+        for (int i = 0; i < 30; i++) {
+            Arbiter worker = workers.get(random.nextInt(4) / 3);
+            List<Claim> claims = worker.claimDue(3, "w", MINUTE);
+            assertThat(claims).hasSize(3);
+            for (Claim claim : claims) {
+                FencingToken token = claim.token();
+                assertThat(token.epoch()).isGreaterThan(last.getOrDefault(token.jobId(), 0L));
+                last.put(token.jobId(), token.epoch());
+                worker.release(token).orThrow();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aNameThatUsesTheCounterIsAboveEveryEarlierClaim(TestDatabase database) throws Exception {
+        JobService service = JobService.withShippedTables(database);
+        JobTable shared =
+                JobTable.newBuilder("fencing_lease").sharedCounter("job_epoch").build();
+        Map<String, Long> last = new HashMap<>(Map.of("0", 0L, "1", 0L, "2", 0L));
+        Random random = new Random(1);
+
+        try (LeaseKeeper without = LeaseKeeper.of(Arbiter.of(service.dataSource, JobTable.of("fencing_lease")));
+                LeaseKeeper with = LeaseKeeper.of(Arbiter.of(service.dataSource, shared))) {
+            for (int i = 0; i < 60; i++) {
+                String name = Integer.toString(random.nextInt(3));
+                boolean usesCounter = random.nextInt(3) == 0;
+                long before = usesCounter ? Collections.max(last.values()) : last.getOrDefault(name, 0L);
+                NamedLeases leases = NamedLeases.of(usesCounter ? with : without);
+
+                assertThat(leases.runIfFree(
+                                name,
+                                "w",
+                                MINUTE,
+                                run -> last.put(name, run.token().epoch())))
+                        .isTrue();
+                assertThat(last.get(name)).isGreaterThan(before);
+                if (i % 20 == 10) {
+                    assertThat(leases.purge(Duration.ofMillis(1))).isPositive();
+                }
+            }
+        }
     }
 
     @ParameterizedTest

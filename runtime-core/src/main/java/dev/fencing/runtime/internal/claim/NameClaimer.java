@@ -190,7 +190,7 @@ public final class NameClaimer {
         JobId name = request.job().orElseThrow();
         OwnWork.inOwnStatement(claimer.dataSource(), connection -> {
             if (!rows.exists(connection, name)) {
-                claimer.acknowledger().statements().enqueueIfAbsent(connection, name);
+                claimer.acknowledger().statements().addName(connection, name);
             }
             return name;
         });

@@ -108,6 +108,21 @@ public record LeaseTableSetup(DataSource dataSource) {
         LOGGER.log(Level.INFO, "Created " + table + " for the tests. In production, a migration must create it.");
     }
 
+    /** Creates a shared counter from the same DDL, unless it exists. */
+    public void createCounter(String counter) throws SQLException {
+        OwnWork.inOwnStatement(dataSource, connection -> {
+            if (!isPresent(connection, counter)) {
+                for (String statement :
+                        shippedDdl(connection).replaceAll("--.*", "").split(";", -1)) {
+                    if (statement.contains(" job_epoch ")) {
+                        Jdbc.execute(connection, statement.replace("job_epoch", counter));
+                    }
+                }
+            }
+            return true;
+        });
+    }
+
     /** A table that may not be read counts as present, so that the startup check names the privilege. */
     private static boolean isPresent(Connection connection, String table) {
         try {

@@ -13,11 +13,31 @@ import java.sql.SQLException;
  */
 final class CounterRow {
 
+    /**
+     * How far a claim moves a counter that is behind, on any database. During a rolling deployment, workers without the
+     * counter add one to a job's epoch, and so overtake it. A counter that is further behind has been lost, and needs a
+     * reset.
+     */
+    static final long MAX_CATCH_UP = 1_000_000;
+
+    /**
+     * Finds the greatest epoch of the names that may have overtaken the counter. Rows that they have written would
+     * refuse a lower one. A larger table has a name for each message, whose claims advance the counter faster than any
+     * one job.
+     */
+    static final String NEWEST_NAME =
+            "SELECT COALESCE(MAX(e), 0) FROM (SELECT {epoch} AS e FROM {jobs} ORDER BY {id} LIMIT 500) AS sampled";
+
+    private static final String RESERVE =
+            "UPDATE {counter} SET epoch = CASE WHEN epoch BETWEEN ? AND ? THEN ? ELSE epoch END + ?";
+
     private CounterRow() {}
 
-    /** Reserves the next epochs and returns the last of them. */
-    static long reserve(Connection connection, JobSchema jobs, int count) throws SQLException {
-        return move(connection, jobs, "UPDATE {counter} SET epoch = epoch + ?", count);
+    /**
+     * Reserves the next epochs and returns the last of them. They are above a stored one, unless that is too far ahead.
+     */
+    static long reserve(Connection connection, JobSchema jobs, long stored, int count) throws SQLException {
+        return move(connection, jobs, RESERVE, stored - MAX_CATCH_UP, stored, stored, count);
     }
 
     /** Advances the counter to this epoch, unless it is already greater. */
@@ -25,8 +45,9 @@ final class CounterRow {
         return move(connection, jobs, "UPDATE {counter} SET epoch = GREATEST(epoch, ?)", atLeast);
     }
 
-    private static long move(Connection connection, JobSchema jobs, String update, long operand) throws SQLException {
-        Jdbc.update(connection, jobs.sql(update), operand);
+    private static long move(Connection connection, JobSchema jobs, String update, Object... operands)
+            throws SQLException {
+        Jdbc.update(connection, jobs.sql(update), operands);
         try (PreparedStatement statement =
                         connection.prepareStatement(jobs.sql("SELECT epoch FROM {counter} FOR UPDATE"));
                 ResultSet rows = statement.executeQuery()) {

@@ -61,6 +61,11 @@ public final class JobStatements {
     public static final String SUCCEED =
             "UPDATE {jobs} SET {status} = {done}, {lease} = NULL, {run_at} = {after}({run_at})" + HELD;
 
+    private static final String ADD_NAME = """
+            INSERT INTO {jobs} ({id}, {status}, {run_at}, {epoch})
+            SELECT ?, {pending}, {now}, COALESCE(MAX(purged.{epoch}), 0) FROM {jobs} AS purged WHERE purged.{id} = %s
+            """.formatted(Purge.FLOOR);
+
     private static final String READ_STATE = "SELECT {epoch}, {status} FROM {jobs} WHERE {id} = ? ";
 
     public static final String SHARE = "SELECT 1 FROM {jobs}" + HELD + " FOR SHARE";
@@ -235,6 +240,11 @@ public final class JobStatements {
 
     public void enqueue(Connection connection, JobId job, long delayMicros) throws SQLException {
         Jdbc.update(connection, sql(ENQUEUE), dialect.bindable(job.value()), delayMicros);
+    }
+
+    /** Inserts a name's row unless it exists. Its epochs continue above those that {@link Purge} has deleted. */
+    public void addName(Connection connection, JobId name) throws SQLException {
+        dialect.insertIfAbsent(connection, sql(ADD_NAME), dialect.bindable(name.value()));
     }
 
     /** Inserts a job's row unless it exists. */

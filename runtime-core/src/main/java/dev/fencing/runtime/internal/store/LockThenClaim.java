@@ -113,7 +113,15 @@ final class LockThenClaim {
 
     private List<ClaimedJob> claimWithSharedCounter(Connection connection, List<ClaimedJob> locked)
             throws SQLException {
-        long epoch = CounterRow.reserve(connection, jobs, locked.size()) - locked.size();
+        long stored = locked.stream().mapToLong(ClaimedJob::epoch).max().orElseThrow();
+        if (request.isNamedLease()) {
+            stored = Math.max(
+                    stored,
+                    Jdbc.numbers(connection, jobs.sql(CounterRow.NEWEST_NAME))
+                            .iterator()
+                            .next());
+        }
+        long epoch = CounterRow.reserve(connection, jobs, stored, locked.size()) - locked.size();
         List<ClaimedJob> claimed = new ArrayList<>();
         for (ClaimedJob row : locked) {
             epoch++;

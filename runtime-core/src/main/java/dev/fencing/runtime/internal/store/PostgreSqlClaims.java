@@ -35,7 +35,7 @@ record PostgreSqlClaims(Dialect dialect) implements Claims {
             UPDATE {jobs} AS j
                SET {status} = {claimed}, {worker} = ?, {epoch} = {next epoch},
                    {lease} = clock_timestamp() + ? * INTERVAL '1 microsecond'{start}
-              FROM {free}
+              FROM free
              WHERE j.{id} = free.job
             RETURNING j.{id}, j.{epoch}, free.replaced, CAST(NULL AS timestamptz), current_schema()
             """;
@@ -74,7 +74,7 @@ record PostgreSqlClaims(Dialect dialect) implements Claims {
             UPDATE {jobs} AS j
                SET {status} = {claimed}, {worker} = ?, {epoch} = {next epoch},
                    {lease} = clock_timestamp() + ? * INTERVAL '1 microsecond'
-              FROM {free}
+              FROM free
              WHERE j.{id} = free.job
             RETURNING j.{id}, j.{epoch}, free.replaced, j.{run_at}, current_schema()
             """;
@@ -95,7 +95,7 @@ record PostgreSqlClaims(Dialect dialect) implements Claims {
             UPDATE {jobs} AS j
                SET {status} = {claimed}, {worker} = ?, {epoch} = {next epoch},
                    {lease} = clock_timestamp() + ? * INTERVAL '1 microsecond'
-              FROM {free}
+              FROM free
              WHERE j.{id} = free.job
             RETURNING j.{id}, j.{epoch}, free.replaced, j.{run_at}, current_schema()
             """;
@@ -113,16 +113,24 @@ record PostgreSqlClaims(Dialect dialect) implements Claims {
     private static final String NEXT_PER_JOB = "j.{epoch} + 1";
 
     /**
-     * The new epoch from a shared sequence. The claim must fail if that is not greater than the job's epoch, as after a
-     * restore, or with a CACHE, which lets sessions take values out of order. An invalid cast raises the error. Its
-     * text includes the row's epoch, so that the planner cannot evaluate it in advance.
+     * The new epoch from a shared sequence. One that is behind catches up by drawing values, because setval could undo
+     * a concurrent draw. The claim must fail if the result is still not greater than the job's epoch. An invalid cast
+     * raises the error. Its text includes the row's epoch, so that the planner cannot evaluate it in advance.
      */
     private static final String NEXT_SHARED = """
-            CASE WHEN free.drawn > j.{epoch} THEN free.drawn
-                 ELSE CAST('{behind} ' || j.{epoch} AS bigint) END""";
+            (SELECT CASE WHEN GREATEST(drawn, caught_up) > j.{epoch} THEN GREATEST(drawn, caught_up)
+                         ELSE CAST('{behind} ' || j.{epoch} AS bigint) END
+               FROM (SELECT nextval('{counter}') AS drawn, GREATEST(j.{epoch}, (%s)) AS newest) AS draw,
+                    LATERAL (SELECT max(nextval('{counter}')) AS caught_up
+                               FROM generate_series(drawn, CASE WHEN newest - drawn < %s THEN newest END)) AS more)""";
 
-    private static final String FREE_PER_JOB = "free";
-    private static final String FREE_SHARED = "(SELECT job, replaced, nextval('{counter}') AS drawn FROM free) AS free";
+    private static final String NEXT_OF_JOB = NEXT_SHARED.formatted("0", CounterRow.MAX_CATCH_UP);
+
+    /** At SERIALIZABLE, reading the other names would make their claims conflict. */
+    private static final String NEXT_OF_NAME = NEXT_SHARED.formatted(
+            CounterRow.NEWEST_NAME + " WHERE current_setting('transaction_isolation') <> 'serializable'",
+            CounterRow.MAX_CATCH_UP);
+
     private static final String BEHIND = "the counter has fallen behind epoch";
 
     @Override
@@ -132,15 +140,14 @@ record PostgreSqlClaims(Dialect dialect) implements Claims {
 
     @Override
     public List<ClaimedJob> claim(Connection connection, JobSchema jobs, ClaimRequest request) throws SQLException {
-        boolean isShared = jobs.sharedCounter().isPresent();
-        String nextEpoch = isShared ? NEXT_SHARED : NEXT_PER_JOB;
-        String free = isShared ? FREE_SHARED : FREE_PER_JOB;
+        String nextShared = request.isNamedLease() ? NEXT_OF_NAME : NEXT_OF_JOB;
+        String nextEpoch = jobs.sharedCounter().isPresent() ? nextShared : NEXT_PER_JOB;
         try {
             return request.job().isEmpty()
-                    ? claimDue(connection, jobs, request, nextEpoch, free)
+                    ? claimDue(connection, jobs, request, nextEpoch)
                     : ClaimedJob.query(
                             connection,
-                            dialect.withClock(jobs.sql(withNextEpoch(claimOne(request), nextEpoch, free))),
+                            dialect.withClock(jobs.sql(withNextEpoch(claimOne(request), nextEpoch))),
                             dialect.bindable(request.job().get().value()),
                             request.worker(),
                             request.leaseMicros());
@@ -181,15 +188,11 @@ record PostgreSqlClaims(Dialect dialect) implements Claims {
         return request.applyTo(CLAIM_ONE).replace("{may take over}", Boolean.toString(mayTakeOver));
     }
 
-    private static String withNextEpoch(String statement, String nextEpoch, String free) {
-        return statement
-                .replace("{next epoch}", nextEpoch)
-                .replace("{behind}", BEHIND)
-                .replace("{free}", free);
+    private static String withNextEpoch(String statement, String nextEpoch) {
+        return statement.replace("{next epoch}", nextEpoch).replace("{behind}", BEHIND);
     }
 
-    private List<ClaimedJob> claimDue(
-            Connection connection, JobSchema jobs, ClaimRequest request, String nextEpoch, String free)
+    private List<ClaimedJob> claimDue(Connection connection, JobSchema jobs, ClaimRequest request, String nextEpoch)
             throws SQLException {
         String statement = (request.scanStart().isPresent() ? CLAIM_FROM_CURSOR : CLAIM_DUE)
                 .replace("{completion}", request.done().isPresent() ? COMPLETION : "")
@@ -205,7 +208,7 @@ record PostgreSqlClaims(Dialect dialect) implements Claims {
             parameters.addAll(filter); // the filter appears twice: for expired jobs and for pending ones
         }
         parameters.addAll(List.of(request.worker(), request.leaseMicros()));
-        String sql = jobs.sql(withNextEpoch(request.filter().applyTo(statement), nextEpoch, free), request.limit());
+        String sql = jobs.sql(withNextEpoch(request.filter().applyTo(statement), nextEpoch), request.limit());
         return ClaimedJob.query(connection, sql, parameters.toArray());
     }
 }
