@@ -90,7 +90,7 @@ final class AlterParser {
             if (keyword.filter(VERBS::contains).isPresent()) {
                 verb = keyword.get();
                 action.skip();
-            } else if (first) {
+            } else if (first || isOther(action)) {
                 verb = "";
             }
             // Findings for the first action point to the start of the ALTER TABLE, and those for later actions to the
@@ -295,6 +295,14 @@ final class AlterParser {
             // MySQL renames a table without TO: ALTER TABLE inventory RENAME stock_item
             new DdlCursor(action.since(start)).takeName().ifPresent(name -> into.add(rename(at, table, name)));
         }
+    }
+
+    /** Whether a later action is one of its own, and not a further column of SQL Server's {@code ADD a int, b int}. */
+    private static boolean isOther(DdlCursor action) {
+        TokenCursor code = TokenCursor.of(action.rest());
+        return code.is(0, "INHERIT")
+                || (code.isAny(0, "ENABLE", "DISABLE", "NO")
+                        && code.isAny(1, "TRIGGER", "REPLICA", "ALWAYS", "RULE", "ROW", "INHERIT"));
     }
 
     private static void other(Tokens at, TableName table, DdlCursor action, List<SchemaChange> into) {

@@ -15,6 +15,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.value.Callee;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -44,6 +45,7 @@ public final class CallGraph {
     private final Map<String, Boolean> application = new HashMap<>();
     private final IdentityHashMap<Method, TypedBody> bodies = new IdentityHashMap<>();
     private final Map<String, List<Member>> declared = new HashMap<>();
+    private final Map<Map.Entry<String, Callee>, List<Member>> selected = new HashMap<>();
     private final Set<String> searched = new HashSet<>();
     private final Map<Member, List<Site>> callers = new HashMap<>();
 
@@ -155,14 +157,28 @@ public final class CallGraph {
         return known;
     }
 
+    /**
+     * Returns the methods of the application that stand for a method in a class, and that no other one overrides there.
+     */
+    List<Member> selected(String type, Callee method) {
+        return selected.computeIfAbsent(Map.entry(type, method), key -> {
+            List<Member> all = inherited(type, method.name()).stream()
+                    .filter(each -> module.methods().overrides(each, method, type))
+                    .toList();
+            return all.stream()
+                    .filter(each -> all.stream()
+                            .noneMatch(other -> !other.className().equals(each.className())
+                                    && module.withSupertypes(other.className()).contains(each.className())))
+                    .toList();
+        });
+    }
+
     /** Returns the methods of the application that a method overrides. */
     public Stream<Member> overridden(Member member) {
         return module.withSupertypes(member.className()).stream()
                 .skip(1)
                 .flatMap(type -> declared(type, member.method().name()).stream())
-                .filter(each -> !each.method().isPrivate()
-                        && each.method().parameters().size()
-                                == member.method().parameters().size());
+                .filter(each -> module.methods().overrides(member, each));
     }
 
     /** Returns the compiled implementations of a compiled abstract method. This searches the class path. */
@@ -171,8 +187,7 @@ public final class CallGraph {
                 ? Stream.empty()
                 : compiled.subtypes(member.className(), member.className()).stream()
                         .flatMap(type -> declared(type, member.method().name()).stream())
-                        .filter(each -> each.method().parameters().size()
-                                == member.method().parameters().size());
+                        .filter(each -> module.methods().overrides(each, member));
     }
 
     /** Returns the compiled classes that share the root package of a type. This searches the class path. */

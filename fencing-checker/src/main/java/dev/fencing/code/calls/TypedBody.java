@@ -2,7 +2,6 @@ package dev.fencing.code.calls;
 
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
@@ -10,14 +9,12 @@ import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Facts;
-import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.types.BodyTypes;
 import dev.fencing.code.types.Repositories;
-import java.util.ArrayList;
+import dev.fencing.code.value.Callee;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the methods of the application, overrides included, to which the calls of a member dispatch. */
@@ -131,31 +128,31 @@ public final class TypedBody {
 
     private List<Member> resolve(Expression.Call call) {
         if (call.name().equals("this") || call.name().equals("super")) {
-            return graph
-                    .declared(
-                            type(new Expression.Name(call.span(), call.name(), Facts.NONE))
-                                    .name(),
-                            BodySyntax.CONSTRUCTOR)
-                    .stream()
-                    .filter(each -> accepts(each, call))
-                    .toList();
+            String type = type(new Expression.Name(call.span(), call.name(), Facts.NONE))
+                    .name();
+            return dispatch(call, BodySyntax.CONSTRUCTOR, type, Stream.of(type));
         }
         boolean virtual = !call.name().equals(BodySyntax.CONSTRUCTOR)
                 && !(receiver(call) instanceof Expression.Name name
                         && name.name().equals("super"));
         for (String owner : types.possibleOwners(call)) {
-            List<Member> found = Stream.concat(Stream.of(owner), virtual ? graph.subtypes(owner) : Stream.empty())
-                    .flatMap(type -> nearest(type, call).stream())
-                    .distinct()
-                    .toList();
+            List<Member> found = dispatch(
+                    call,
+                    call.name(),
+                    owner,
+                    Stream.concat(Stream.of(owner), virtual ? graph.subtypes(owner) : Stream.empty()));
             if (!found.isEmpty() && stored(StaticType.of(owner)).isPresent()) {
                 // The class that implements a fragment of a repository does not implement the repository.
                 return Stream.concat(
                                 found.stream(),
-                                graph.subtypes(found.get(0).className())
-                                        .filter(type ->
-                                                stored(StaticType.of(type)).isEmpty())
-                                        .flatMap(type -> nearest(type, call).stream()))
+                                dispatch(
+                                        call,
+                                        call.name(),
+                                        owner,
+                                        graph.subtypes(found.get(0).className())
+                                                .filter(type -> stored(StaticType.of(type))
+                                                        .isEmpty()))
+                                        .stream())
                         .distinct()
                         .toList();
             } else if (!found.isEmpty()) {
@@ -175,42 +172,16 @@ public final class TypedBody {
         return List.of();
     }
 
-    private List<Member> nearest(String owner, Expression.Call call) {
-        List<Member> found = new ArrayList<>();
-        for (Member each : graph.inherited(owner, call.name())) {
-            if (!found.isEmpty() && !each.className().equals(found.get(0).className())) {
-                break;
-            } else if (accepts(each, call)) {
-                found.add(each);
-            }
-        }
-        return found;
-    }
-
-    /** Rules out an overload only if the type of an argument is known not to fit. */
-    private boolean accepts(Member callee, Expression.Call call) {
-        List<Parameter> parameters = callee.method().parameters();
-        if (callee.method().isPrivate()
-                && !callee.isCompiled()
-                && !callee.in().file().path().equals(member.in().file().path())) {
-            return false;
-        }
-        return syntax.isReference(call)
-                || (Methods.takes(callee.method(), call.arguments().size())
-                        && IntStream.range(0, parameters.size())
-                                .filter(i -> !parameters.get(i).many())
-                                .allMatch(i -> {
-                                    String wanted = module.names(callee.in().file())
-                                            .qualified(parameters.get(i).type(), callee.className());
-                                    String given = type(call.arguments().get(i)).name();
-                                    return !isExact(wanted)
-                                            || !isExact(given)
-                                            || module.withSupertypes(given).contains(wanted)
-                                            || module.withSupertypes(wanted).contains(given);
-                                }));
-    }
-
-    private boolean isExact(String type) {
-        return Names.isTextType(type) ? type.endsWith("String") : graph.isApplication(type);
+    /** Returns the methods that a call on the type {@code owner} runs in the objects of some classes. */
+    private List<Member> dispatch(Expression.Call call, String name, String owner, Stream<String> classes) {
+        List<String> having =
+                classes.filter(type -> !graph.inherited(type, name).isEmpty()).toList();
+        List<Callee> declared = having.isEmpty() ? List.of() : types.callees().candidates(call, owner, name);
+        // The declaration may be in a class that is missing.
+        return having.stream()
+                .flatMap(type -> (declared.isEmpty() ? types.callees().candidates(call, type, name) : declared)
+                        .stream().flatMap(each -> graph.selected(type, each).stream()))
+                .distinct()
+                .toList();
     }
 }

@@ -25,7 +25,6 @@ import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
@@ -195,20 +194,15 @@ public final class FileEvaluator {
     /**
      * Whether the code can run for a subclass: it is not overridden, or the subclass calls it through {@code super}.
      */
-    private static boolean inherits(Known type, EnclosingMember place) {
+    private boolean inherits(Known type, EnclosingMember place) {
         return type.isSame(place.in())
                 || place.method()
                         .filter(method -> !method.isPrivate()
                                 && !method.name().equals("<init>")
                                 && !type.file().text().contains("super." + method.name())
                                 && type.type().methods().stream()
-                                        .anyMatch(each -> each.name().equals(method.name())
-                                                && each.parameters().stream()
-                                                        .map(Parameter::type)
-                                                        .toList()
-                                                        .equals(method.parameters().stream()
-                                                                .map(Parameter::type)
-                                                                .toList())))
+                                        .anyMatch(each -> module.methods()
+                                                .overrides(new Member(type, each), new Member(place.in(), method))))
                         .isEmpty();
     }
 

@@ -82,7 +82,7 @@ record Overrides(MethodState body, ExpressionEvaluator evaluator) {
                 ? Stream.empty()
                 : overriding(call, callee).stream();
         Stream<Member> overloads = body.callees()
-                .rivals(call, callee)
+                .ambiguousOverloads(call, callee)
                 .flatMap(each -> body.module().methods().signature(each).stream())
                 .filter(each -> !each.equals(body.types().member()));
         for (Member each : Stream.concat(overrides, overloads).toList()) {

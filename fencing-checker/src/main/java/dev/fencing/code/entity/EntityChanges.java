@@ -381,6 +381,10 @@ public final class EntityChanges {
         }
         graph.module().withSupertypes(owner).stream()
                 .flatMap(type -> ManagedEntities.copiesInto(type, call.name()).stream())
+                .filter(any -> body.targets(call).isEmpty()
+                        && (!ManagedEntities.wrapsBean(call.name())
+                                || body.syntax().calls().stream()
+                                        .anyMatch(each -> each.name().startsWith("setProperty"))))
                 .forEach(position -> trace.follow(body.operands(call, position, false), Change.ANY));
         return trace.origins();
     }

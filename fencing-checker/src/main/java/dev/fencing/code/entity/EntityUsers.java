@@ -12,7 +12,9 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.resolve.TypeScope;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Trees;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
@@ -107,14 +109,16 @@ record EntityUsers(CallGraph graph, FencedEntities entities, EntityChanges chang
                         || !module.mentions()
                                 .filesWith(Names.simple(Names.parent(method)))
                                 .isEmpty())
-                .map(Names::simple)
-                .collect(Collectors.toSet());
+                .map(method -> Names.simple(method.replace(".<init>", "")))
+                .collect(Collectors.toCollection(HashSet::new));
+        names.add(ManagedEntities.COPY_PROPERTIES);
         BiPredicate<String, String> copies = (owner, name) -> module.withSupertypes(owner).stream()
                 .anyMatch(type -> ManagedEntities.copiesInto(type, name).isPresent());
         return Stream.of(
                         graph.calling(names::contains)
                                 .filter(member -> graph.body(member).syntax().calls().stream()
-                                        .anyMatch(call -> names.contains(call.name())
+                                        .anyMatch(call -> (names.contains(call.name())
+                                                        || call.name().equals(BodySyntax.CONSTRUCTOR))
                                                 && copies.test(
                                                         graph.body(member).owner(call), call.name()))),
                         graph.compiled().calling(names::contains, copies),

@@ -201,7 +201,8 @@ public final class EntryPoints {
         }
         boolean inRequest = isInHandlerClass(member)
                 || module.withSupertypes(member.className()).stream()
-                        .anyMatch(type -> !graph.isApplication(type) && RequestHandlers.isPartOfRequest(type));
+                        .anyMatch(type -> !graph.isApplication(type)
+                                && (RequestHandlers.isPartOfRequest(type) || RequestHandlers.bindsRequest(type)));
         return inRequest && fallback == Start.UNKNOWN ? Start.REQUEST : fallback;
     }
 

@@ -4,6 +4,7 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.Placements.Placement;
 import dev.fencing.code.library.BackgroundWork;
+import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
@@ -56,6 +57,12 @@ public record HandOffs(CallGraph graph) {
             if (task.at() instanceof Expression.New created && BackgroundWork.isThread(created.type())) {
                 return true;
             }
+            // A helper may wrap the task, as in execute(() -> task.run()).
+            body.syntax()
+                    .enclosingClosure(task.at())
+                    .filter(any -> !task.member().equals(member))
+                    .filter(seen::add)
+                    .ifPresent(wrapper -> pending.add(new Mention(task.member(), wrapper)));
             for (Expression.Call call : consumers(task).filter(seen::add).toList()) {
                 if (changesThread(body, call)) {
                     return true;
@@ -66,6 +73,7 @@ public record HandOffs(CallGraph graph) {
                 // A helper of the application passes the task on.
                 body.targets(call).stream()
                         .flatMap(callee -> callee.method().parameters().stream()
+                                .filter(each -> !Containers.isValue(each.type()))
                                 .flatMap(parameter -> graph.body(callee).syntax().uses(parameter).stream())
                                 .map(use -> new Mention(callee, use)))
                         .forEach(pending::add);

@@ -19,7 +19,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the {@code @FencedJob} methods, and the calls that reach one without passing its bean's proxy. */
@@ -29,7 +28,7 @@ public record JobMethods(CallGraph graph) {
     public Optional<Annotation> annotation(Member member) {
         return own(member)
                 .or(() -> graph.overridden(member)
-                        .flatMap(each -> own(each).filter(any -> hasParametersOf(member, each)).stream())
+                        .flatMap(each -> own(each).stream())
                         .findFirst());
     }
 
@@ -109,15 +108,5 @@ public record JobMethods(CallGraph graph) {
         return member.method().annotations().isEmpty()
                 ? Optional.empty()
                 : graph.module().names(member.in().file()).ours(member.method().annotations(), "FencedJob");
-    }
-
-    /** An overload with as many parameters inherits nothing. */
-    private static boolean hasParametersOf(Member member, Member inherited) {
-        return IntStream.range(0, member.method().parameters().size()).allMatch(i -> {
-            String type = Names.simple(inherited.method().parameters().get(i).type());
-            return type.equals(Names.simple(member.method().parameters().get(i).type()))
-                    || inherited.in().type().parameters().stream()
-                            .anyMatch(variable -> variable.name().equals(type));
-        });
     }
 }

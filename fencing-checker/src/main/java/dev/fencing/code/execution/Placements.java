@@ -200,7 +200,7 @@ public final class Placements {
                 || (parent instanceof Expression.Call check && Containers.returnsArgument(check.name()))) {
             return ofCallback(member, parent);
         }
-        if (new BatchParts(graph).becomesPart(member, callback)) {
+        if (new BatchParts(graph).becomesPart(member, callback) || isRunByCallers(body, callback)) {
             return of(member);
         }
         if (!(parent instanceof Expression.Call call)) {
@@ -246,6 +246,24 @@ public final class Placements {
                 .flatMap(callee -> inCallee(body, call, callee, position))
                 .flatMap(inner -> within(member, call, inner))
                 .collect(Collectors.toSet());
+    }
+
+    /**
+     * Whether a private method returns a callback that each of its callers runs at once, as in
+     * {@code map(assigning(agent))}.
+     */
+    private boolean isRunByCallers(TypedBody body, Expression callback) {
+        Member factory = body.member();
+        return factory.method().isPrivate()
+                && BodySyntax.position(body.syntax().results(factory.method()), callback) >= 0
+                && !graph.callers(factory).isEmpty()
+                && graph.callers(factory).stream().allMatch(site -> {
+                    TypedBody caller = graph.body(site.caller());
+                    return caller.syntax()
+                            .consumer(site.call())
+                            .filter(call -> caller.targets(call).isEmpty() && runsInPlace(caller, call))
+                            .isPresent();
+                });
     }
 
     /** Returns where a method of the application runs its argument, relative to the call. */

@@ -98,6 +98,12 @@ public final class EntityMapping {
         return NAMING_STRATEGY.matcher(type).matches();
     }
 
+    /** Whether the annotation, on a class or on one of its fields, shows that Spring Data maps the class itself. */
+    public static boolean marksAggregate(String type) {
+        return type.startsWith("org.springframework.data.relational.")
+                || type.equals("org.springframework.data.annotation.Id");
+    }
+
     /** Whether it is any mapping annotation. */
     public static boolean isKnown(String type) {
         return isEntity(type)

@@ -19,17 +19,29 @@ public final class ManagedEntities {
     public static final String MAPPER = "org.mapstruct.Mapper";
     public static final String MAPPING_TARGET = "MappingTarget";
 
+    /** Many libraries have this method. All but Commons BeanUtils take the source first. */
+    public static final String COPY_PROPERTIES = "copyProperties";
+
     private static final Set<String> SESSIONS =
             Set.of(Persistence.MANAGER, "javax.persistence.EntityManager", "org.hibernate.Session");
     private static final Set<String> CONVERTERS = Set.of("ObjectMapper", "JsonMapper", "ModelMapper", "Gson");
     private static final Map<String, Integer> COPIERS = Map.of(
-            "org.springframework.beans.BeanUtils.copyProperties", 1,
-            "org.apache.commons.beanutils.BeanUtils.copyProperties", 0,
-            "org.modelmapper.ModelMapper.map", 1,
-            "com.fasterxml.jackson.databind.ObjectMapper.updateValue", 0,
-            "com.fasterxml.jackson.databind.ObjectMapper.readerForUpdating", 0,
-            "tools.jackson.databind.ObjectMapper.updateValue", 0,
-            "tools.jackson.databind.ObjectMapper.readerForUpdating", 0);
+            "org.springframework.beans.BeanWrapperImpl.<init>",
+            0,
+            "org.springframework.beans.PropertyAccessorFactory.forBeanPropertyAccess",
+            0,
+            "org.springframework.beans.PropertyAccessorFactory.forDirectFieldAccess",
+            0,
+            "org.modelmapper.ModelMapper.map",
+            1,
+            "com.fasterxml.jackson.databind.ObjectMapper.updateValue",
+            0,
+            "com.fasterxml.jackson.databind.ObjectMapper.readerForUpdating",
+            0,
+            "tools.jackson.databind.ObjectMapper.updateValue",
+            0,
+            "tools.jackson.databind.ObjectMapper.readerForUpdating",
+            0);
 
     private ManagedEntities() {}
 
@@ -53,7 +65,9 @@ public final class ManagedEntities {
 
     /** Returns the argument whose properties the method sets by reflection. */
     public static Optional<Integer> copiesInto(String type, String method) {
-        return Optional.ofNullable(COPIERS.get(type + "." + method));
+        return method.equals(COPY_PROPERTIES) && !type.startsWith("java.")
+                ? Optional.of(type.startsWith("org.apache.commons.") ? 0 : 1)
+                : Optional.ofNullable(COPIERS.get(type + "." + method));
     }
 
     /** Whether an inherited repository method returns an entity, rather than a container of them. */
@@ -64,6 +78,11 @@ public final class ManagedEntities {
     /** Whether a static method that an entity class inherits from this type loads entities of that class. */
     public static boolean isFinder(String type, String method) {
         return Panache.isFinder(type, method);
+    }
+
+    /** Whether a copier only wraps its argument, which changes when a setter of the wrapper is called. */
+    public static boolean wrapsBean(String method) {
+        return method.equals("<init>") || method.endsWith("Access");
     }
 
     public static boolean deletes(String method) {

@@ -45,6 +45,11 @@ public final class RequestHandlers {
         return CLASS.matcher(annotation).matches();
     }
 
+    /** Whether Spring itself calls a type only to bind a request. The application's own calls of it are followed. */
+    public static boolean bindsRequest(String type) {
+        return type.startsWith("org.springframework.validation.");
+    }
+
     /** Whether a library's type is a callback or an event that belongs to a request. */
     public static boolean isPartOfRequest(String type) {
         return PACKAGES.stream().anyMatch(type::startsWith)

@@ -103,4 +103,9 @@ public final class SpringJdbc {
             .build();
 
     private SpringJdbc() {}
+
+    /** Whether a method of a statement's factory takes other SQL than the factory's own as its first argument. */
+    public static boolean replacesSql(String method, int arguments) {
+        return method.equals("newPreparedStatementCreator") && arguments == 2;
+    }
 }

@@ -40,8 +40,11 @@ public final class Implementations {
         }
         return subclasses(open.owner()).stream()
                 .flatMap(subclass -> subclass.type().methods().stream()
-                        .filter(method -> method.name().equals(open.name())
-                                && method.parameters().size() == open.parameters()
+                        .filter(method -> module.methods()
+                                        .overrides(
+                                                new Member(subclass, method),
+                                                open,
+                                                subclass.type().qualifiedName())
                                 && method.body().isPresent())
                         .map(method -> new Member(subclass, method)))
                 .toList();

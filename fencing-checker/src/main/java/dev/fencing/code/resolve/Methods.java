@@ -28,6 +28,7 @@ public final class Methods {
 
     private final ProgramIndex module;
     private final Map<Callee, Optional<Member>> signatures = new HashMap<>();
+    private final IdentityHashMap<Method, List<StaticType>> parameters = new IdentityHashMap<>();
     private final IdentityHashMap<Method, Callee> described = new IdentityHashMap<>();
     private final Map<String, Map<String, Map<Integer, List<Callee>>>> callees = new HashMap<>();
     private final Map<String, Map<String, List<Method>>> declared = new HashMap<>();
@@ -47,9 +48,84 @@ public final class Methods {
         return method.isPrivate()
                 ? Optional.empty()
                 : first(named(
-                        types.subList(1, types.size()),
-                        method.name(),
-                        method.parameters().size()));
+                                types.subList(1, types.size()),
+                                method.name(),
+                                method.parameters().size())
+                        .stream()
+                        .filter(each -> overrides(
+                                new Member(in, method), each, in.type().qualifiedName()))
+                        .toList());
+    }
+
+    /**
+     * Whether a method is another, or overrides it in an object of some class. That class may inherit the two from
+     * unrelated types, and it tells what their type variables stand for.
+     */
+    public boolean overrides(Member method, Callee other, String receiver) {
+        if (!method.method().name().equals(other.name())
+                || method.method().parameters().size() != other.parameters()) {
+            return false;
+        }
+        Optional<Member> declared = signature(other);
+        if (declared.filter(
+                        each -> each.method().isPrivate() && !each.className().equals(method.className()))
+                .isPresent()) {
+            return false;
+        }
+        List<StaticType> own = parameters(method);
+        List<StaticType> theirs = parameters(other);
+        return IntStream.range(0, theirs.size()).allMatch(i -> {
+            if (Names.simple(own.get(i).name())
+                    .equals(Names.simple(theirs.get(i).name()))) {
+                return true;
+            }
+            Optional<String> one = inObject(own.get(i), receiver);
+            Optional<String> two = inObject(theirs.get(i), receiver);
+            return (isGeneric(own.get(i)) || isGeneric(theirs.get(i)))
+                    && (one.isEmpty() || two.isEmpty() || one.equals(two));
+        });
+    }
+
+    public boolean overrides(Member method, Member other) {
+        return overrides(method, callee(other.in(), other.method()), method.className());
+    }
+
+    /** Returns the name of a parameter's type in an object of some class; nothing if its type argument is not known. */
+    private Optional<String> inObject(StaticType parameter, String receiver) {
+        if (!isGeneric(parameter)) {
+            return Optional.of(Names.unboxed(parameter.name()));
+        }
+        return module.signature(parameter.variable().split("#", -1)[0])
+                .map(in -> new Generics(module)
+                        .bindings(StaticType.of(receiver), in)
+                        .get(parameter.variable()))
+                .filter(StaticType::isKnown)
+                .map(type -> Names.unboxed(type.name()));
+    }
+
+    private static boolean isGeneric(StaticType type) {
+        return type.isVariable() || (type.name().endsWith("[]") && isGeneric(type.element()));
+    }
+
+    /** Returns the erased types of the parameters; none for the implicit members of a record. */
+    public List<StaticType> parameters(Callee callee) {
+        // The JDK's classes have no signatures here, and only their type variables have unqualified names.
+        return signature(callee)
+                .map(this::parameters)
+                .orElseGet(() -> callee.parameterTypes().stream()
+                        .map(type -> Character.isUpperCase(type.charAt(0)) || type.endsWith("[]")
+                                ? StaticType.ANY
+                                : StaticType.of(type))
+                        .toList());
+    }
+
+    private List<StaticType> parameters(Member member) {
+        return parameters.computeIfAbsent(
+                member.method(),
+                method -> method.parameters().stream()
+                        .map(each -> new TypeScope(module, member)
+                                .resolve(each.many() && !each.type().endsWith("[]") ? each.type() + "[]" : each.type()))
+                        .toList());
     }
 
     /** A fenced write among them, or else the nearest. */

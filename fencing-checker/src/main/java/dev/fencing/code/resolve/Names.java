@@ -8,6 +8,7 @@ import dev.fencing.table.TableName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -183,6 +184,17 @@ public final class Names {
                 .filter(each -> each.onDemand() || each.name().endsWith("." + name))
                 .map(each -> each.onDemand() ? each.name() : parent(each.name()))
                 .toList();
+    }
+
+    /** Returns the primitive type for a wrapper class, and the simple name of any other type. */
+    public static String unboxed(String type) {
+        String name = simple(type);
+        return switch (type.equals(name) || type.startsWith("java.lang.") ? name : "") {
+            case "Integer" -> "int";
+            case "Character" -> "char";
+            case "Boolean", "Byte", "Short", "Long", "Float", "Double" -> name.toLowerCase(Locale.ROOT);
+            default -> name;
+        };
     }
 
     public static boolean isToken(String type) {

@@ -15,18 +15,17 @@ import dev.fencing.code.resolve.TypeScope;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Facts;
+import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Resolves the method that a call names, and what the library tables say about it. */
 public final class Callees {
-    private static final Set<String> INTEGERS = Set.of("int", "long", "java.lang.Integer", "java.lang.Long");
 
     private final BodyTypes types;
     private final ProgramIndex module;
@@ -66,69 +65,47 @@ public final class Callees {
      * Returns the other overloads that fit a call as well as its callee does, because the type of an argument is
      * unknown.
      */
-    public Stream<Callee> rivals(Expression.Call call, Callee callee) {
+    public Stream<Callee> ambiguousOverloads(Expression.Call call, Callee callee) {
         return candidates(call, callee.owner(), callee.name()).stream()
                 .filter(each -> each.owner().equals(callee.owner())
                         && each.parameters() == callee.parameters()
                         && !each.equals(callee));
     }
 
+    /** If no overload fits, the code is incomplete, and the nearest one says more than none. */
     private Optional<Callee> best(Expression.Call call, String owner, String name) {
-        return Methods.first(candidates(call, owner, name));
+        List<Callee> all = named(call, owner, name);
+        return Methods.first(all.size() < 2 ? all : candidates(call, owner, name))
+                .or(() -> Methods.first(all));
     }
 
-    private List<Callee> candidates(Expression.Call call, String owner, String name) {
+    /** Returns every method of a type, declared or inherited, that a call may name. The most likely comes first. */
+    public List<Callee> candidates(Expression.Call call, String owner, String name) {
+        List<Callee> visible =
+                named(call, owner, name).stream().filter(this::isVisible).toList();
+        return visible.isEmpty() || types.syntax().isReference(call) ? visible : new Overloads(types).of(call, visible);
+    }
+
+    private boolean isVisible(Callee callee) {
+        return module.methods().declaration(callee).filter(Method::isPrivate).isEmpty()
+                || module.type(callee.owner())
+                        .filter(in -> in.file()
+                                .path()
+                                .equals(types.member().in().file().path()))
+                        .isPresent();
+    }
+
+    private List<Callee> named(Expression.Call call, String owner, String name) {
         List<String> hierarchy = module.withSupertypes(owner);
-        if (types.syntax().isReference(call)) {
-            return module.methods().named(hierarchy, name);
-        }
-        List<Callee> all =
-                module.methods().named(hierarchy, name, call.arguments().size());
-        if (all.size() < 2) {
-            return all;
-        }
-        List<String> arguments =
-                call.arguments().stream().map(this::argumentType).toList();
-        boolean token = arguments.stream().anyMatch(Names::isToken);
-        List<Callee> fitting =
-                all.stream().filter(each -> each.takesToken() == token).toList();
-        List<Callee> candidates = fitting.isEmpty() ? all : fitting;
-        int best =
-                candidates.stream().mapToInt(each -> fit(each, arguments)).max().orElse(0);
-        // An override inherits @FencedWrite, even if the parameter types of the original are generic.
-        return candidates.stream()
-                .filter(each -> each.parameterTypes().isEmpty()
-                        || fit(each, arguments) == best
-                        || (each.isFencedWrite() && !candidates.get(0).owner().equals(each.owner())))
-                .toList();
-    }
-
-    private String argumentType(Expression argument) {
-        if (argument instanceof Expression.Cast cast) {
-            return module.qualified(cast.type(), types.member().in());
-        } else if (Trees.isLiteral(argument, "true") || Trees.isLiteral(argument, "false")) {
-            return "boolean";
-        }
-        return argument instanceof Expression.Value literal
-                        && Character.isDigit(literal.asWritten().charAt(0))
-                ? "int"
-                : argument.facts().type().orElseGet(() -> types.type(argument).name());
-    }
-
-    /** Ranks an overload: an exact parameter type counts more than a supertype or a numeric conversion. */
-    private int fit(Callee overload, List<String> arguments) {
-        int score = 0;
-        for (int i = 0; i < Math.min(arguments.size(), overload.parameterTypes().size()); i++) {
-            String parameter = overload.parameterTypes().get(i);
-            String argument = arguments.get(i);
-            if (parameter.equals(argument)) {
-                score += 2;
-            } else if (module.withSupertypes(argument).contains(parameter)
-                    || (INTEGERS.contains(parameter) && INTEGERS.contains(argument))) {
-                score++;
-            }
-        }
-        return score;
+        List<Callee> all = types.syntax().isReference(call)
+                ? module.methods().named(hierarchy, name)
+                : module.methods().named(hierarchy, name, call.arguments().size());
+        // Constructors are not inherited, but an implicit one runs that of its superclass.
+        return name.equals(BodySyntax.CONSTRUCTOR)
+                ? all.stream()
+                        .filter(each -> each.owner().equals(all.get(0).owner()))
+                        .toList()
+                : all;
     }
 
     /**

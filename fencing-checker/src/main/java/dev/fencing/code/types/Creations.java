@@ -67,8 +67,10 @@ public record Creations(ProgramIndex module) {
         } else if (value.at() instanceof Expression.Call call) {
             return types.callees()
                     .of(call)
-                    .filter(callee ->
-                            types.callees().rivals(call, callee).findAny().isEmpty())
+                    .filter(callee -> types.callees()
+                            .ambiguousOverloads(call, callee)
+                            .findAny()
+                            .isEmpty())
                     .map(this::results)
                     .orElse(List.of());
         }

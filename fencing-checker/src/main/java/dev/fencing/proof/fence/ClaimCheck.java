@@ -15,6 +15,8 @@ import dev.fencing.sql.syntax.LockClause;
 import dev.fencing.sql.syntax.Query;
 import dev.fencing.sql.syntax.Select;
 import dev.fencing.sql.syntax.TableSource;
+import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.syntax.WithClause;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
@@ -25,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -67,6 +70,23 @@ public final class ClaimCheck {
 
     public static Result of(Write.ToTable write, ProofRules rules, Declarations declarations) {
         return new ClaimCheck(write, rules, declarations).prove();
+    }
+
+    /** The same for a write within a statement, whose common table expressions can hide the claim table. */
+    public static Result of(Tokens statement, Write.ToTable write, ProofRules rules, Declarations declarations) {
+        Result result = of(write, rules, declarations);
+        return result instanceof Checked && hidesClaimTable(TokenCursor.of(statement), declarations)
+                ? new Flawed("may read a common table expression that has the claim table's name")
+                : result;
+    }
+
+    private static boolean hidesClaimTable(TokenCursor code, Declarations declarations) {
+        return IntStream.range(0, code.size())
+                .boxed()
+                .flatMap(at -> WithClause.at(code, at, code.size()).stream())
+                .flatMap(clause -> clause.tables().stream())
+                .anyMatch(
+                        table -> declarations.claim(TableName.of(table.name())).isPresent());
     }
 
     private Result prove() {

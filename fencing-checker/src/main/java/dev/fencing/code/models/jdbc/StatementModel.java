@@ -7,6 +7,7 @@ import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.Operation.Outcome;
 import dev.fencing.code.library.Operation.Values;
+import dev.fencing.code.library.SpringJdbc;
 import dev.fencing.code.models.jdk.NamedParameterModel;
 import dev.fencing.code.models.jdk.StringListModel;
 import dev.fencing.code.models.mapping.Entities;
@@ -423,6 +424,11 @@ public final class StatementModel implements LibraryModel {
     /** A call on a prepared statement. */
     Value onPrepared(Expression.Call call, SqlUse use) {
         checkMappedRows(call);
+        if (SpringJdbc.replacesSql(call.name(), call.arguments().size())) {
+            SqlUse other = use(call, call.arguments().get(0), "", Operation.Language.SQL);
+            bound.all(call, other, new Values.InOrder(1), false);
+            return new Value.Prepared(other);
+        }
         List<Operation> operations = onStatement(call, use);
         for (Operation operation : operations) {
             if (operation instanceof Operation.Binds binds && bound.one(call, use, binds.values())) {

@@ -1,6 +1,8 @@
 package dev.fencing.code.models.mapping;
 
 import dev.fencing.code.library.EntityMapping;
+import dev.fencing.code.library.Libraries;
+import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
@@ -19,6 +21,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The classes of a module that are mapped to tables, and the tables that they are mapped to. */
@@ -45,6 +49,7 @@ public final class Entities {
     }
 
     private static final int DEEPEST = 3;
+    private static final Pattern CLASS_NAME = Pattern.compile("(?<![\\w.@])\\p{Lu}\\w*+");
 
     private final ProgramIndex module;
     private final EntityTables tables;
@@ -77,7 +82,28 @@ public final class Entities {
                     .forEach(each -> found.of(each.name()));
         }
         module.outside().entities().forEach(found::of);
+        if (module.outside().exists(Names.OBJECT)) {
+            Set<String> libraries = Libraries.ALL.packages();
+            module.files().forEach(file -> found.addImportedOnDemand(file, libraries));
+        }
         return found;
+    }
+
+    /** A wildcard import names no class, so each capitalised word of the file may be one of its package. */
+    private void addImportedOnDemand(SourceFile file, Set<String> libraries) {
+        for (SourceFile.Import each : file.imports()) {
+            if (each.onDemand()
+                    && !each.isStatic()
+                    && !LibraryTypes.isStandard(each.name())
+                    && !libraries.contains(each.name())) {
+                CLASS_NAME
+                        .matcher(file.text())
+                        .results()
+                        .map(word -> each.name() + "." + word.group())
+                        .distinct()
+                        .forEach(this::of);
+            }
+        }
     }
 
     int size() {
@@ -149,7 +175,7 @@ public final class Entities {
                         unmapped.type().name(),
                         strategies.appliedTo(
                                 EntityTables.byDefault(unmapped.type().name())),
-                        List.of(),
+                        strategies.appliedTo(tables.ofChildren(unmapped)),
                         false)));
     }
 

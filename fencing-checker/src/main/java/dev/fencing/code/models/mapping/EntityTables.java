@@ -4,17 +4,22 @@ import dev.fencing.code.library.EntityMapping;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.table.EntityName;
 import dev.fencing.table.Identifier;
 import dev.fencing.table.MappedClass;
 import dev.fencing.table.NamingStrategy;
 import dev.fencing.table.TableName;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +64,7 @@ public final class EntityTables {
             tables.addAll(named.isEmpty() && hasOwn ? byDefault(name(each)) : named);
             tables.addAll(named(each, each.type().annotations(), EntityMapping::isSecondaryTable));
         }
-        return List.copyOf(tables);
+        return tables.isEmpty() ? byDefault(name(entity)) : List.copyOf(tables);
     }
 
     /**
@@ -107,7 +112,7 @@ public final class EntityTables {
 
     /** Returns the collection and join tables. */
     List<TableName> ofCollections(Known entity) {
-        Set<TableName> tables = new LinkedHashSet<>();
+        Set<TableName> tables = new LinkedHashSet<>(ofChildren(entity));
         for (Known each : line(entity)) {
             for (Field field : each.type().fields()) {
                 tables.addAll(named(each, field.annotations(), EntityMapping::isCollectionTable));
@@ -117,6 +122,42 @@ public final class EntityTables {
             }
         }
         return List.copyOf(tables);
+    }
+
+    /**
+     * Returns the tables of the objects in an aggregate of Spring Data JDBC, which rewrites them whenever it saves the
+     * root.
+     */
+    List<TableName> ofChildren(Known root) {
+        boolean isAggregate = !isEntity(root)
+                && (has(root, EntityMapping::marksAggregate)
+                        || fields(root)
+                                .anyMatch(each -> each.field().annotations().stream()
+                                        .anyMatch(mark -> EntityMapping.marksAggregate(type(each.in(), mark)))));
+        Set<TableName> tables = new LinkedHashSet<>();
+        Set<String> seen = new HashSet<>();
+        for (Deque<Known> pending = new ArrayDeque<>(isAggregate ? List.of(root) : List.of()); !pending.isEmpty(); ) {
+            for (KnownField field : fields(pending.pop()).toList()) {
+                Attribute attribute = Attribute.of(module, field);
+                module.mappedType(attribute.target())
+                        .filter(child -> attribute.isPersistent()
+                                && attribute.annotation("ReadOnlyProperty").isEmpty()
+                                && child.type().kind() != TypeDeclaration.Kind.ENUM
+                                && seen.add(field.qualifiedName()))
+                        .ifPresent(child -> {
+                            pending.add(child);
+                            if (attribute.annotations().stream()
+                                    .noneMatch(each -> each.type().contains("Embedded"))) {
+                                tables.addAll(ofRows(child));
+                            }
+                        });
+            }
+        }
+        return List.copyOf(tables);
+    }
+
+    private Stream<KnownField> fields(Known type) {
+        return line(type).stream().flatMap(in -> in.type().fields().stream().map(field -> new KnownField(in, field)));
     }
 
     /** Returns the entity and its mapped superclasses. */

@@ -45,6 +45,11 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
      */
     public void arguments(Expression.Call call, Operation.WritesEntity writes) {
         Expression passed = call.arguments().get(writes.entity());
+        body.types()
+                .alternatives(passed)
+                .filter(each -> !body.types().type(each).equals(body.types().type(passed)))
+                .filter(each -> !entity(each).equals(entity(passed)))
+                .forEach(each -> recordArgument(call, each));
         List<StaticType> variables =
                 candidates(passed).filter(type -> !type.variable().isEmpty()).toList();
         if (!variables.isEmpty()) {
@@ -161,6 +166,13 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
                 .filter(owner -> !owner.equals(Names.OBJECT))
                 .isEmpty();
         own(unknown ? StaticType.of(StoredRecords.ANY) : type, call.span(), call.name());
+        body.types()
+                .alternatives(body.types().receiver(call))
+                .map(body.types()::type)
+                .distinct()
+                .filter(each -> !each.name().equals(type.name())
+                        && new Repositories(body.module()).entity(each).isPresent())
+                .forEach(each -> own(each, call.span(), call.name()));
     }
 
     /** Records a write by a repository, an active record or a data access object. */

@@ -64,8 +64,11 @@ public record ReadOnlyQueries(ProgramIndex module) {
         return use.in()
                 .callees()
                 .of(call)
-                .filter(callee ->
-                        use.in().callees().rivals(call, callee).findAny().isEmpty())
+                .filter(callee -> use.in()
+                        .callees()
+                        .ambiguousOverloads(call, callee)
+                        .findAny()
+                        .isEmpty())
                 .flatMap(module.methods()::signature)
                 .filter(helper -> helper.method().isPrivate() && !helper.isCompiled())
                 .filter(helper -> position < helper.method().parameters().size())
