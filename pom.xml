@@ -138,6 +138,7 @@
         <tk-mybatis.version>4.2.3</tk-mybatis.version>
         <io-mybatis.version>2.2.5</io-mybatis.version>
         <querydsl.version>5.1.0</querydsl.version>
+        <mysema.version>0.2.4</mysema.version>
         <quarkus.version>3.20.1</quarkus.version>
         <quarkus-sample.version>3.33.2</quarkus-sample.version>
         <micronaut-sample.version>4.10.17</micronaut-sample.version>

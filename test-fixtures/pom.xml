@@ -434,6 +434,11 @@
                                 </artifactItem>
                                 <artifactItem>
                                     <groupId>com.baomidou</groupId>
+                                    <artifactId>mybatis-plus-annotation</artifactId>
+                                    <version>${mybatis-plus.version}</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>com.baomidou</groupId>
                                     <artifactId>mybatis-plus-core</artifactId>
                                     <version>${mybatis-plus.version}</version>
                                 </artifactItem>
@@ -466,6 +471,11 @@
                                     <groupId>com.querydsl</groupId>
                                     <artifactId>querydsl-core</artifactId>
                                     <version>${querydsl.version}</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>com.mysema.commons</groupId>
+                                    <artifactId>mysema-commons-lang</artifactId>
+                                    <version>${mysema.version}</version>
                                 </artifactItem>
                                 <artifactItem>
                                     <groupId>com.querydsl</groupId>

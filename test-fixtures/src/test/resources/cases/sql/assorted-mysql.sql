@@ -49,6 +49,7 @@ INSERT INTO inventory SET sku = 'A', quantity = 1;
 -- expect: MissingEpochPredicate
 INSERT INTO inventory (sku, quantity, writer_epoch) VALUES (?, ?, ?) AS new ON DUPLICATE KEY UPDATE quantity = new.quantity, writer_epoch = new.writer_epoch;
 
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory (sku, quantity, writer_epoch) VALUES (?, ?, ?) AS new ON DUPLICATE KEY UPDATE quantity = IF(inventory.writer_epoch < new.writer_epoch, new.quantity, inventory.quantity), writer_epoch = GREATEST(inventory.writer_epoch, new.writer_epoch);
 
 DELIMITER //

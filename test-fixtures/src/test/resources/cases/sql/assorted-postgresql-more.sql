@@ -10,6 +10,7 @@ CREATE OR REPLACE FUNCTION fix2() RETURNS int AS $_$ BEGIN DELETE FROM inventory
 -- expect: MissingEpochPredicate
 CREATE FUNCTION fix3() RETURNS void AS E'BEGIN\n  UPDATE inventory SET location = \'a\';\nEND' LANGUAGE 'plpgsql';
 
+-- expect in a script: UnfencedInsert
 WITH x AS MATERIALIZED (INSERT INTO inventory (sku, quantity, writer_epoch) VALUES (:s, :q, :e) ON CONFLICT DO NOTHING RETURNING *) SELECT count(*) FROM x;
 
 -- expect: MissingEpochPredicate

@@ -22,5 +22,5 @@ UPDATE inventory i SET quantity = i.limit, writer_epoch = :epoch WHERE sku = :sk
 INSERT INTO inventory (sku, writer_epoch) VALUES (:sku, :epoch) UNION ALL SELECT sku, 7 FROM staging;
 
 -- The FROM of IS DISTINCT FROM starts no clause.
--- expect: none
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory (sku, changed, writer_epoch) SELECT sku, old IS DISTINCT FROM new, :epoch FROM staging;

@@ -86,6 +86,7 @@ UPDATE inventory SET quantity = 0, writer_epoch = :epoch WHERE writer_epoch < :e
 -- expect: MissingEpochPredicate
 INSERT IGNORE INTO inventory (sku, quantity, writer_epoch) VALUES (:sku, 1, :epoch) AS new ON DUPLICATE KEY UPDATE writer_epoch = GREATEST(inventory.writer_epoch, new.writer_epoch), quantity = IF(inventory.writer_epoch < new.writer_epoch, new.quantity, inventory.quantity);
 
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory (sku, quantity, writer_epoch) VALUES (:sku, 1, :epoch) AS new ON DUPLICATE KEY UPDATE quantity = IF(inventory.writer_epoch < new.writer_epoch, new.quantity, inventory.quantity), writer_epoch = GREATEST(inventory.writer_epoch, new.writer_epoch);
 
 -- expect: MissingEpochPredicate

@@ -117,6 +117,7 @@ DECLARE c CURSOR WITH HOLD FOR SELECT 1; UPDATE inventory SET quantity = 0;
 -- expect: MissingEpochPredicate
 INSERT INTO inventory AS i (sku, quantity, writer_epoch) VALUES (:sku, 1, :epoch) ON CONFLICT ON CONSTRAINT inventory_pkey DO UPDATE SET (quantity, writer_epoch) = ROW(excluded.quantity, excluded.writer_epoch);
 
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory AS i (sku, quantity, writer_epoch) VALUES (:sku, 1, :epoch) ON CONFLICT (sku) WHERE quantity > 0 DO UPDATE SET (quantity, writer_epoch) = ROW(excluded.quantity, excluded.writer_epoch) WHERE i.writer_epoch < excluded.writer_epoch;
 
 -- expect: MissingEpochPredicate

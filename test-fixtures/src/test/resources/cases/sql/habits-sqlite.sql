@@ -63,11 +63,13 @@ REPLACE INTO inventory SELECT * FROM stage;
 -- expect: MissingEpochPredicate
 INSERT INTO inventory (sku, quantity, writer_epoch) VALUES (:sku, 1, :epoch) ON CONFLICT (sku) DO UPDATE SET quantity = excluded.quantity, writer_epoch = excluded.writer_epoch;
 
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory (sku, quantity, writer_epoch) VALUES (:sku, 1, :epoch) ON CONFLICT (sku) DO UPDATE SET quantity = excluded.quantity, writer_epoch = excluded.writer_epoch WHERE excluded.writer_epoch > inventory.writer_epoch;
 
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory (sku, quantity, writer_epoch) VALUES (:sku, 1, $epoch) ON CONFLICT (sku) DO UPDATE SET quantity = excluded.quantity, writer_epoch = excluded.writer_epoch WHERE inventory.writer_epoch < $epoch;
 
--- expect: MissingEpochPredicate
+-- expect: MissingEpochPredicate, and in a script: UnfencedInsert
 INSERT INTO inventory (sku, quantity, writer_epoch) VALUES (:sku, 1, :epoch) ON CONFLICT (sku) DO NOTHING ON CONFLICT (id) DO UPDATE SET quantity = 5;
 
 EXPLAIN QUERY PLAN DELETE FROM inventory;

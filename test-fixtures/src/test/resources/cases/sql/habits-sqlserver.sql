@@ -27,6 +27,7 @@ GO
 MERGE dbo.inventory WITH (HOLDLOCK) AS t USING (SELECT @sku, @q) AS s (sku, q) ON t.sku = s.sku WHEN MATCHED THEN UPDATE SET quantity = s.q WHEN NOT MATCHED BY TARGET THEN INSERT (sku, quantity) VALUES (s.sku, s.q) OUTPUT $action, inserted.sku;
 GO
 
+-- expect in a script: UnfencedInsert
 MERGE dbo.inventory WITH (HOLDLOCK) AS t USING (SELECT @sku, @q, @epoch) AS s (sku, q, epoch) ON t.sku = s.sku WHEN MATCHED AND t.writer_epoch < s.epoch THEN UPDATE SET quantity = s.q, writer_epoch = s.epoch WHEN NOT MATCHED BY TARGET THEN INSERT (sku, quantity, writer_epoch) VALUES (s.sku, s.q, s.epoch);
 GO
 

@@ -8,6 +8,7 @@ INSERT ALL
   INTO inventory (sku, quantity, writer_epoch) VALUES (sku, quantity, 5)
 SELECT sku, quantity FROM delivery;
 
+-- expect in a script: UnfencedInsert
 INSERT ALL
   INTO stock_event (sku) VALUES (sku)
   INTO inventory (sku, quantity, writer_epoch) VALUES (sku, quantity, :epoch)

@@ -1,6 +1,7 @@
 -- dialect: mysql
 -- tables: inventory:writer_epoch:STRICT
 
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory SET sku = :sku, quantity = :n, writer_epoch = :epoch;
 
 INSERT INTO inventory SET sku = 'A-100', quantity = 10;

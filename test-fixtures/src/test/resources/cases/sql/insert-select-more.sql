@@ -10,6 +10,7 @@ INSERT INTO inventory (sku, quantity, writer_epoch) SELECT 'A-101', 10, 0;
 INSERT INTO inventory (sku, quantity, writer_epoch) SELECT 'A-102', 10, 3;
 
 -- The arbiter is asked whether the claim still stands.
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory (sku, quantity, writer_epoch)
 SELECT :sku, :n, :epoch WHERE EXISTS (SELECT 1 FROM jobs WHERE id = :job AND lease_epoch = :epoch FOR SHARE);
 
@@ -31,5 +32,6 @@ INSERT INTO inventory (sku, quantity, writer_epoch) SELECT sku, quantity, quanti
 INSERT INTO report (body) SELECT 'INSERT INTO inventory (sku, quantity) SELECT 1' FROM inventory;
 
 -- The arbiter's epoch, where it is that of this claim.
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory (sku, quantity, writer_epoch)
 SELECT s.sku, 0, lease_epoch FROM supply s, jobs WHERE jobs.id = :job AND lease_epoch = :epoch;

@@ -9,6 +9,7 @@ CREATE TABLE inventory (
 );
 
 -- The table's columns are known, so it is known which value is the epoch.
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory VALUES (:sku, :n, :epoch, :note);
 
 INSERT INTO inventory VALUES ('A-100', 10, 0, NULL), ('A-101', 4, DEFAULT, NULL);
@@ -28,4 +29,5 @@ INSERT INTO inventory SELECT a.sku, a.quantity, a.writer_epoch, a.note FROM inve
 -- expect: EpochNotFromClaim
 INSERT INTO inventory SELECT a.sku, a.quantity, a.id, a.note FROM inventory_archive a;
 
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory SELECT s.sku, s.quantity, :epoch, NULL FROM inventory_import s;

@@ -26,6 +26,7 @@ USING delivery s ON (t.sku = s.sku)
       WHERE t.writer_epoch < s.version;
 
 -- Oracle lets the columns of the INSERT be called by the target's name.
+-- expect in a script: UnfencedInsert
 MERGE /*+ PARALLEL(4) */ INTO inventory t
 USING (SELECT sku, SUM(amount) AS amount FROM reservation GROUP BY sku) s
    ON (t.sku = s.sku)

@@ -8,6 +8,7 @@ USING delivery s ON t.sku = s.sku
  WHEN MATCHED AND t.writer_epoch < :epoch THEN UPDATE SET quantity = s.quantity, writer_epoch = :epoch
  WHEN NOT MATCHED THEN DO NOTHING;
 
+-- expect in a script: UnfencedInsert
 MERGE INTO inventory t
 USING delivery s ON t.sku = s.sku
  WHEN MATCHED THEN DO NOTHING

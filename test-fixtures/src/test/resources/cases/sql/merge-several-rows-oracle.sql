@@ -1,6 +1,7 @@
 -- dialect: oracle
 -- tables: inventory:writer_epoch:STRICT
 
+-- expect in a script: UnfencedInsert
 MERGE INTO inventory t USING (
   SELECT ? AS sku, ? AS quantity, ? AS epoch FROM dual
   UNION ALL

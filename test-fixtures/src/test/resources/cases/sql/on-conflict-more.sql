@@ -7,6 +7,7 @@ INSERT INTO inventory (sku, quantity, writer_epoch) VALUES (:sku, :n, 7)
 ON CONFLICT (sku) DO UPDATE SET quantity = EXCLUDED.quantity, writer_epoch = EXCLUDED.writer_epoch
  WHERE inventory.writer_epoch < EXCLUDED.writer_epoch;
 
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory (sku, quantity, writer_epoch)
 SELECT r.sku, sum(r.amount), :epoch FROM reservation r GROUP BY r.sku
 ON CONFLICT (sku) DO UPDATE SET quantity = EXCLUDED.quantity, writer_epoch = EXCLUDED.writer_epoch
@@ -17,6 +18,7 @@ INSERT INTO inventory (sku, quantity, writer_epoch) VALUES (:sku, :n, :epoch)
 ON CONFLICT (sku) DO UPDATE SET quantity = EXCLUDED.quantity, writer_epoch = EXCLUDED.writer_epoch
  WHERE inventory.writer_epoch <= EXCLUDED.writer_epoch;
 
+-- expect in a script: UnfencedInsert
 INSERT INTO report_line (report_id, line_no, body, writer_epoch) VALUES (:report, :no, :body, :epoch)
 ON CONFLICT (report_id, line_no) DO UPDATE SET body = EXCLUDED.body, writer_epoch = EXCLUDED.writer_epoch
  WHERE report_line.writer_epoch <= EXCLUDED.writer_epoch;
@@ -26,6 +28,7 @@ ON CONFLICT (report_id, line_no) DO UPDATE SET body = EXCLUDED.body, writer_epoc
 INSERT INTO inventory (sku, quantity, writer_epoch) VALUES (:sku, :n, :epoch)
 ON CONFLICT (sku) WHERE writer_epoch < 5 DO UPDATE SET quantity = EXCLUDED.quantity, writer_epoch = EXCLUDED.writer_epoch;
 
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory (sku, quantity, writer_epoch) VALUES (:sku, :n, :epoch)
 ON CONFLICT (sku) DO UPDATE SET (quantity, writer_epoch) = (EXCLUDED.quantity, EXCLUDED.writer_epoch)
  WHERE inventory.writer_epoch < EXCLUDED.writer_epoch;

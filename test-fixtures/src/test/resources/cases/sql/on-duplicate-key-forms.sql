@@ -2,18 +2,21 @@
 -- tables: inventory:writer_epoch:STRICT
 
 -- With a name for the incoming row.
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory (sku, quantity, writer_epoch) VALUES (:sku, :n, :epoch) AS new
 ON DUPLICATE KEY UPDATE
   quantity = IF(inventory.writer_epoch < new.writer_epoch, new.quantity, inventory.quantity),
   writer_epoch = IF(inventory.writer_epoch < new.writer_epoch, new.writer_epoch, inventory.writer_epoch);
 
 -- As CASE, and GREATEST for the epoch.
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory (sku, quantity, writer_epoch) VALUES (:sku, :n, :epoch)
 ON DUPLICATE KEY UPDATE
   quantity = CASE WHEN writer_epoch < VALUES(writer_epoch) THEN VALUES(quantity) ELSE quantity END,
   writer_epoch = GREATEST(writer_epoch, VALUES(writer_epoch));
 
 -- The other way round.
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory (sku, quantity, writer_epoch) VALUES (:sku, :n, :epoch)
 ON DUPLICATE KEY UPDATE
   quantity = IF(VALUES(writer_epoch) > writer_epoch, quantity + VALUES(quantity), quantity),
@@ -48,11 +51,13 @@ ON DUPLICATE KEY UPDATE quantity = quantity + VALUES(quantity);
 INSERT INTO shelf (sku, quantity) VALUES (:sku, :n) ON DUPLICATE KEY UPDATE quantity = VALUES(quantity);
 
 -- MySQL 8 lets the statement name the incoming row and its columns.
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory (sku, quantity, writer_epoch) VALUES (:sku, :n, :epoch) AS new (s, q, e)
 ON DUPLICATE KEY UPDATE
   quantity = IF(writer_epoch < e, q, quantity),
   writer_epoch = GREATEST(writer_epoch, e);
 
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory (sku, quantity, writer_epoch) VALUES (:sku, :n, :epoch) AS new (s, q, e)
 ON DUPLICATE KEY UPDATE
   quantity = CASE WHEN inventory.writer_epoch < new.e THEN new.q ELSE inventory.quantity END,

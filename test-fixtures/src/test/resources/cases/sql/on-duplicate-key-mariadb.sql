@@ -1,6 +1,7 @@
 -- dialect: mariadb
 -- tables: report_line:writer_epoch:REENTRANT
 
+-- expect in a script: UnfencedInsert
 INSERT INTO report_line (report_id, line_no, body, writer_epoch) VALUES (?, ?, ?, ?)
 ON DUPLICATE KEY UPDATE
   body = IF(writer_epoch <= VALUES(writer_epoch), VALUES(body), body),

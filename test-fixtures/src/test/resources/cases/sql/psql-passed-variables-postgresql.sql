@@ -8,6 +8,7 @@ UPDATE inventory SET quantity = :n, writer_epoch = :epoch WHERE writer_epoch < :
 
 UPDATE :schema.inventory SET quantity = :n, writer_epoch = :epoch WHERE writer_epoch < :epoch AND :n > quantity AND :m IN (1, 2);
 
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory (sku, writer_epoch) SELECT :'sku', :epoch WHERE :n > 0 AND :'flag' = 'x';
 
 SELECT 1 AS one, 2 two, count(*), x.y, z::int \gset p_

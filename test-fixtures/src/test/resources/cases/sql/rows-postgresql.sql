@@ -1,6 +1,7 @@
 -- dialect: postgresql
 -- tables: inventory:writer_epoch:STRICT,ledger:writer_epoch:REENTRANT:writer_seq
 
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory (sku, quantity, writer_epoch) VALUES ('A', 1, :epoch);
 
 INSERT INTO inventory (sku, quantity, writer_epoch) VALUES ('A', 1, 0);
@@ -26,8 +27,10 @@ INSERT INTO inventory (sku, quantity, writer_epoch) VALUES ('A', 1, (SELECT leas
 -- expect: EpochNotFromClaim
 INSERT INTO inventory (sku, quantity, writer_epoch) VALUES ('A', 1, :epoch), ('B', 1, 7);
 
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory (sku, quantity, writer_epoch) VALUES ('A', 1, :epoch), ('B', 1, 0);
 
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory (sku, quantity, writer_epoch) SELECT 'A', 1, :epoch;
 
 INSERT INTO inventory (sku, quantity) SELECT 'A', 1;
@@ -37,6 +40,7 @@ INSERT INTO inventory (sku, quantity) SELECT sku, quantity FROM stage;
 
 INSERT INTO inventory (sku, quantity, writer_epoch) SELECT sku, quantity, writer_epoch FROM old_inventory;
 
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory (sku, quantity, writer_epoch) SELECT sku, quantity, :epoch FROM stage;
 
 -- expect: EpochNotFromClaim
@@ -45,8 +49,10 @@ INSERT INTO inventory (sku, quantity, writer_epoch) SELECT sku, quantity, 0 FROM
 -- expect: EpochNotFromClaim
 INSERT INTO inventory (sku, quantity, writer_epoch) SELECT sku, quantity, version FROM stage;
 
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory (sku, quantity, writer_epoch) SELECT sku, quantity, :epoch FROM stage WHERE EXISTS (SELECT 1 FROM jobs WHERE id = :job AND lease_epoch = :epoch FOR SHARE);
 
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory (sku, quantity, writer_epoch) VALUES ('A', 1, :epoch) ON CONFLICT DO NOTHING;
 
 INSERT INTO inventory (sku, quantity) VALUES ('A', 1) ON CONFLICT DO NOTHING;
@@ -64,8 +70,10 @@ INSERT INTO inventory (sku, quantity, writer_epoch) VALUES ('A', 1, 7) ON CONFLI
 -- expect: MissingEpochPredicate
 INSERT INTO inventory (sku, quantity, writer_epoch) VALUES ('A', 1, :epoch) ON CONFLICT (sku) DO UPDATE SET quantity = 1, writer_epoch = EXCLUDED.writer_epoch WHERE inventory.writer_epoch <= EXCLUDED.writer_epoch;
 
+-- expect in a script: UnfencedInsert
 INSERT INTO ledger (sku, quantity, writer_epoch, writer_seq) VALUES ('A', 1, :epoch, :seq) ON CONFLICT (sku) DO UPDATE SET quantity = 1, writer_epoch = EXCLUDED.writer_epoch, writer_seq = EXCLUDED.writer_seq WHERE (ledger.writer_epoch, ledger.writer_seq) < (EXCLUDED.writer_epoch, EXCLUDED.writer_seq);
 
+-- expect in a script: UnfencedInsert
 INSERT INTO ledger (sku, quantity, writer_epoch) VALUES ('A', 1, :epoch) ON CONFLICT (sku) DO UPDATE SET quantity = 1, writer_epoch = EXCLUDED.writer_epoch WHERE ledger.writer_epoch <= EXCLUDED.writer_epoch;
 
 -- Without an insert branch the ON condition proves.
@@ -74,6 +82,7 @@ MERGE INTO inventory t USING (SELECT :sku AS sku, :epoch::bigint AS epoch) s ON 
 -- expect: MissingEpochPredicate
 MERGE INTO inventory t USING (SELECT :sku AS sku, :epoch::bigint AS epoch) s ON t.sku = s.sku AND t.writer_epoch < s.epoch WHEN MATCHED THEN UPDATE SET quantity = 0, writer_epoch = s.epoch WHEN NOT MATCHED THEN INSERT (sku, quantity, writer_epoch) VALUES (s.sku, 0, s.epoch);
 
+-- expect in a script: UnfencedInsert
 MERGE INTO inventory t USING (SELECT :sku AS sku, :epoch::bigint AS epoch) s ON t.sku = s.sku WHEN MATCHED AND t.writer_epoch < s.epoch THEN UPDATE SET quantity = 0, writer_epoch = s.epoch WHEN NOT MATCHED THEN INSERT (sku, quantity, writer_epoch) VALUES (s.sku, 0, s.epoch);
 
 MERGE INTO inventory t USING (SELECT :sku AS sku) s ON t.sku = s.sku WHEN MATCHED AND t.writer_epoch < :epoch THEN DELETE;

@@ -1,6 +1,7 @@
 -- dialect: sqlserver
 -- tables: inventory:writer_epoch:STRICT
 
+-- expect in a script: UnfencedInsert
 INSERT dbo.inventory (sku, writer_epoch) OUTPUT inserted.sku VALUES (@sku, @epoch);
 GO
 
@@ -12,13 +13,14 @@ GO
 INSERT INTO dbo.inventory (sku, writer_epoch) VALUES (@sku, NEXT VALUE FOR dbo.epochs);
 GO
 
+-- expect in a script: UnfencedInsert
 IF NOT EXISTS (SELECT 1 FROM dbo.inventory WHERE sku = @sku)
   INSERT dbo.inventory (sku, writer_epoch) VALUES (@sku, @epoch)
 ELSE
   UPDATE dbo.inventory SET quantity = 0, writer_epoch = @epoch WHERE sku = @sku AND writer_epoch < @epoch
 GO
 
--- expect: MissingEpochPredicate
+-- expect: MissingEpochPredicate, and in a script: UnfencedInsert
 UPDATE dbo.inventory SET quantity = 0 WHERE sku = @sku IF @@ROWCOUNT = 0 INSERT dbo.inventory (sku, writer_epoch) VALUES (@sku, @epoch)
 GO
 

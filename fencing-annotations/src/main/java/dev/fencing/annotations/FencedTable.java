@@ -62,6 +62,12 @@ public @interface FencedTable {
     /** Whether one execution writes a row once or may write it several times. */
     EpochComparison comparison() default EpochComparison.STRICT;
 
+    /**
+     * Declares that each row is written by only one job name, or one job of a queue, for as long as the row exists.
+     * Several jobs can then write the table without a shared counter. Fencing does not verify this.
+     */
+    boolean oneJobPerRow() default false;
+
     /** The only class whose {@link FencedWrite} methods may write the table. By default, any class may. */
     Class<?> repository() default void.class;
 

@@ -1,8 +1,13 @@
 package dev.fencing.code;
 
+import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.StatementParameters;
+import dev.fencing.code.execution.Contexts;
 import dev.fencing.code.execution.Roles;
+import dev.fencing.code.execution.View;
+import dev.fencing.code.paths.JobConnections;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.Permissions;
@@ -27,6 +32,16 @@ import java.util.stream.Collectors;
 public final class MapperMethods {
 
     private MapperMethods() {}
+
+    /** Whether only fenced jobs call a method, which is given by its qualified name, on the pool of their lease. */
+    public static boolean runsOnlyInJobs(Module sources, String method) {
+        View.WHOLE_BUILD.applyTo(sources.index());
+        CallGraph graph = CallGraph.of(sources.index());
+        JobConnections jobs = sources.index()
+                .shared(JobConnections.class, "", () -> new JobConnections(graph, new Contexts(graph, Set.of())));
+        List<Member> declared = graph.declared(Names.parent(method), Names.simple(method));
+        return !declared.isEmpty() && declared.stream().allMatch(jobs::coverCalls);
+    }
 
     /** Returns the context of each method, by the qualified name that a mapper file uses for it. */
     public static Map<String, JavaPlace> in(Module sources) {

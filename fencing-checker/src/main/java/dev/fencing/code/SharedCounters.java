@@ -6,6 +6,7 @@ import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.table.Declarations;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Finds the shared counters that Java sources name. This type is internal. */
@@ -21,9 +22,18 @@ public final class SharedCounters {
     private static EpochCounters find(ProgramIndex module, Declarations declarations) {
         return EpochCounters.DEFAULT
                 .andOfClaims(module.files().stream().map(SourceFile::text).toList(), declarations)
-                .and(module.files().stream()
-                        .filter(file -> file.text().contains(FencingRuntime.SHARED_COUNTER))
-                        .flatMap(file -> passedToRuntime(module, file)));
+                .and(passedToRuntime(module));
+    }
+
+    /** Returns the names that are passed to the runtime, as they are written. */
+    public static List<String> ofRuntime(Module sources) {
+        return passedToRuntime(sources.index()).distinct().toList();
+    }
+
+    private static Stream<String> passedToRuntime(ProgramIndex module) {
+        return module.files().stream()
+                .filter(file -> file.text().contains(FencingRuntime.SHARED_COUNTER))
+                .flatMap(file -> passedToRuntime(module, file));
     }
 
     private static Stream<String> passedToRuntime(ProgramIndex module, SourceFile file) {

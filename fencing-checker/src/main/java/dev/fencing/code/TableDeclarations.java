@@ -1,5 +1,6 @@
 package dev.fencing.code;
 
+import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.EntityTables;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -129,7 +130,8 @@ public final class TableDeclarations {
                 repository(annotation, in),
                 isConstant(annotation, "fence", "TRANSACTION")
                         ? FencedTable.Fence.TRANSACTION
-                        : FencedTable.Fence.EPOCH);
+                        : FencedTable.Fence.EPOCH,
+                Attribute.constants(annotation, "oneJobPerRow").contains("true"));
     }
 
     private ClaimTable claim(Annotation annotation, Known in, boolean onPackage) {

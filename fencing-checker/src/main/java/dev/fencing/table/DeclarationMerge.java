@@ -41,7 +41,14 @@ final class DeclarationMerge {
                 other.comparison().name());
         Optional<String> sequence = either(one.name(), "sequence column", one.sequenceColumn(), other.sequenceColumn());
         Optional<String> repository = either(one.name(), "repository", one.repository(), other.repository());
-        return new FencedTable(one.name(), one.epochColumn(), one.comparison(), sequence, repository, one.fence());
+        return new FencedTable(
+                one.name(),
+                one.epochColumn(),
+                one.comparison(),
+                sequence,
+                repository,
+                one.fence(),
+                one.oneJobPerRow() || other.oneJobPerRow());
     }
 
     private static ClaimTable mergeEqual(ClaimTable one, ClaimTable other) {

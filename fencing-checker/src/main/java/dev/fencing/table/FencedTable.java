@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param comparison whether one execution may write a row once or several times
  * @param sequenceColumn the column that orders the writes of one execution, in lower case
  * @param repository the fully qualified name of the only class that may write the table
+ * @param oneJobPerRow whether the user has declared that no two jobs write the same row
  */
 public record FencedTable(
         TableName name,
@@ -18,7 +19,8 @@ public record FencedTable(
         Comparison comparison,
         Optional<String> sequenceColumn,
         Optional<String> repository,
-        Fence fence) {
+        Fence fence,
+        boolean oneJobPerRow) {
 
     public FencedTable {
         if (fence == Fence.TRANSACTION) {
@@ -27,6 +29,17 @@ public record FencedTable(
             comparison = Comparison.STRICT;
             sequenceColumn = Optional.empty();
         }
+    }
+
+    /** Creates a table whose rows any job may write. */
+    public FencedTable(
+            TableName name,
+            String epochColumn,
+            Comparison comparison,
+            Optional<String> sequenceColumn,
+            Optional<String> repository,
+            Fence fence) {
+        this(name, epochColumn, comparison, sequenceColumn, repository, fence, false);
     }
 
     /** Creates a table that is fenced by its epoch column. */
@@ -44,7 +57,11 @@ public record FencedTable(
     }
 
     FencedTable named(TableName other) {
-        return new FencedTable(other, epochColumn, comparison, sequenceColumn, repository, fence);
+        return new FencedTable(other, epochColumn, comparison, sequenceColumn, repository, fence, oneJobPerRow);
+    }
+
+    FencedTable withOneJobPerRow() {
+        return new FencedTable(name, epochColumn, comparison, sequenceColumn, repository, fence, true);
     }
 
     /** The mechanism that rejects a stale write. */

@@ -3,9 +3,11 @@ package dev.fencing.table;
 import dev.fencing.table.FencedTable.Comparison;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,6 +28,7 @@ public final class TableIndex {
 
     private static final String HEADER = "fencing-tables 1";
     private static final String TRANSACTION = "transaction";
+    private static final String ONE_JOB = "one-job";
     private static final String QUOTED = "quoted";
     private static final String ENTITY = "entity";
     private static final String FENCED = "fenced";
@@ -55,6 +58,17 @@ public final class TableIndex {
                     table.comparison().name(),
                     table.sequenceColumn().orElse(""),
                     table.repository().orElse(""));
+            if (table.oneJobPerRow()) {
+                line(
+                        text,
+                        ONE_JOB,
+                        table.name().schema().orElse(""),
+                        table.name().name(),
+                        "",
+                        "",
+                        "",
+                        "");
+            }
         }
         for (ClaimTable table : declarations.claims()) {
             line(
@@ -137,6 +151,7 @@ public final class TableIndex {
         Map<TableName, List<String>> keys = new HashMap<>();
         Map<TableName, String> holders = new HashMap<>();
         Map<TableName, ClaimTable.LeaseKind> leases = new HashMap<>();
+        Set<TableName> ofOneJob = new HashSet<>();
         List<FencedTable> fenced = new ArrayList<>();
         List<ClaimTable> claims = new ArrayList<>();
         for (String line : lines.subList(1, lines.size())) {
@@ -176,6 +191,7 @@ public final class TableIndex {
                                     optional(fields.get(3)).map(Identifier::parse),
                                     Identifier.parse(fields.get(4)),
                                     !fields.get(5).isEmpty()));
+                case ONE_JOB -> ofOneJob.add(name);
                 case EXPIRY -> leases.put(name, ClaimTable.LeaseKind.EXPIRY);
                 case HEARTBEAT -> leases.put(name, ClaimTable.LeaseKind.HEARTBEAT);
                 case HOLDER -> holders.put(name, fields.get(3));
@@ -184,6 +200,7 @@ public final class TableIndex {
                 default -> throw unknown(line);
             }
         }
+        fenced.replaceAll(table -> ofOneJob.contains(table.name()) ? table.withOneJobPerRow() : table);
         claims.replaceAll(table -> table.withKey(keys.getOrDefault(table.name(), List.of()))
                 .withHolder(Optional.ofNullable(holders.get(table.name())))
                 .withLease(leases.getOrDefault(table.name(), ClaimTable.LeaseKind.UNKNOWN)));

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** Checks every variant of each mapper statement, and reports each problem once. */
@@ -47,6 +48,7 @@ final class MapperCheck {
     private final JobStatements jobStatements;
     private final Map<String, JavaPlace> methods;
     private final Set<String> checkedTypes;
+    private final Predicate<String> runsOnlyInJobs;
 
     /**
      * The result for a list of mapper statements.
@@ -69,7 +71,12 @@ final class MapperCheck {
      * @param checkedTypes the types whose callers are checked with this module
      */
     MapperCheck(
-            FenceChecker checker, Declarations declarations, Map<String, JavaPlace> methods, Set<String> checkedTypes) {
+            FenceChecker checker,
+            Declarations declarations,
+            Map<String, JavaPlace> methods,
+            Set<String> checkedTypes,
+            Predicate<String> runsOnlyInJobs) {
+        this.runsOnlyInJobs = runsOnlyInJobs;
         this.jobStatements = new JobStatements(declarations);
         this.checkedTypes = checkedTypes;
         this.checker = InternalAccess.engine(checker);
@@ -88,6 +95,12 @@ final class MapperCheck {
                     statement.variants().stream().map(ParsedSql::ofString).toList();
             JavaPlace method = methods.get(statement.method());
             CheckResult found = check(statement, variants, Optional.ofNullable(method));
+            if (method != null
+                    && !found.findings().isEmpty()
+                    && found.isAccepted()
+                    && runsOnlyInJobs.test(statement.method())) {
+                found = check(statement, variants, Optional.of(jobStatements.inJob(method, namespace(statement))));
+            }
             if (method != null && checkedTypes.contains(namespace(statement))) {
                 alone.computeIfAbsent(statement.method(), key -> new ArrayList<>())
                         .addAll(found.findings());

@@ -110,16 +110,19 @@ final class ProgramCheck {
         List<MapperCheck.Result> mappers = new ArrayList<>();
         for (LoadedModule module : program.checked()) {
             FenceChecker afterwards = indirect.inform(checker.knowing(schema(module)));
-            MapperCheck.Result own = new MapperCheck(afterwards, declarations, methods, sources.checkedTypes())
+            MapperCheck.Result own = new MapperCheck(
+                            afterwards, declarations, methods, sources.checkedTypes(), sources::runsOnlyInJobs)
                     .check(module.inputs().statements(), List.of());
             mappers.add(own);
             results.put(module, otherThanJava(module, checker, afterwards, own.found()));
         }
         FenceChecker ofCode = indirect.inform(checker.knowing(shared));
-        mappers.add(new MapperCheck(ofCode, declarations, methods, Set.of()).check(List.of(), otherStatements()));
+        mappers.add(new MapperCheck(ofCode, declarations, methods, Set.of(), method -> false)
+                .check(List.of(), otherStatements()));
         JavaSources.Checked java = java(ofCode, mappers);
         KotlinFindings kotlin = new KotlinFindings(program);
-        CheckResult inJava = kotlin.moved(MapperCheck.continuePaths(java.result(), mappers, this::text));
+        CheckResult inJava = kotlin.moved(MapperCheck.continuePaths(java.result(), mappers, this::text)
+                .and(incomparableEpochs(java.result(), mappers)));
         Map<LoadedModule, Found> found = new LinkedHashMap<>();
         results.forEach((module, own) -> {
             Set<String> paths =
@@ -187,6 +190,24 @@ final class ProgramCheck {
                                 MapperStatement::method, MapperStatement::variants, (one, other) -> one)),
                 progress.counting("source file", sources.size()));
         return new JavaSources.Checked(unseen.and(java.result()), java.entryPoints());
+    }
+
+    private CheckResult incomparableEpochs(CheckResult java, List<MapperCheck.Result> mappers) {
+        return sources.checkCounters(
+                declarations,
+                Stream.concat(Stream.of(java), mappers.stream().map(MapperCheck.Result::found))
+                        .flatMap(each -> each.sites().stream()),
+                Stream.concat(group.stream(), program.read().stream())
+                        .flatMap(module -> module.inputs().tools().sharedCounter().stream())
+                        .map(Setting::withDefaults)
+                        .filter(name -> !name.isEmpty())
+                        .findFirst(),
+                () -> group.stream()
+                        .flatMap(each -> each.inputs().statements().stream())
+                        .collect(Collectors.toMap(
+                                MapperStatement::method,
+                                each -> each.variants().get(0).text().text(),
+                                (one, other) -> one)));
     }
 
     private String text(String path) {

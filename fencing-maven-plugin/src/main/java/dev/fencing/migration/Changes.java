@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 public record Changes(
         String dialect,
         LeaseChanges lease,
+        CounterChanges counters,
         String tables,
         List<GuardedTable> altered,
         GuardChanges guards,
@@ -39,6 +40,7 @@ public record Changes(
             List<GuardedTable> declared,
             ModeChoice modes,
             String leaseTable,
+            List<String> counterNames,
             List<List<Step>> histories) {
         GuardDialect generator = GuardDialect.named(dialect);
         List<List<Step>> own =
@@ -46,7 +48,7 @@ public record Changes(
         List<String> summary = new ArrayList<>();
         LeaseChanges lease = LeaseChanges.of(dialect, leaseTable, own);
         summary.addAll(lease.summary());
-        StringBuilder tables = new StringBuilder(lease.table());
+        StringBuilder tables = new StringBuilder();
         CreatedTables created =
                 CreatedTables.in(own, declared.stream().map(GuardedTable::name).toList());
         Set<GuardedTable> altered = new LinkedHashSet<>();
@@ -59,9 +61,25 @@ public record Changes(
                 }
             });
         }
+        List<String> stored = Stream.concat(
+                        Stream.of(CounterChanges.newest(leaseTable, "lease_epoch")),
+                        declared.stream()
+                                .filter(table -> table.order() != GuardedTable.Order.TRANSACTION
+                                        && !created.lacks(table.name(), table.epoch()))
+                                .map(table -> CounterChanges.newest(
+                                        generator.tableName(table),
+                                        generator.columnName(
+                                                table.epoch(), table.spelling().epochColumn()))))
+                .toList();
+        CounterChanges counters = CounterChanges.of(dialect, counterNames, stored, own);
+        counters.created().forEach(name -> summary.add("creates the counter " + name));
+        if (counters.created().isEmpty()) {
+            tables.insert(0, lease.table());
+        }
         GuardChanges guards = GuardChanges.of(dialect, declared, modes, own);
         summary.addAll(guards.summary());
-        return new Changes(dialect, lease, tables.toString(), List.copyOf(altered), guards, List.copyOf(summary));
+        return new Changes(
+                dialect, lease, counters, tables.toString(), List.copyOf(altered), guards, List.copyOf(summary));
     }
 
     /** Returns the statements that add a table's epoch columns, for a user who has to run them. */
@@ -84,7 +102,14 @@ public record Changes(
         LockWait wait = schemaChanges.isEmpty()
                 ? LockWait.NONE
                 : generator().lockWait(locked, guards.exclusive() || !altered.isEmpty(), ";");
-        return MigrationTarget.HEADER + wait.around(schemaChanges) + guards.switches();
+        return MigrationTarget.HEADER + countersAlone() + wait.around(schemaChanges) + guards.switches();
+    }
+
+    /**
+     * Returns the new counters. They read the lease table, so a new one is created here, and not with the other tables.
+     */
+    String countersAlone() {
+        return counters.created().isEmpty() ? "" : lease.table() + counters.sql();
     }
 
     /** Returns the lease table's index, for a transaction of its own. */

@@ -158,6 +158,10 @@ public final class LiquibaseTarget implements MigrationTarget {
             // The drivers of PostgreSQL and H2 split statements themselves, and know where a body ends.
             String delimiter = GuardDialect.named(each.dialect()).delimiter();
             boolean driverSplits = delimiter.equals(";");
+            if (!each.countersAlone().isEmpty()) {
+                text.append(changeSet.formatted("counter", "splitStatements:" + !driverSplits))
+                        .append(each.countersAlone().stripLeading());
+            }
             if (!each.tables().isEmpty()) {
                 text.append(changeSet.formatted("tables", "splitStatements:" + !driverSplits))
                         .append(each.tablesAlone().stripLeading());

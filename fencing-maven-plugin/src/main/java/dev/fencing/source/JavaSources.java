@@ -1,6 +1,7 @@
 package dev.fencing.source;
 
 import dev.fencing.code.ConfiguredModule;
+import dev.fencing.code.CounterCheck;
 import dev.fencing.code.FencedWriteTables;
 import dev.fencing.code.JobEffects;
 import dev.fencing.code.MappedQueries;
@@ -27,6 +28,7 @@ import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
 import dev.fencing.table.MappedClass;
 import dev.fencing.table.TableName;
 import java.time.LocalDate;
@@ -38,6 +40,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -241,6 +244,29 @@ public final class JavaSources {
     /** Returns the shared counters that the sources name. */
     public EpochCounters counters(Declarations declarations) {
         return SharedCounters.in(module, declarations);
+    }
+
+    /** Returns the shared counters that the sources pass to the runtime. */
+    public List<String> runtimeCounters() {
+        return SharedCounters.ofRuntime(module);
+    }
+
+    /** Finds the tables that are written with epochs of different counters. */
+    public CheckResult checkCounters(
+            Declarations declarations,
+            Stream<WriteSite> sites,
+            Optional<String> leaseCounter,
+            Supplier<Map<String, String>> mapperSql) {
+        List<WriteSite> writes = sites.filter(CounterCheck::compares).toList();
+        return writes.isEmpty() || declarations.fenced().stream().noneMatch(FencedTable::hasEpochColumn)
+                ? CheckResult.empty()
+                : new CheckResult(
+                        new CounterCheck(module, declarations, leaseCounter, mapperSql.get()).check(writes), List.of());
+    }
+
+    /** Whether only fenced jobs call a mapper's method, on the pool of their lease. */
+    public boolean runsOnlyInJobs(String method) {
+        return MapperMethods.runsOnlyInJobs(module, method);
     }
 
     /** Describes each call by which a job has an effect outside the database. */

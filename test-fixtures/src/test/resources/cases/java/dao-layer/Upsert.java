@@ -22,6 +22,7 @@ class Upsert {
 
     @FencedWrite("inventory")
     int put(String sku, int quantity, FencingToken token) {
+        // expect: UnfencedInsert
         return client.sql(UPSERT)
                 .param("sku", sku)
                 .param("quantity", quantity)
@@ -31,12 +32,13 @@ class Upsert {
 
     @FencedWrite("inventory")
     void putAndForget(String sku, int quantity, FencingToken token) {
-        // expect: FencedResultIgnored
+        // expect: FencedResultIgnored, UnfencedInsert
         client.sql(UPSERT).param("sku", sku).param("quantity", quantity).param("epoch", token.epoch()).update();
     }
 
     @FencedWrite("inventory")
     void create(String sku, FencingToken token) {
+        // expect: UnfencedInsert
         client.sql("INSERT INTO inventory " + COLUMNS + " VALUES (?, 0, ?)").params(sku, token.epoch()).update();
     }
 }

@@ -134,7 +134,7 @@ class BinDao extends BaseDao {
     @FencedWrite("inventory")
     Number insert(String sku, @FencingEpoch long epoch) {
         KeyHolder keys = new GeneratedKeyHolder();
-        // expect: none
+        // expect: UnfencedInsert
         named.update(ADD, new MapSqlParameterSource(Map.of("sku", sku, "epoch", epoch)), keys, new String[] {"id"});
         return keys.getKey();
     }

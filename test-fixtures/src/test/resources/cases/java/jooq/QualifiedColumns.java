@@ -30,6 +30,7 @@ class QualifiedColumns {
 
     @FencedWrite("inventory")
     int upsert(String sku, int n, @FencingEpoch long epoch) {
+        // expect: UnfencedInsert
         return dsl.insertInto(STOCK, SKU, AMOUNT, EPOCH)
                 .values(sku, n, epoch)
                 .onConflict(SKU)

@@ -26,7 +26,7 @@ class StockSteps {
 
     @FencedWrite("inventory")
     int twoRows(String sku, String other, @FencingEpoch long epoch) {
-        // expect: none
+        // expect: UnfencedInsert
         return dsl.insertInto(INVENTORY, INVENTORY.SKU, INVENTORY.QUANTITY, INVENTORY.WRITER_EPOCH)
                 .values(sku, 0, epoch)
                 .values(other, 0, epoch)
@@ -44,7 +44,7 @@ class StockSteps {
 
     @FencedWrite("inventory")
     int newRecord(String sku, String other, @FencingEpoch long epoch) {
-        // expect: none
+        // expect: UnfencedInsert
         return dsl.insertInto(INVENTORY)
                 .set(INVENTORY.SKU, sku)
                 .set(INVENTORY.WRITER_EPOCH, epoch)

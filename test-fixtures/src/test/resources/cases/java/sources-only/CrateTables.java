@@ -40,7 +40,7 @@ class CrateTables {
 
     @FencedWrite("inventory")
     void add(Connection connection, Configuration configuration, String sku, @FencingEpoch long epoch) {
-        // expect: none
+        // expect: UnfencedInsert
         queries.insert(i).columns(i.sku, i.quantity, i.writerEpoch).values(sku, 0, epoch).execute();
 
         // expect: EpochNotAdvanced
@@ -69,7 +69,7 @@ class CrateTables {
 
     @FencedWrite("inventory")
     long rowsInBatch(List<String> skus, @FencingEpoch long epoch) {
-        // expect: none
+        // expect: UnfencedInsert
         SQLInsertClause insert = queries.insert(i);
         for (String sku : skus) {
             insert.set(i.sku, sku).set(i.quantity, 0).set(i.writerEpoch, epoch).addBatch();

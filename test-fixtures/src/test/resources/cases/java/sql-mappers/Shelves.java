@@ -27,7 +27,7 @@ class Shelves {
         @Update("UPDATE inventory SET quantity = #{s.quantity}, writer_epoch = #{s.version} WHERE sku = #{s.sku} AND writer_epoch < #{s.version}")
         int put(@Param("s") Shelf shelf);
 
-        // expect: none
+        // expect: UnfencedInsert
         @FencedWrite("inventory")
         @Insert("""
                 <script>

@@ -51,7 +51,7 @@ public interface StockScripts {
             + "</script>")
     int removeAll(@Param("skus") List<String> skus, @Param("epoch") @FencingEpoch long epoch);
 
-    // expect: none
+    // expect: UnfencedInsert
     @FencedWrite("inventory")
     @Insert({
         "<script>INSERT INTO inventory (sku, writer_epoch) VALUES",

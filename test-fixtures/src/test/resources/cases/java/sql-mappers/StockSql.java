@@ -53,14 +53,14 @@ public class StockSql {
     }
 
     public String add() {
-        // expect: none
+        // expect: UnfencedInsert
         SQL sql = new SQL().INSERT_INTO("inventory");
         sql.VALUES("sku", "#{sku}").VALUES("quantity, writer_epoch", "0, #{epoch}");
         return sql.toString();
     }
 
     public String addAll() {
-        // expect: none
+        // expect: UnfencedInsert
         return new SQL()
                 .INSERT_INTO("inventory")
                 .INTO_COLUMNS("sku", "writer_epoch")
@@ -98,7 +98,7 @@ public class StockSql {
     }
 
     public String addSome(Map<String, Object> stock) {
-        // expect: none
+        // expect: UnfencedInsert
         SQL sql = new SQL().INSERT_INTO("inventory").VALUES("sku", "#{sku}");
         if (stock.get("quantity") != null) {
             sql.VALUES("quantity", "#{quantity}");

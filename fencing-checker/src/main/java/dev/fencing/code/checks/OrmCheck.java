@@ -7,15 +7,14 @@ import dev.fencing.code.entity.EntityChanges;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Roles;
-import dev.fencing.code.execution.Start;
 import dev.fencing.code.models.mapping.Cascade;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.FencedEntities;
 import dev.fencing.code.models.orm.ImplicitWrites;
 import dev.fencing.code.models.orm.RestExports;
+import dev.fencing.code.paths.JobConnections;
 import dev.fencing.code.paths.OpenType;
-import dev.fencing.code.paths.Pools;
 import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.UnexplainedCalls;
 import dev.fencing.code.paths.Write;
@@ -111,14 +110,15 @@ final class OrmCheck {
 
     /** Whether SQL runs only in fenced jobs, which makes an insert into a table with an epoch column safe. */
     boolean isInJob(SqlUse use) {
-        return orm.isNeeded()
-                && use.isRun()
+        return orm.isNeeded() && runsOnlyInJobs(use);
+    }
+
+    /** The same, even if nothing else in the program needs the callers of its writes. */
+    boolean runsOnlyInJobs(SqlUse use) {
+        return use.isRun()
                 && orm.hasEpochFence()
                 && writes.at(use.at())
-                        .filter(at -> orm.scopes().isFenced(at.member(), at.at())
-                                && orm.scopes().at(at.member(), at.at()).stream()
-                                        .allMatch(each -> each.start() == Start.JOB)
-                                && Pools.of(orm.graph()).isOfJob(at.member(), at.at()))
+                        .filter(at -> new JobConnections(orm.graph(), orm.scopes()).cover(at.member(), at.at()))
                         .isPresent();
     }
 

@@ -176,6 +176,9 @@ record SqlCheck(
         EnclosingMember place = body.place();
         Permissions.Rights own = body.rights(use);
         CheckResult found = check(body, own, use, text, notation, bindings);
+        if (!assumesJob && !found.findings().isEmpty() && found.isAccepted() && orm.runsOnlyInJobs(use)) {
+            return inJob().check(body, own, use, text, notation, bindings);
+        }
         if (!use.is(SqlUse.Trait.RETURNED) || own.isSome() || found.findings().isEmpty()) {
             return found;
         }

@@ -83,7 +83,8 @@ public final class FieldValues {
                     atUse.apply(part.text()),
                     part.bound(),
                     part.qualifier(),
-                    part.column().map(atUse)));
+                    part.column().map(atUse),
+                    part.loose()));
         }
         List<String> arguments = field.arguments();
         boolean holdsStrings = field.type().equals("String[]")

@@ -90,7 +90,7 @@ public final class MyBatisPlus {
             .method(new CreatesWrapper(false), "<init>")
             .types(WRAPPER)
             .method(new Assigns(), "set")
-            .method(new Writes(), "setSql")
+            .method(new Writes(), "setSql", "setIncrBy", "setDecrBy")
             .method(new Restricts("AND"), "apply", "and", "nested")
             .method(new Restricts("OR"), "or")
             .method(new Compares("<"), "lt")
@@ -106,6 +106,7 @@ public final class MyBatisPlus {
             .method(new Narrows(), "gtSql", "geSql", "ltSql", "leSql")
             .method(new NoEffect(), "lambda", "select", "orderBy*", "groupBy", "having", "first", "last", "comment")
             .method(new NoEffect(), "setEntityClass", "getSql*", "checkSqlInjection", "getWrapper", "toString")
+            .method(new NoEffect(), "isEmptyOf*", "nonEmptyOf*", "isNonEmptyOf*")
             .method(new RunsPart(Verb.UPDATE), "update")
             .method(new RunsPart(Verb.DELETE), "remove")
             .build();
@@ -115,6 +116,11 @@ public final class MyBatisPlus {
     /** Whether a type that extends this one is for an entity, which is among its type arguments. */
     public static boolean isRepository(String qualifiedType) {
         return SERVICES.contains(qualifiedType) || OTHERS.contains(qualifiedType);
+    }
+
+    /** Returns the position of the raw query that a wrapper's method puts in parentheses, or -1. */
+    public static int subquery(String method) {
+        return method.equals("exists") || method.equals("notExists") ? 0 : method.endsWith("Sql") ? 1 : -1;
     }
 
     /** Whether a mapper that declares a method of this name anew means the library's own, and it writes. */

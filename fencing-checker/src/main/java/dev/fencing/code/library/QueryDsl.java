@@ -105,6 +105,7 @@ public final class QueryDsl {
             .method(new Combines("AND"), "and", "getValue")
             .method(new Combines("OR"), "or")
             .method(new Negates(), "not")
+            .method(new Operation.Narrows(), "andNot", "andAnyOf")
             .types(BUILDER)
             .method(new Combines("AND"), "<init>")
             .types(PATHS)
@@ -117,6 +118,11 @@ public final class QueryDsl {
             .build();
 
     private QueryDsl() {}
+
+    /** Whether a method makes an expression of raw text. */
+    public static boolean isTemplate(String method) {
+        return method.endsWith("Template");
+    }
 
     /** Returns the kind of statement that a builder type builds. */
     public static Optional<Verb> begins(String result) {

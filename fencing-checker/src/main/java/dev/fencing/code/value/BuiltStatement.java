@@ -30,6 +30,7 @@ public final class BuiltStatement implements Mutable {
     private final Language language;
     private final List<Change> steps = new ArrayList<>();
     private int batches;
+    private boolean enclosesConditions = true;
     private List<Boolean> sure = List.of();
     private Optional<SqlUse> use = Optional.empty();
     private Optional<SqlUse> batched = Optional.empty();
@@ -46,6 +47,12 @@ public final class BuiltStatement implements Mutable {
         this.table = table;
         this.library = library;
         this.language = language;
+    }
+
+    /** Notes that the library joins conditions without parentheses, so that one {@code OR} bypasses all others. */
+    public BuiltStatement withoutParentheses() {
+        enclosesConditions = false;
+        return this;
     }
 
     public Library library() {
@@ -124,7 +131,7 @@ public final class BuiltStatement implements Mutable {
 
     @Override
     public void escape() {
-        change(StatementParts::widen);
+        change(enclosesConditions ? StatementParts::widen : StatementParts::loosen);
     }
 
     @Override

@@ -19,6 +19,8 @@ public final class StatementParts {
     private Optional<Fragment> condition = Optional.empty();
     private boolean narrowed;
     private boolean open;
+    private boolean loose;
+    private Fragment suffix = Fragment.NONE;
     private Optional<Boolean> updatesExisting = Optional.empty();
 
     StatementParts(Span at, Verb verb, Fragment table) {
@@ -64,10 +66,11 @@ public final class StatementParts {
 
     /** Adds conditions. One that is not {@code sure} can widen the selection but never narrows it. */
     void restrict(List<Fragment> more, String joiner, boolean sure) {
+        loose |= more.stream().anyMatch(Fragment::loose);
         if (joiner.isEmpty()) {
             condition = sure ? Optional.empty() : Optional.of(Fragment.unknown(at));
         }
-        if (joiner.equals("OR") && condition.isEmpty() && narrowed) {
+        if (joiner.equals("OR") && condition.isEmpty() && (narrowed || !sure)) {
             condition = Optional.of(Fragment.unknown(at));
         }
         if (sure || joiner.equals("OR")) {
@@ -90,6 +93,16 @@ public final class StatementParts {
     /** Accounts for an unknown operation, which may select any rows. */
     public void widen() {
         restrict(List.of(Fragment.unknown(at)), "OR", true);
+    }
+
+    /** The same for a library that does not enclose the earlier conditions, so that later ones prove nothing either. */
+    public void loosen() {
+        loose = true;
+    }
+
+    /** Appends text to the condition. */
+    void endWith(Fragment text) {
+        suffix = text;
     }
 
     public void join(Fragment other) {
@@ -133,7 +146,14 @@ public final class StatementParts {
     }
 
     private Fragment where() {
-        return condition.map(each -> Fragment.of(" WHERE ", at).then(each)).orElse(Fragment.NONE);
+        return condition
+                .map(each -> loose
+                        ? each.enclosed(at)
+                                .then(" OR ", at)
+                                .then(Fragment.unknown(at).enclosed(at))
+                        : each)
+                .map(each -> Fragment.of(" WHERE ", at).then(each).then(suffix))
+                .orElse(Fragment.NONE);
     }
 
     private Fragment existing() {

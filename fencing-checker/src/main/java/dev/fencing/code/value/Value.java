@@ -194,12 +194,14 @@ public sealed interface Value {
      * @param bound the bindings of its parameters, by name
      * @param qualifier the prefix of a table's columns
      * @param column the unqualified name of a column
+     * @param loose whether it has raw SQL that the library does not enclose, and that can switch off other conditions
      */
     record Fragment(
             TextExpression text,
             Map<String, SqlUse.Bound> bound,
             Optional<String> qualifier,
-            Optional<TextExpression> column)
+            Optional<TextExpression> column,
+            boolean loose)
             implements Value {
 
         public static final Fragment NONE =
@@ -207,6 +209,18 @@ public sealed interface Value {
 
         public Fragment {
             bound = Map.copyOf(bound);
+        }
+
+        public Fragment(
+                TextExpression text,
+                Map<String, SqlUse.Bound> bound,
+                Optional<String> qualifier,
+                Optional<TextExpression> column) {
+            this(text, bound, qualifier, column, false);
+        }
+
+        public Fragment looseIf(boolean condition) {
+            return new Fragment(text, bound, qualifier, column, loose || condition);
         }
 
         public static Fragment of(TextExpression text) {
@@ -234,17 +248,22 @@ public sealed interface Value {
         }
 
         public Fragment then(Fragment next) {
-            return new Fragment(text.then(next.text), bound(next), Optional.empty(), Optional.empty());
+            return new Fragment(
+                    text.then(next.text), bound(next), Optional.empty(), Optional.empty(), loose || next.loose);
         }
 
         public Fragment or(Fragment other) {
             return new Fragment(
-                    TextExpression.either(text, other.text), bound(other), Optional.empty(), Optional.empty());
+                    TextExpression.either(text, other.text),
+                    bound(other),
+                    Optional.empty(),
+                    Optional.empty(),
+                    loose || other.loose);
         }
 
         /** This part, which has the parameters of another in it. */
         public Fragment binding(Fragment other) {
-            return new Fragment(text, bound(other), Optional.empty(), Optional.empty());
+            return new Fragment(text, bound(other), Optional.empty(), Optional.empty(), loose || other.loose);
         }
 
         private Map<String, SqlUse.Bound> bound(Fragment other) {
@@ -266,7 +285,8 @@ public sealed interface Value {
 
         /** Relocates a fragment from another file to its use. */
         private Fragment from(String name, Span use) {
-            return new Fragment(new TextExpression.Constant(name, use.start(), text, false), bound, qualifier, column);
+            return new Fragment(
+                    new TextExpression.Constant(name, use.start(), text, false), bound, qualifier, column, loose);
         }
 
         public Fragment enclosed(Span at) {

@@ -24,6 +24,9 @@ public final class Wrapper implements Mutable {
     private final List<Part> assignments = new ArrayList<>();
     private final List<List<Part>> groups = new ArrayList<>();
 
+    private Fragment suffix = Fragment.NONE;
+    private boolean escaped;
+
     public Wrapper(Span at, Memory memory, Library library) {
         this.at = at;
         this.memory = memory;
@@ -40,6 +43,23 @@ public final class Wrapper implements Mutable {
         groups.get(groups.size() - 1).add(part(condition.enclosed(at), Optional.empty()));
     }
 
+    /**
+     * Adds text without parentheses. Even if only some paths add it, an {@code OR} in it bypasses the other conditions.
+     */
+    public void paste(Fragment sql, boolean sure) {
+        Fragment perhaps = sql.or(Fragment.of("1 = 1", at));
+        groups.get(groups.size() - 1).add(part(sure ? sql : perhaps, Optional.of(perhaps)));
+    }
+
+    /** Sets the text after all conditions. A later call may replace it. */
+    public void endWith(Fragment sql) {
+        suffix = suffix.or(Fragment.of(" ", at).then(sql));
+    }
+
+    public boolean hasSuffix() {
+        return !suffix.equals(Fragment.NONE);
+    }
+
     /** Adds a condition that proves nothing. */
     public void narrow() {
         groups.get(groups.size() - 1).add(new Part(new Object(), Fragment.NONE, Optional.empty()));
@@ -53,8 +73,7 @@ public final class Wrapper implements Mutable {
     /** Accounts for an unknown operation, which may select any rows. */
     @Override
     public void escape() {
-        nextGroup();
-        narrow();
+        escaped = true;
     }
 
     public Optional<Fragment> condition() {
@@ -63,14 +82,18 @@ public final class Wrapper implements Mutable {
                 .map(group -> resolve(group)
                         .reduce((one, other) -> one.then(" AND ", at).then(other))
                         .orElse(Fragment.unknown(at)))
-                .reduce((one, other) -> one.then(" OR ", at).then(other));
+                .reduce((one, other) -> one.then(" OR ", at).then(other))
+                .or(() -> Optional.of(Fragment.unknown(at)).filter(any -> escaped))
+                .map(all -> escaped ? all.then(" OR ", at).then(Fragment.unknown(at)) : all);
     }
 
     /** Returns the statement for a table. */
     public BuiltStatement of(Fragment table, Operation.Verb verb, Span run) {
         BuiltStatement statement = new BuiltStatement(run, memory, verb, table, library, Operation.Language.SQL);
         resolve(assignments).forEach(each -> statement.change(parts -> parts.assign(each)));
-        condition().ifPresent(all -> statement.restrict(List.of(all), "AND"));
+        condition().ifPresent(all -> statement.restrict(List.of(hasSuffix() ? all.enclosed(at) : all), "AND"));
+        Fragment end = suffix;
+        statement.change(parts -> parts.endWith(end));
         if (mutations.isShared()) {
             statement.escape();
         }

@@ -80,7 +80,7 @@ final class ClaimCheckRules {
         boolean byWorker =
                 !(verdict instanceof Verdict.Fenced fenced && fenced.uses().isEmpty())
                         && !(origin instanceof SqlOrigin.Migration && declared.isTopLevel());
-        if (!inserts || !byWorker || declarations.claims().isEmpty() || isInTransaction(declared)) {
+        if (!inserts || !byWorker || isInTransaction(declared)) {
             return Optional.empty();
         }
         ClaimCheck.Result result = ClaimCheck.of(write, declared.proofRules(), declarations);

@@ -46,13 +46,18 @@ public record EpochCounters(Set<String> names) {
      * before any statement is checked.
      */
     public EpochCounters andOfClaims(List<? extends CharSequence> files, Declarations declarations) {
+        return and(ofClaims(files, declarations).stream());
+    }
+
+    /** Returns those sequences as they are written. */
+    public static Set<String> ofClaims(List<? extends CharSequence> files, Declarations declarations) {
         Set<String> found = new HashSet<>();
         declarations.claims().stream()
                 .flatMap(table ->
                         Stream.of(table.epochColumn(), table.epochColumn().toUpperCase(Locale.ROOT)))
                 .distinct()
                 .forEach(column -> files.forEach(file -> addSequences(Chars.of(file), column, found)));
-        return and(found.stream());
+        return found;
     }
 
     private static void addSequences(Chars text, String column, Set<String> found) {

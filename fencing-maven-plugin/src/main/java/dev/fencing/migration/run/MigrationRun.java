@@ -4,6 +4,7 @@ import dev.fencing.driver.Build;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.ForeignDeclarations;
 import dev.fencing.driver.FrontEnd;
+import dev.fencing.driver.LoadedModule;
 import dev.fencing.driver.RefusedWrites;
 import dev.fencing.driver.Shown;
 import dev.fencing.guard.GuardState;
@@ -31,9 +32,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -74,6 +77,7 @@ public final class MigrationRun {
     private final List<Loaded> modules;
     private final MigrationOptions options;
     private final Map<Path, String> files = new LinkedHashMap<>();
+    private final Map<String, NamedCounters> countersByGroup = new HashMap<>();
     private final List<String> messages = new ArrayList<>();
     private final List<String> steps = new ArrayList<>();
     private final List<String> deployment = new ArrayList<>();
@@ -105,6 +109,10 @@ public final class MigrationRun {
                 Build.complete(modules.stream().map(BuildModule::module).toList())) {
             run = new MigrationRun(load(modules, build), options);
             effects = UnfencedEffects.in(build);
+            for (LoadedModule module : build.modules()) {
+                run.countersByGroup.computeIfAbsent(
+                        module.module().tableGroup(), group -> NamedCounters.in(build, group));
+            }
         }
         run.modules.forEach(MigrationRun::requireReadableSettings);
         run.modules.forEach(MigrationRun::requireReadableMigrations);
@@ -218,6 +226,7 @@ public final class MigrationRun {
                                 .toList(),
                         options.modes(),
                         leaseTable,
+                        counters(module).on(dialect),
                         target.target().histories()))
                 .toList();
         MigrationTarget.Plan plan = target.target().plan(changes, now);
@@ -248,9 +257,35 @@ public final class MigrationRun {
                 }
             }
         }
+        changes.forEach(each -> noteCounters(target, tables, each));
         files.putAll(plan.files());
         steps.addAll(plan.steps());
         deployment.addAll(RolloutSteps.after(changes, module.config().frontEnd()));
+    }
+
+    private NamedCounters counters(Loaded module) {
+        return Objects.requireNonNull(
+                countersByGroup.get(module.module().module().tableGroup()));
+    }
+
+    private void noteCounters(Candidate target, List<GuardedTable> own, Changes changes) {
+        List<GuardedTable> elsewhere = modules.stream()
+                .flatMap(each -> each.declared().stream()
+                        .filter(table -> !own.contains(table) || !each.hasDatabaseOf(target.in())))
+                .toList();
+        steps.addAll(counters(target.in()).steps(changes, target.target().histories(), elsewhere));
+        if (countersByGroup.values().stream().allMatch(NamedCounters::isEmpty)) {
+            (target.target() instanceof PlainScriptTarget ? own : changes.altered())
+                    .stream()
+                            .filter(table -> target.in()
+                                    .declarations()
+                                    .fenced(table.name())
+                                    .filter(each -> each.hasEpochColumn() && !each.oneJobPerRow())
+                                    .isPresent())
+                            .findFirst()
+                            .map(NamedCounters::advice)
+                            .ifPresent(steps::add);
+        }
     }
 
     /** The only plain script of a build serves the tables that the scripts of any module create. */

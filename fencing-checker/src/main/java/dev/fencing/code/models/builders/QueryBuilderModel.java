@@ -13,9 +13,12 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.BuiltStatement;
 import dev.fencing.code.value.Entries;
+import dev.fencing.code.value.RawSql;
 import dev.fencing.code.value.StatementParts;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Value.Fragment;
+import dev.fencing.text.Alternative;
+import dev.fencing.text.Expansion;
 import dev.fencing.text.Formats;
 import dev.fencing.text.TextExpression;
 import java.util.ArrayList;
@@ -116,8 +119,10 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
             } else if (step instanceof Operation.OnExisting existing) {
                 building.change(each -> each.onExisting(existing.updates()));
             } else if (step instanceof Operation.Narrows) {
-                arguments.forEach(evaluator::read);
-                building.change(each -> each.narrow());
+                building.change(
+                        fragments(arguments).stream().anyMatch(Fragment::loose)
+                                ? StatementParts::loosen
+                                : StatementParts::narrow);
             } else if (step instanceof Operation.NoEffect) {
                 arguments.forEach(evaluator::read);
             } else {
@@ -186,7 +191,8 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
                 && type.name().equals("Operator");
         boolean widens = named && !((Expression.Select) arguments.get(0)).name().equals("AND");
         Optional<Fragment> written = written(arguments);
-        List<Fragment> conditions = written.map(List::of)
+        List<Fragment> conditions = written.map(sql -> List.of(sql.looseIf(
+                        RawSql.isLoose(sql.enclosed(arguments.get(0).span()).text()))))
                 .orElseGet(() -> fragments(named ? arguments.subList(1, arguments.size()) : arguments));
         building.statements().forEach(each -> each.restrict(conditions, widens ? "OR" : joiner));
     }
@@ -222,7 +228,10 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
                 .flatMap(operation -> part(call, Optional.of(receiver), operation).stream())
                 .findFirst();
         made.ifPresent(condition -> collected(call, condition));
-        return made.or(() -> names().aliased(call, receiver));
+        return made.map(each -> each instanceof Fragment part ? part.looseIf(receiver.loose()) : each)
+                .or(() -> names().aliased(call, receiver))
+                .or(() ->
+                        Optional.of(Fragment.unknown(call.span()).looseIf(true)).filter(any -> receiver.loose()));
     }
 
     /** A call on a mutable condition also changes its variable. */
@@ -257,9 +266,18 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
             for (Expression part : arguments.subList(1, isQualified(call) ? arguments.size() : 1)) {
                 name = names().named(part, "", Optional.of(name));
             }
-            return Optional.of(name);
+            return Optional.of(name.looseIf(RawSql.isLoose(name.text())));
         } else if (operation instanceof Operation.Writes) {
-            return written(arguments).map(Value.class::cast);
+            // jOOQ encloses plain SQL, and QueryDSL does not.
+            boolean isPasted = QueryDsl.isTemplate(call.name());
+            return written(arguments)
+                    .or(() -> Optional.of(Fragment.unknown(at)).filter(any -> isPasted))
+                    .map(sql -> sql.looseIf(RawSql.isLoose((isPasted ? sql : sql.enclosed(at)).text())
+                            || (isPasted && Expansion.strings(sql.text()).anyMatch(Alternative::isUnknown))))
+                    .or(() -> fragments(arguments).stream()
+                            .filter(Fragment::loose)
+                            .findFirst())
+                    .map(Value.class::cast);
         } else if (operation instanceof Operation.Same && !arguments.isEmpty()) {
             return Optional.of(value(arguments.get(0)));
         } else if (operation instanceof Operation.Compares compares) {
@@ -270,11 +288,19 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
             return Optional.of(new BuilderTerms(this).listed(receiver.get(), arguments, lists.operator(), at));
         } else if (operation instanceof Operation.Combines combines) {
             return Optional.of(combined(operands(receiver, arguments, false), combines.joiner(), at));
+        } else if (operation instanceof Operation.Narrows && receiver.isPresent()) {
+            boolean loose = fragments(arguments).stream().anyMatch(Fragment::loose);
+            return Optional.of(
+                    combined(List.of(receiver.get(), Fragment.unknown(at).looseIf(loose)), "AND", at));
         } else if (operation instanceof Operation.ConstantFragment says) {
             return Optional.of(Fragment.of(says.text(), at));
         } else if (operation instanceof Operation.Negates) {
             List<Fragment> operands = operands(receiver, arguments, false);
             Fragment of = operands.isEmpty() ? Fragment.unknown(at) : operands.get(0);
+            // Hibernate's criteria can lose the second of two negations.
+            if (Expansion.strings(of.text()).anyMatch(text -> text.matches("(?s)\\(*+NOT .*"))) {
+                return Optional.of(Fragment.unknown(at).looseIf(of.loose()));
+            }
             return Optional.of(Fragment.of("NOT ", at).then(of.enclosed(at)));
         }
         return Optional.empty();

@@ -11,6 +11,7 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.BuiltStatement;
+import dev.fencing.code.value.RawSql;
 import dev.fencing.code.value.StatementParts;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Value.Fragment;
@@ -46,12 +47,13 @@ public record DynamicSqlModel(MethodState body, Evaluator evaluator) implements 
             return Optional.of(Value.unknown());
         }
         return Optional.of(new Value.Building(List.of(new BuiltStatement(
-                call.span(),
-                body.memory(),
-                builds.verb(),
-                name(call.arguments().get(0)),
-                MyBatisDynamicSql.LIBRARY,
-                Operation.Language.SQL))));
+                        call.span(),
+                        body.memory(),
+                        builds.verb(),
+                        name(call.arguments().get(0)),
+                        MyBatisDynamicSql.LIBRARY,
+                        Operation.Language.SQL)
+                .withoutParentheses())));
     }
 
     /** A statement that is mapped from a record, or completed by a callback, proves nothing. */
@@ -78,13 +80,22 @@ public record DynamicSqlModel(MethodState body, Evaluator evaluator) implements 
                         bound ? value(call.arguments().get(0)) : Fragment.unknown(call.span()),
                         true);
             } else if (call.name().equals("where") || call.name().equals("and")) {
+                if (call.name().equals("where")) {
+                    // A second call replaces the first condition.
+                    statement.restrict(List.of(), "");
+                }
+                if (call.arguments().stream()
+                        .flatMap(each -> Trees.expressionsIn(each).stream())
+                        .anyMatch(column -> RawSql.isLoose(name(column).text()))) {
+                    statement.change(StatementParts::loosen);
+                }
                 condition(call)
                         .ifPresentOrElse(
                                 each -> statement.restrict(List.of(each), "AND"),
                                 () -> statement.change(StatementParts::narrow));
-            } else if (!Set.of("set", "build", "render", "limit", "orderBy").contains(call.name())) {
-                statement.change(StatementParts::narrow);
-                statement.change(StatementParts::widen);
+            } else if (!Set.of("set", "build", "render", "limit", "orderBy", "configureStatement")
+                    .contains(call.name())) {
+                statement.change(StatementParts::loosen);
             }
         }
         return Optional.of(building);

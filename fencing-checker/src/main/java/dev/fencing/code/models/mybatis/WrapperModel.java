@@ -2,6 +2,7 @@ package dev.fencing.code.models.mybatis;
 
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.Library;
+import dev.fencing.code.library.MyBatisPlus;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.Operation.Outcome;
 import dev.fencing.code.library.Operation.Verb;
@@ -20,6 +21,7 @@ import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.code.value.BuiltStatement;
+import dev.fencing.code.value.RawSql;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.StatementParts;
 import dev.fencing.code.value.Value;
@@ -168,8 +170,39 @@ public record WrapperModel(MethodState body, Evaluator evaluator, QueryBuilderMo
             evaluator.read(arguments.get(0));
         }
         List<Expression> rest = asks ? arguments.subList(1, arguments.size()) : arguments;
-        add(step, rest, wrapper, !asks, call.span());
+        if (!addRaw(call, rest, wrapper, !asks)) {
+            add(step, rest, wrapper, !asks, call.span());
+        }
         return collected;
+    }
+
+    /** Accounts for the text that a step pastes into the statement. Returns whether that is all that it does. */
+    private boolean addRaw(Expression.Call call, List<Expression> arguments, Wrapper wrapper, boolean sure) {
+        Span at = call.span();
+        switch (call.name()) {
+            case "apply" -> wrapper.paste(builders.written(arguments).orElseGet(() -> Fragment.unknown(at)), sure);
+            case "not" -> {
+                condition(arguments, wrapper, at);
+                wrapper.narrow();
+            }
+            case "last" -> wrapper.endWith(builders.written(arguments).orElseGet(() -> Fragment.unknown(at)));
+            case "setIncrBy", "setDecrBy" ->
+                arguments.stream()
+                        .limit(1)
+                        .forEach(each -> wrapper.assign(column(each).then(" = ", at), Fragment.unknown(at)));
+            default -> {
+                int query = MyBatisPlus.subquery(call.name());
+                for (int i = 0; i < Math.min(arguments.size(), Math.max(1, query + 1)); i++) {
+                    Expression argument = arguments.get(i);
+                    Fragment sql = argument instanceof Expression.Lambda ? Fragment.NONE : column(argument);
+                    if (!call.name().equals("setSql") && RawSql.isLoose((i == query ? sql.enclosed(at) : sql).text())) {
+                        wrapper.escape();
+                    }
+                }
+                return false;
+            }
+        }
+        return true;
     }
 
     private void add(Operation step, List<Expression> arguments, Wrapper wrapper, boolean sure, Span at) {
@@ -188,7 +221,7 @@ public record WrapperModel(MethodState body, Evaluator evaluator, QueryBuilderMo
                 wrapper.nextGroup();
             }
             if (!arguments.isEmpty()) {
-                restrict(wrapper, condition(arguments, at), sure);
+                restrict(wrapper, condition(arguments, wrapper, at), sure);
             }
         } else {
             arguments.forEach(evaluator::read);
@@ -206,11 +239,15 @@ public record WrapperModel(MethodState body, Evaluator evaluator, QueryBuilderMo
         }
     }
 
-    /** Evaluates {@code "writer_epoch < {0}", epoch}, or a lambda that adds nested conditions. */
-    private Fragment condition(List<Expression> arguments, Span at) {
+    /** Evaluates a lambda that adds nested conditions. */
+    private Fragment condition(List<Expression> arguments, Wrapper outer, Span at) {
         if (arguments.get(0) instanceof Expression.Lambda lambda) {
             Wrapper inner = new Wrapper(at, body.memory(), LIBRARY);
             evaluator.closures().once(lambda, List.of(new Value.Wrapped(inner, List.of())));
+            if (inner.hasSuffix()) {
+                // It follows the nested parentheses, among the outer conditions.
+                outer.escape();
+            }
             return inner.condition().orElseGet(() -> Fragment.unknown(at));
         }
         return builders.written(arguments).orElseGet(() -> Fragment.unknown(at));

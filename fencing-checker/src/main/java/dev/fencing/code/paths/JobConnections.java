@@ -1,0 +1,31 @@
+package dev.fencing.code.paths;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.execution.Contexts;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.Start;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Expression;
+import java.util.List;
+
+/** Tells whether only fenced jobs run a statement, on the pool of their lease. An insert then needs no claim check. */
+public record JobConnections(CallGraph graph, Contexts contexts) {
+
+    public boolean cover(Member member, Expression statement) {
+        if (member.method().body().isEmpty()) {
+            return coverCalls(member);
+        }
+        return contexts.isFenced(member, statement)
+                && contexts.at(member, statement).stream().allMatch(each -> each.start() == Start.JOB)
+                && Pools.of(graph).isOfJob(member, statement);
+    }
+
+    /** The statement of a mapper or repository runs on the pool of the object on which its method is called. */
+    public boolean coverCalls(Member declaration) {
+        List<Links.Link> calls = Links.of(graph).to(declaration);
+        return !calls.isEmpty()
+                && calls.stream()
+                        .allMatch(
+                                link -> link.caller().method().body().isPresent() && cover(link.caller(), link.call()));
+    }
+}
