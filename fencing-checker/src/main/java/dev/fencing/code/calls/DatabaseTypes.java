@@ -26,8 +26,12 @@ public final class DatabaseTypes {
     /** The types from which no signature leads to a database API, so that each is searched only once. */
     private final Set<String> exhausted = new HashSet<>();
 
-    public DatabaseTypes(ProgramIndex module) {
+    private DatabaseTypes(ProgramIndex module) {
         this.module = module;
+    }
+
+    public static DatabaseTypes of(ProgramIndex module) {
+        return module.shared(DatabaseTypes.class, "", () -> new DatabaseTypes(module));
     }
 
     /**

@@ -113,6 +113,13 @@ public final class Conventions {
         return EXECUTING.contains(words(method).get(0));
     }
 
+    /** Whether a method whose result is discarded leaves its argument in its receiver. */
+    public static boolean keepsArgument(String method) {
+        return CONFIGURING.contains(words(method).get(0))
+                || Containers.stores(method)
+                || Set.of("super", "append", "sql").contains(method);
+    }
+
     /** Whether a method that is given no table empties all of them. */
     public static boolean emptiesAll(String method) {
         return method.startsWith("truncate");

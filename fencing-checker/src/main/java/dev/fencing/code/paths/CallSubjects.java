@@ -94,8 +94,16 @@ final class CallSubjects {
         return List.copyOf(steps);
     }
 
-    /** Returns the call whose receiver an expression is. */
-    static Optional<Expression.Call> calledOn(BodySyntax syntax, Expression value) {
+    /** Returns the last of the calls that are chained to an expression, or else the expression. */
+    static Expression lastOfChain(BodySyntax syntax, Expression first) {
+        Expression last = first;
+        while (calledOn(syntax, last).isPresent()) {
+            last = calledOn(syntax, last).orElseThrow();
+        }
+        return last;
+    }
+
+    private static Optional<Expression.Call> calledOn(BodySyntax syntax, Expression value) {
         return syntax.consumer(value).isEmpty() && syntax.parent(value).orElse(null) instanceof Expression.Call call
                 ? Optional.of(call)
                 : Optional.empty();
@@ -174,11 +182,7 @@ final class CallSubjects {
     }
 
     private List<Subject> ofStatement(Mention value, Set<Expression> seen) {
-        BodySyntax syntax = graph.body(value.member()).syntax();
-        Expression last = value.at();
-        while (calledOn(syntax, last).isPresent()) {
-            last = calledOn(syntax, last).orElseThrow();
-        }
+        Expression last = lastOfChain(graph.body(value.member()).syntax(), value.at());
         List<Subject> named = List.of();
         for (Mention step : Stream.concat(steps(value).stream(), steps(new Mention(value.member(), last)).stream())
                 .toList()) {

@@ -80,7 +80,7 @@ public final class UnexplainedCalls {
         this.module = graph.module();
         this.statements = statements;
         this.subjects = new CallSubjects(orm);
-        this.databases = new DatabaseTypes(module);
+        this.databases = DatabaseTypes.of(module);
         this.hasClassPath = module.outside().exists(Names.OBJECT);
         this.rows = Stream.concat(
                         Entities.of(module).all().stream().map(Entity::in),
@@ -254,12 +254,9 @@ public final class UnexplainedCalls {
 
     /** Whether a statement is only built here, for a call that a model describes. */
     private static boolean feedsModel(TypedBody body, Expression.Call call) {
-        Expression last = call;
-        while (CallSubjects.calledOn(body.syntax(), last).isPresent()) {
-            last = CallSubjects.calledOn(body.syntax(), last).orElseThrow();
-        }
+
         return body.syntax()
-                .consumer(last)
+                .consumer(CallSubjects.lastOfChain(body.syntax(), call))
                 .filter(each -> body.operations(each).contains(new Operation.WritesOwn()))
                 .isPresent();
     }
