@@ -13,6 +13,7 @@ import dev.fencing.code.checks.OrmRules;
 import dev.fencing.code.checks.PathCheck;
 import dev.fencing.code.checks.RequestAdvice;
 import dev.fencing.code.checks.Suppressions;
+import dev.fencing.code.checks.UnreadCodeCheck;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.View;
 import dev.fencing.code.models.mapping.Entities;
@@ -72,6 +73,7 @@ public final class JavaChecker {
     private final boolean followsPaths;
     private final JobStartCheck jobStarts;
     private final ClaimEntityCheck claimEntities;
+    private final UnreadCodeCheck unreadCode;
     private final RequestAdvice requestAdvice;
     private final LocalDate today;
     private final boolean suppressions;
@@ -147,6 +149,7 @@ public final class JavaChecker {
                 || module.files().stream().anyMatch(file -> file.text().contains("NonJobWriter"));
         Paths paths = new Paths(orm, new OrmRules(orm), this::writesOf, this::writing, this::allows);
         this.pathCheck = new PathCheck(orm, paths, followsPaths, seesBuild);
+        this.unreadCode = new UnreadCodeCheck(orm.graph(), paths, demand);
         this.jobStarts = new JobStartCheck(orm, paths);
         this.claimEntities = new ClaimEntityCheck(module, declarations);
         this.requestAdvice = new RequestAdvice(orm.graph(), declarations);
@@ -210,6 +213,7 @@ public final class JavaChecker {
         if (followsPaths || local.callsOtherModule()) {
             entryPoints.put(file.path(), pathCheck.check(file, local.findings()));
         }
+        unreadCode.check(file, local.findings());
         jobStarts.check(file, local.findings());
         CheckResult result = requestAdvice.apply(file, local.findings().result(local.allowances()));
         return suppressions ? Suppressions.in(file).apply(result) : result;

@@ -193,7 +193,8 @@ public final class BuildRun {
                     program.hasAllPaths(),
                     modules.stream().map(each -> each.config().folder()).toList(),
                     // Hashing is a visible part of a run on large scripts, and only a later module reuses a report.
-                    modules.size() == 1 ? InputState.UNKNOWN : InputState.of(module.config(), module.inputs())));
+                    modules.size() == 1 ? InputState.UNKNOWN : InputState.of(module.config(), module.inputs()),
+                    module.kotlin().uncompiled()));
         } catch (ConfigurationException wrong) {
             failures.put(module.name(), wrong);
         }

@@ -3,6 +3,7 @@ package dev.fencing.driver;
 import dev.fencing.report.Report;
 import dev.fencing.report.ReportedFinding;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
 import dev.fencing.rule.Severity;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -17,9 +18,15 @@ import java.util.Set;
  * @param allPaths whether this run has judged every module through which a path to its writes can lead
  * @param moduleFolders the folders of the build's modules
  * @param state what the report was computed from
+ * @param uncompiled the Kotlin files without current classes
  */
 public record CheckedModule(
-        ModuleConfig module, Report report, boolean allPaths, List<Path> moduleFolders, InputState state) {
+        ModuleConfig module,
+        Report report,
+        boolean allPaths,
+        List<Path> moduleFolders,
+        InputState state,
+        List<String> uncompiled) {
 
     public CheckConfig config() {
         return module.config();
@@ -65,6 +72,20 @@ public record CheckedModule(
                 report.sites(),
                 report.coverage(),
                 report.entryPoints());
+    }
+
+    /** Without their classes, the strings of correct Kotlin code have findings, which no baseline should accept. */
+    public void requireCompiled() {
+        for (ReportedFinding each : report.findings()) {
+            String path = each.finding().path();
+            if (each.rule() == Rule.UnreadInput
+                    && uncompiled.contains(path)
+                    && !config().project().classes().isEmpty()) {
+                throw new ConfigurationException(
+                        frontEnd -> path + " has no current classes. " + KotlinFiles.howToCompile(frontEnd)
+                                + " If the build does not compile it, exclude it. Nothing was written.");
+            }
+        }
     }
 
     /** Returns the entries that this run has checked, given the report of all modules with their baseline applied. */

@@ -50,6 +50,19 @@ public final class ForeignDeclarations {
                 List.of());
     }
 
+    /** The finding at a declaration already says that its Kotlin file is unread. */
+    static CheckResult withoutRepeats(CheckResult result, CheckResult declarations) {
+        Set<String> reported = declarations.findings().stream()
+                .map(Finding::path)
+                .filter(KotlinFiles::isKotlin)
+                .collect(Collectors.toSet());
+        return new CheckResult(
+                result.findings().stream()
+                        .filter(each -> each.rule() != Rule.UnreadInput || !reported.contains(each.path()))
+                        .toList(),
+                result.sites());
+    }
+
     private static Stream<Finding> in(String path, Chars text, Set<String> declared, FrontEnd frontEnd) {
         return DECLARATION
                 .matcher(text)

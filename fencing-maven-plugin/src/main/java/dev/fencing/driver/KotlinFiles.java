@@ -28,8 +28,10 @@ import java.util.stream.Stream;
  * @param inputs those of the module, in which each such source has its Java text
  * @param decompiled by path
  * @param strings the SQL strings in the decompiled files, with the comments above them
+ * @param uncompiled the paths of the files without current classes
  */
-record KotlinFiles(Inputs inputs, Map<String, Decompiled> decompiled, List<SqlSource> strings) {
+record KotlinFiles(
+        Inputs inputs, Map<String, Decompiled> decompiled, List<SqlSource> strings, List<String> uncompiled) {
 
     static boolean isKotlin(String path) {
         return path.endsWith(".kt");
@@ -69,7 +71,7 @@ record KotlinFiles(Inputs inputs, Map<String, Decompiled> decompiled, List<SqlSo
             }
         }
         if (decompiled.isEmpty() && unread.isEmpty() && uncompiled.isEmpty()) {
-            return new KotlinFiles(inputs, Map.of(), List.of());
+            return new KotlinFiles(inputs, Map.of(), List.of(), List.of());
         }
         // One finding is enough for all of them. A run that is given no class folder has only the module's warning.
         uncompiled.stream()
@@ -95,7 +97,8 @@ record KotlinFiles(Inputs inputs, Map<String, Decompiled> decompiled, List<SqlSo
         return new KotlinFiles(
                 inputs.withCode(sources, strings.getOrDefault(false, List.of()), parts),
                 decompiled,
-                strings.getOrDefault(true, List.of()));
+                strings.getOrDefault(true, List.of()),
+                uncompiled);
     }
 
     static String howToCompile(FrontEnd frontEnd) {

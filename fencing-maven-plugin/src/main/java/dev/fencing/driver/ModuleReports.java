@@ -59,7 +59,8 @@ final class ModuleReports {
         BrokenGuards guards = BrokenGuards.in(inputs, declarations);
         CheckResult foreign = ForeignDeclarations.in(inputs, declarations, config.frontEnd());
         RefusedWrites refused = RefusedWrites.in(config, inputs, others(module), declarations, found.result());
-        CheckResult result = UnreadPartCheck.addTo(found.result(), account.toReport(), declarations, today)
+        CheckResult result = ForeignDeclarations.withoutRepeats(
+                        UnreadPartCheck.addTo(found.result(), account.toReport(), declarations, today), foreign)
                 .and(refused.result())
                 .and(foreign)
                 .and(guards.result());

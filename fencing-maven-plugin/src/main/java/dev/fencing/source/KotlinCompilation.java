@@ -8,16 +8,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The class files that Kotlin's compiler has written for a build. They are read when the first is needed. */
 public final class KotlinCompilation {
@@ -43,7 +45,8 @@ public final class KotlinCompilation {
     private final List<Path> folders;
     private final Map<String, List<Compiled>> bySource = new HashMap<>();
     private final List<Path> damaged = new ArrayList<>();
-    private @Nullable KotlinClasses classes;
+    private final Set<Path> searched = new HashSet<>();
+    private final Map<List<Path>, KotlinClasses> classes = new HashMap<>();
 
     /** @param folders the class folders of all modules */
     public KotlinCompilation(List<Path> folders) {
@@ -66,7 +69,7 @@ public final class KotlinCompilation {
                 .map(found -> found.group(1).replace("`", "") + ".")
                 .orElse("");
         try {
-            KotlinClasses all = classes();
+            KotlinClasses all = classes(own);
             List<Compiled> compiled = bySource.getOrDefault(in + name, List.of()).stream()
                     .filter(each -> own.stream().anyMatch(each.file()::startsWith))
                     .filter(each -> mayDeclare(text, each.type().name()))
@@ -88,11 +91,15 @@ public final class KotlinCompilation {
             }
             List<ClassFile> current = (newer.isEmpty() ? compiled : newer)
                     .stream().map(Compiled::type).toList();
-            KotlinFile result = KotlinFile.of(name, text, current, all, isCalledFromJava);
-            return new SourceParser(OptionalInt.of(17)).parse(new JavaFile(name, result.java()))
-                            instanceof SourceParser.Parsed.Unreadable wrong
-                    ? new Unreadable("its code has no equivalent in Java (" + wrong.why() + ")")
-                    : new Decompiled(result.java(), result::position);
+            KotlinFile result = KotlinFile.of(name, text, current, all, isCalledFromJava, any -> true);
+            if (!isJava(result.java())) {
+                // Only now is it worth parsing each method, to find the one at fault.
+                result = KotlinFile.of(name, text, current, all, isCalledFromJava, KotlinCompilation::isJava);
+                if (!isJava(result.java())) {
+                    return new Unreadable("its declarations have no equivalent in Java");
+                }
+            }
+            return new Decompiled(result.java(), result::position);
         } catch (IOException | RuntimeException | StackOverflowError e) {
             // One file must not cost the others their check, nor pass in silence.
             return new Unreadable("reading them failed with " + e);
@@ -108,38 +115,48 @@ public final class KotlinCompilation {
         return !type.contains("$$inlined$") && (topLevel.endsWith("Kt") || text.contains(topLevel));
     }
 
-    private KotlinClasses classes() throws IOException {
-        if (classes == null) {
-            bySource.clear();
-            List<ClassFile> all = new ArrayList<>();
-            for (Path folder : folders.stream().filter(Files::isDirectory).toList()) {
-                try (Stream<Path> files = Files.walk(folder)) {
-                    for (Path file : files.filter(each -> each.toString().endsWith(".class"))
-                            .sorted()
-                            .toList()) {
-                        read(file).ifPresent(all::add);
-                    }
-                }
-            }
-            classes = new KotlinClasses(all);
-        }
-        return classes;
+    private static boolean isJava(String text) {
+        return !(new SourceParser(OptionalInt.of(17)).parse(new JavaFile("A.java", text))
+                instanceof SourceParser.Parsed.Unreadable);
     }
 
-    private Optional<ClassFile> read(Path file) {
+    /** Maven leaves a moved class in its old module, so a module's own classes come first, and then the newest. */
+    private KotlinClasses classes(List<Path> own) throws IOException {
+        for (Path folder : folders) {
+            if (!searched.contains(folder) && Files.isDirectory(folder)) {
+                try (Stream<Path> files = Files.walk(folder)) {
+                    files.filter(each -> each.toString().endsWith(".class"))
+                            .sorted()
+                            .forEach(this::read);
+                }
+            }
+            searched.add(folder);
+        }
+        return classes.computeIfAbsent(
+                own,
+                key -> new KotlinClasses(bySource.values().stream()
+                        .flatMap(List::stream)
+                        .sorted(Comparator.comparing(
+                                        (Compiled each) -> each.type().name())
+                                .thenComparing(each -> own.stream().noneMatch(each.file()::startsWith))
+                                .thenComparing(Compiled::time, Comparator.reverseOrder()))
+                        .map(Compiled::type)
+                        .toList()));
+    }
+
+    private void read(Path file) {
         try {
             ClassFile type = new ClassFile(Files.readAllBytes(file));
             String source = type.sourceFile();
             if (!source.endsWith(".kt")) {
-                return Optional.empty();
+                return;
             }
             String in = type.name().substring(0, type.name().lastIndexOf('.') + 1);
             bySource.computeIfAbsent(in + source, key -> new ArrayList<>())
                     .add(new Compiled(type, file, Files.getLastModifiedTime(file)));
-            return Optional.of(type);
+
         } catch (IOException | RuntimeException e) {
             damaged.add(file);
-            return Optional.empty();
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.fencing.code.checks;
 
+import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Permissions;
 import dev.fencing.code.state.Problem;
@@ -23,8 +24,8 @@ final class EpochCheck {
                 body.report(new Problem(
                                 Rule.EpochNotFromClaim,
                                 passed.at(),
-                                "The epoch passed to '" + passed.to() + "' does not come from the claim: "
-                                        + other.what() + ".",
+                                "The epoch passed to '" + KotlinLibrary.sourceName(passed.to())
+                                        + "' does not come from the claim: " + other.what() + ".",
                                 FIX)
                         .fixedBy(FixKind.TAKE_EPOCH));
             } else if (passed.source() instanceof Source.Unknown
@@ -33,7 +34,8 @@ final class EpochCheck {
                 body.report(
                         Rule.UnverifiableEpoch,
                         passed.at(),
-                        "The origin of the epoch passed to '" + passed.to() + "' cannot be determined.",
+                        "The origin of the epoch passed to '" + KotlinLibrary.sourceName(passed.to())
+                                + "' cannot be determined.",
                         FIX);
             }
         }
@@ -42,7 +44,7 @@ final class EpochCheck {
                 body.report(
                         Rule.UnverifiableEpoch,
                         call,
-                        "The epoch that " + callee.name()
+                        "The epoch that " + KotlinLibrary.sourceName(callee.name())
                                 + " binds was not checked, because the limit on nested calls was reached.",
                         FIX);
             }

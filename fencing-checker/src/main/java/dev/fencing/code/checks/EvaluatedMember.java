@@ -1,6 +1,7 @@
 package dev.fencing.code.checks;
 
 import dev.fencing.budget.Budget;
+import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.EnclosingMember;
@@ -22,7 +23,7 @@ public record EvaluatedMember(
         Supplier<List<MethodState>> seekingNames) {
     /** Returns the qualified name, such as {@code shop.Stock.reserve}. */
     public String name() {
-        String method = member.method().name();
+        String method = KotlinLibrary.sourceName(member.method().name());
         return member.className()
                 + member.field()
                         .map(field -> "." + field.name())

@@ -154,7 +154,7 @@ record PathEvidence(CallGraph graph, Paths paths) {
     private static Place place(Member member, Finding at) {
         return new Place(
                 member.className(),
-                PathMessages.name(member),
+                PathMessages.storedName(member),
                 member.in().file().text(),
                 at);
     }

@@ -5,6 +5,7 @@ import dev.fencing.code.execution.HandOffs;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Placements;
 import dev.fencing.code.execution.Start;
+import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.paths.Pools;
 import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.Reach.Cover;
@@ -47,6 +48,17 @@ record PathMessages(CallGraph graph) {
 
     /** Returns the name of a member as messages show it, such as {@code Stock.reserve}. */
     static String name(Member member) {
+        return KotlinLibrary.sourceName(fullName(member));
+    }
+
+    /** Returns the name by which baselines know a job. That of a Kotlin function includes the compiler's hash. */
+    static String storedName(Member member) {
+        return language(member) == Language.KOTLIN
+                ? fullName(member).replace(KotlinLibrary.MANGLED, "_")
+                : fullName(member);
+    }
+
+    private static String fullName(Member member) {
         String method = member.field().map(Field::name).orElse(member.method().name());
         return member.in().type().name() + (method.equals(BodySyntax.CONSTRUCTOR) ? "" : "." + method);
     }
@@ -135,7 +147,7 @@ record PathMessages(CallGraph graph) {
         String receiver = call.receiver().map(Trees::nameOf).orElse("");
         return call.name().equals(BodySyntax.CONSTRUCTOR)
                 ? "new " + Names.simple(receiver) + "()"
-                : (receiver.isEmpty() ? "" : receiver + ".") + call.name() + "()";
+                : (receiver.isEmpty() ? "" : receiver + ".") + KotlinLibrary.sourceName(call.name()) + "()";
     }
 
     private static String calls(List<Step> chain) {

@@ -3,6 +3,7 @@ package dev.fencing.code.execution;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
@@ -36,7 +37,8 @@ record EndlessLoops(TypedBody body) {
                 .noneMatch(each -> each instanceof Expression.Call call
                         ? Callbacks.advancesCursor(call.name())
                         : body.syntax().variable(each).isPresent()
-                                && !body.type(each).name().endsWith("AtomicBoolean"));
+                                && !body.type(each).name().endsWith("AtomicBoolean")
+                                && !body.type(each).name().equals(KotlinLibrary.SCOPE));
     }
 
     private boolean waits(Object code, Statement.Loop loop) {

@@ -5,6 +5,7 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.Exposed;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.models.mapping.Attribute;
@@ -286,7 +287,8 @@ public final class Placements {
 
         return container
                 ? !Containers.stores(call.name()) && !isParallel(body.syntax(), call)
-                : ThreadTransactions.runsCallbackInPlace(owner, call.name());
+                : ThreadTransactions.runsCallbackInPlace(owner, call.name())
+                        || graph.module().withSupertypes(owner).stream().anyMatch(Exposed::runsInPlace);
     }
 
     /** Returns the last call of a pipeline. */

@@ -3,6 +3,7 @@ package dev.fencing.code.kotlin;
 import dev.fencing.code.classpath.ClassFile;
 import dev.fencing.code.classpath.ClassFile.Ref;
 import dev.fencing.code.classpath.Instruction;
+import dev.fencing.code.library.KotlinLibrary;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -60,6 +61,7 @@ final class Body {
     private final Set<Integer> loopHeads = new HashSet<>();
     private final Map<Integer, Integer> jumpsTo = new HashMap<>();
     private int at;
+    private int call;
     private int position;
     private boolean isInlined;
     private boolean isStraight = true;
@@ -146,6 +148,15 @@ final class Body {
 
     String mark() {
         return Marks.position(position);
+    }
+
+    /** Returns the marks for the text of the current call. */
+    String callMark() {
+        return mark() + Marks.call(call);
+    }
+
+    void dropCall(CallLedger.Dropped rule) {
+        unit.ledger().drop(call, rule);
     }
 
     Value pop() {
@@ -289,7 +300,8 @@ final class Body {
                             .filter(each -> !each.equals(Value.OBJECT) && !each.equals("boolean"))
                             .findFirst()
                             .orElse(Value.OBJECT);
-            Value joined = newVariable("value", type);
+            Value joined = newVariable(
+                    "value", values.stream().anyMatch(Value.stable("", type)::differsFrom) ? Value.OBJECT : type);
             incoming.forEach(edge -> statements.assign(
                     edge.from(), mark(), joined.text(), edge.stack().get(depth).to(type)));
             stack.add(joined);
@@ -322,9 +334,12 @@ final class Body {
         } else if (op >= Opcodes.GETSTATIC && op <= Opcodes.PUTFIELD) {
             new Fields(this).access(op, opcode.member().orElseThrow(), isStraight);
         } else if (op >= Opcodes.INVOKEVIRTUAL && op <= Opcodes.INVOKEINTERFACE) {
-            new Calls(this).invoke(op, opcode.member().orElseThrow());
-        } else if (opcode.node() instanceof InvokeDynamicInsnNode call) {
-            push(new Closures(this).dynamic(call));
+            Ref method = opcode.member().orElseThrow();
+            call = unit.ledger().expect(method.owner() + "." + method.name());
+            new Calls(this).invoke(op, method);
+        } else if (opcode.node() instanceof InvokeDynamicInsnNode dynamic) {
+            call = unit.ledger().expect(dynamic.name);
+            push(new Closures(this).dynamic(dynamic));
         } else if (op == Opcodes.NEW) {
             push(new Value("new" + at, opcode.type(), Value.Kind.UNINITIALIZED, List.of()));
         } else if (op == Opcodes.ATHROW) {
@@ -344,6 +359,21 @@ final class Body {
         int variable = webs.stored(at);
         Optional<Code.Local> local = code.local(webs.slot(at), code.next(at));
         boolean isReassigned = webs.isReassigned(variable);
+        if (!isReassigned
+                && KotlinLibrary.isPair(value.type())
+                && !value.parts().isEmpty()) {
+            // The halves stay apart, so that a map can still take them as a key and a value.
+            List<Value> halves = value.parts().stream().map(this::keep).toList();
+            variables.put(
+                    variable,
+                    new Value(
+                            "new kotlin.Pair(" + halves.get(0).source() + ", "
+                                    + halves.get(1).source() + ")",
+                            value.type(),
+                            Value.Kind.STABLE,
+                            halves));
+            return;
+        }
         boolean isFilled = value.kind() == Value.Kind.ARRAY
                 && (local.isPresent() || !value.parts().isEmpty());
         if (!isReassigned && value.isStable() && !isFilled) {
@@ -362,6 +392,13 @@ final class Body {
             return newVariable(name, type)
                     .as(isReassigned ? Value.Kind.COMPUTED : isPlain ? Value.Kind.STABLE : value.kind());
         });
+        if (isReassigned
+                && target.differsFrom(value)
+                && local.filter(each -> each.type().equals(target.type())).isEmpty()
+                && !unit.classes().isSubtype(value.type(), target.type())) {
+            statements.widen(target.text());
+            variables.put(variable, target.typed(Value.OBJECT));
+        }
         statements.assign(at, mark(), target.text(), value.to(target.type()));
     }
 
@@ -400,7 +437,7 @@ final class Body {
     private void branch(Instruction opcode) {
         List<Integer> targets = opcode.targets();
         List<Statements.Jump> jumps = new ArrayList<>();
-        pop(code.droppedOperands(at));
+        pop(code.droppedOperands(at)).forEach(this::discard);
         if (opcode.code() == Opcodes.TABLESWITCH || opcode.code() == Opcodes.LOOKUPSWITCH) {
             String selector = mark() + keep(pop()).text();
 

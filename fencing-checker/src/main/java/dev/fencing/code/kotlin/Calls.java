@@ -4,6 +4,7 @@ import dev.fencing.code.classpath.ClassFile;
 import dev.fencing.code.classpath.ClassFile.Declared;
 import dev.fencing.code.classpath.ClassFile.Ref;
 import dev.fencing.code.classpath.Instruction;
+import dev.fencing.code.kotlin.CallLedger.Dropped;
 import dev.fencing.code.library.KotlinLibrary;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,6 +24,7 @@ record Calls(Body body) {
 
     private static final String CONSTRUCTOR = "<init>";
     private static final String DEFAULT = "$default";
+    private static final List<String> HALVES = List.of("getFirst", "getSecond", "component1", "component2");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$(\\d|\\*)");
     private static final Pattern MARGIN = Pattern.compile("(\\\\n|^[^\"]*+\")[ \\t]*+\\|");
 
@@ -40,6 +42,7 @@ record Calls(Body body) {
         } else if (method.name().equals(CONSTRUCTOR)) {
             construct(method, receiver.orElseThrow(), arguments);
         } else if (declared.isPresent() && isAccessor(declared.get(), receiver)) {
+            body.dropCall(Dropped.INLINED);
             // Only an accessor is sure to evaluate each of its arguments once.
             List<Value> values = Stream.concat(receiver.stream(), arguments.stream())
                     .map(each -> method.name().startsWith("access$") ? each : body.keep(each))
@@ -59,14 +62,31 @@ record Calls(Body body) {
                 method, Stream.concat(receiver.stream(), arguments.stream()).toList())) {
             boolean isSuper = code == Opcodes.INVOKESPECIAL
                     && !declared.filter(each -> each.is(Opcodes.ACC_PRIVATE)).isPresent();
-            String target = receiver.map(
-                            each -> each.text().equals("this") ? isSuper ? "super." : "" : each.source() + ".")
+            String target = receiver.map(each -> each.text().equals("this")
+                            ? isSuper ? "super." : ""
+                            : withOwner(each, method).source() + ".")
                     .orElse(classes().type(method.owner()) + ".");
             Value result = Value.computed(
-                    body.mark() + target + body.mark() + classes().member(method.name()) + list(method, arguments),
+                    body.callMark()
+                            + target
+                            + body.callMark()
+                            + classes().member(method.name())
+                            + list(method, arguments),
                     method.result());
             body.push(result.as(Coroutines.kindOf(method, receiver, arguments)));
         }
+    }
+
+    /**
+     * A receiver without a class, as after the branches of an {@code if}, gets that of the instruction. So does an
+     * object of a library, whose static fields the analysis does not know.
+     */
+    Value withOwner(Value receiver, Ref method) {
+        boolean isLibraryObject =
+                classes().find(receiver.type()).isEmpty() && receiver.text().matches("[\\w.]+\\.INSTANCE\\$?");
+        return (receiver.type().equals(Value.OBJECT) || isLibraryObject) && !KotlinLibrary.isGeneric(method.owner())
+                ? receiver.castTo(method.owner(), classes())
+                : receiver;
     }
 
     private KotlinClasses classes() {
@@ -78,8 +98,10 @@ record Calls(Body body) {
         Getters getters = new Getters(classes());
         return Declarations.isLambda(method)
                 || Declarations.isAdapter(method)
+                || (method.is(Opcodes.ACC_PRIVATE) && method.ref().owner().endsWith("$DefaultImpls"))
                 || getters.constant(method).isPresent()
-                || (receiver.filter(each -> each.text().matches("(?:[\\w.$]+\\.)?this"))
+                || (receiver.filter(each -> each.text().matches("(?:[\\w.$]+\\.)?this")
+                                        || KotlinLibrary.isColumn(method.ref().result()))
                                 .isPresent()
                         && getters.returnsOwnField(method));
     }
@@ -92,12 +114,16 @@ record Calls(Body body) {
     private void construct(Ref method, Value created, List<Value> arguments) {
         if (created.kind() != Value.Kind.UNINITIALIZED) {
             boolean isOwn = method.owner().equals(body.file().name());
-            body.context().construction().callSuper((isOwn ? "this" : "super") + list(method, arguments));
+            body.context()
+                    .construction()
+                    .callSuper(body.callMark() + (isOwn ? "this" : "super") + list(method, arguments));
         } else if (classes().isAnonymous(method.owner())) {
+            body.dropCall(Dropped.CLOSURE);
             body.initialize(created, new Closures(body).create(method.owner(), method.parameters(), arguments));
         } else {
             Value object = Value.computed(
-                    body.mark() + "new " + classes().type(method.owner()) + list(method, arguments), method.owner());
+                    body.callMark() + "new " + classes().type(method.owner()) + list(method, arguments),
+                    method.owner());
             body.initialize(created, object.as(Coroutines.kindOf(method, Optional.empty(), arguments)));
         }
     }
@@ -208,24 +234,39 @@ record Calls(Body body) {
     private boolean replaced(Ref method, List<Value> values) {
         Optional<Value> coroutine = Coroutines.start(body, method, values);
         Optional<String> template = KotlinLibrary.inJava(method.owner(), method.name(), values.size())
-                .or(() -> KotlinLibrary.asMutator(method.owner(), method.name(), method.parameters()));
+                .or(() -> KotlinLibrary.asMutator(method.owner(), method.name(), method.parameters()))
+                // The Java form of mapOf needs both halves of each pair.
+                .filter(code -> !code.contains("Map.of($*)")
+                        || elements(values).allMatch(each -> each.parts().size() == 2));
         if (coroutine.isPresent()) {
             body.push(coroutine.get());
         } else if (method.owner().equals("kotlin.text.StringsKt")
                 && method.name().equals("trimMargin")) {
+            body.dropCall(Dropped.OPERATOR);
             body.push(Value.computed(withoutMargin(values.get(0).source(), values.get(1)), Value.STRING));
         } else if (method.name().equals("getEntries") && method.result().equals("kotlin.enums.EnumEntries")) {
             body.push(Value.computed(
-                    body.mark() + "java.util.Arrays.asList(" + classes().type(method.owner()) + ".values())",
+                    body.callMark() + "java.util.Arrays.asList(" + classes().type(method.owner()) + ".values())",
                     "java.util.List"));
         } else if (method.owner().startsWith("kotlin.") && method.name().equals("joinToString")) {
-            body.push(Value.computed(body.mark() + joined(method.parameters().get(0), values), Value.STRING));
+            values.subList(4, 6).forEach(body::discard);
+            body.push(
+                    Value.computed(body.callMark() + joined(method.parameters().get(0), values), Value.STRING));
+        } else if (KotlinLibrary.isPair(method.owner())
+                && HALVES.contains(method.name())
+                && values.get(0).isStable()
+                && !values.get(0).parts().isEmpty()) {
+            body.dropCall(Dropped.OPERATOR);
+            body.push(values.get(0).parts().get(HALVES.indexOf(method.name()) % 2));
         } else if (template.isEmpty()) {
             return false;
         } else if (template.get().isEmpty()) {
+            body.dropCall(Dropped.NO_EFFECT);
             values.forEach(body::discard);
             body.push(Value.NULL.typed(method.result()));
         } else if (template.get().equals("$0")) {
+            body.dropCall(Dropped.CONVERSION);
+            values.stream().skip(1).forEach(body::discard);
             Value value = values.get(0);
             String from = method.parameters().isEmpty()
                     ? value.type()
@@ -235,14 +276,21 @@ record Calls(Body body) {
                             ? value
                             : new Value(value.to(from), method.result(), value.kind(), value.parts()));
         } else {
+            IntStream.range(0, values.size())
+                    .filter(i ->
+                            !template.get().contains("$" + i) && !template.get().contains("$*"))
+                    .forEach(i -> body.discard(values.get(i)));
             String text = PLACEHOLDER
                     .matcher(template.get())
                     .replaceAll(found -> Matcher.quoteReplacement(
                             found.group(1).equals("*")
-                                    ? spread(values)
+                                    ? spread(values, method.result().endsWith("Map"))
                                     : argument(values.get(Integer.parseInt(found.group(1))), found.start() == 0)));
             List<Value> pair = method.owner().equals("kotlin.TuplesKt") ? List.copyOf(values) : List.of();
-            body.push(new Value(body.mark() + text, method.result(), Value.Kind.COMPUTED, pair));
+            if (!pair.isEmpty()) {
+                body.dropCall(Dropped.OPERATOR);
+            }
+            body.push(new Value(body.callMark() + text, method.result(), Value.Kind.COMPUTED, pair));
         }
         return true;
     }
@@ -280,16 +328,17 @@ record Calls(Body body) {
         return isReceiver ? value.source() : value.to(value.type());
     }
 
-    /** Lists the elements of an array, and both halves of each pair. */
-    private static String spread(List<Value> values) {
-        return values.stream()
-                .flatMap(each -> each.kind() == Value.Kind.ARRAY ? each.parts().stream() : Stream.of(each))
-                .flatMap(each ->
-                        each.type().equals("kotlin.Pair") && !each.parts().isEmpty()
-                                ? each.parts().stream()
-                                : Stream.of(each))
+    /** Lists the elements of an array, or both halves of each pair of a map. */
+    private static String spread(List<Value> values, boolean isMap) {
+        return elements(values)
+                .flatMap(each -> isMap ? each.parts().stream() : Stream.of(each))
                 .map(each -> each.to(each.type()))
                 .collect(Collectors.joining(", "));
+    }
+
+    private static Stream<Value> elements(List<Value> values) {
+        return values.stream()
+                .flatMap(each -> each.kind() == Value.Kind.ARRAY ? each.parts().stream() : Stream.of(each));
     }
 
     private String list(Ref method, List<Value> arguments) {

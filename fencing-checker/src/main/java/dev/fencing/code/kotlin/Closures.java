@@ -4,6 +4,7 @@ import dev.fencing.code.classpath.ClassFile;
 import dev.fencing.code.classpath.ClassFile.Declared;
 import dev.fencing.code.classpath.ClassFile.Ref;
 import dev.fencing.code.classpath.Instruction;
+import dev.fencing.code.kotlin.CallLedger.Dropped;
 import dev.fencing.code.library.KotlinLibrary;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,7 +29,11 @@ record Closures(Body body) {
         Ref site = Ref.of(call.bsm.getOwner(), call.name, call.desc);
         List<Value> values = body.pop(site.parameters().size());
         if (call.bsm.getName().equals("makeConcatWithConstants")) {
+            body.dropCall(Dropped.OPERATOR);
             return concatenation(call, site, values);
+        } else if (call.bsm.getName().equals("typeSwitch")) {
+            body.dropCall(Dropped.OPERATOR);
+            return typeSwitch(call.bsmArgs, body.keep(values.get(0)), body.keep(values.get(1)));
         } else if (!site.owner().equals("java.lang.invoke.LambdaMetafactory")) {
             throw new IllegalArgumentException("a dynamic call of " + call.bsm.getName());
         }
@@ -39,6 +44,7 @@ record Closures(Body body) {
                 .method(target.name(), target.parameters())
                 .filter(each -> target.owner().equals(body.file().name()));
         if (values.size() == 1 && method.filter(this::onlyInvokes).isPresent()) {
+            body.dropCall(Dropped.CONVERSION);
             return values.get(0).typed(site.result());
         }
         values.replaceAll(this::captured);
@@ -46,6 +52,7 @@ record Closures(Body body) {
                 .isEmpty()) {
             return reference(target, shape, values, site.result());
         }
+        body.dropCall(Dropped.CLOSURE);
         Code code = new Code(method.orElseThrow());
         List<Value> parameters = Declarations.parameters(body.unit(), code, method.get(), values.size());
         values.addAll(parameters);
@@ -106,8 +113,7 @@ record Closures(Body body) {
 
     private Value function(ClassFile type, Map<String, Value> fields, Function<Ref, Optional<Value>> captured) {
         Declared method = Stream.of("invokeSuspend", "invoke", "get")
-                .flatMap(name -> type.methods().stream()
-                        .filter(each -> each.name().equals(name) && !each.is(Opcodes.ACC_BRIDGE)))
+                .flatMap(name -> type.methods().stream().filter(each -> isFunction(each, name)))
                 .findFirst()
                 .orElseThrow();
         Code code = new Code(method);
@@ -127,10 +133,15 @@ record Closures(Body body) {
                 type.supertypes().get(type.supertypes().size() - 1));
     }
 
+    /** With a value class among its parameters, the name has a hash. */
+    private static boolean isFunction(Declared method, String name) {
+        return (method.name().equals(name) || method.name().startsWith(name + "-")) && !method.is(Opcodes.ACC_BRIDGE);
+    }
+
     /** A suspending lambda gets the arguments that it uses in fields, which {@code create} or {@code invoke} sets. */
     private List<Value> suspendingParameters(ClassFile type, Map<String, Value> fields) {
         Declared invoke = type.methods().stream()
-                .filter(each -> each.name().equals("invoke") && !each.is(Opcodes.ACC_BRIDGE))
+                .filter(each -> isFunction(each, "invoke"))
                 .findFirst()
                 .orElseThrow();
         List<Value> parameters = new ArrayList<>(Declarations.parameters(body.unit(), new Code(invoke), invoke, 0));
@@ -155,7 +166,7 @@ record Closures(Body body) {
     private Value reference(Ref target, Ref shape, List<Value> captured, String type) {
         String owner = captured.isEmpty()
                 ? body.unit().classes().type(target.owner())
-                : captured.get(0).source();
+                : new Calls(body).withOwner(captured.get(0), target).source();
         boolean isBound = captured.size() + shape.parameters().size()
                 > target.parameters().size();
         if (captured.size() > (isBound ? 1 : 0)) {
@@ -165,14 +176,15 @@ record Closures(Body body) {
             List<String> all = Stream.concat(captured.stream(), parameters.stream())
                     .map(Value::source)
                     .toList();
-            String call = (isBound ? owner : body.unit().classes().type(target.owner())) + "."
-                    + body.unit().classes().member(target.name()) + "("
-                    + String.join(", ", all.subList(isBound ? 1 : 0, all.size())) + ");\n";
+            String call =
+                    body.callMark() + (isBound ? owner : body.unit().classes().type(target.owner())) + "."
+                            + body.unit().classes().member(target.name()) + "("
+                            + String.join(", ", all.subList(isBound ? 1 : 0, all.size())) + ");\n";
             return lambda(parameters, (shape.result().equals("void") ? "" : "return ") + call, type);
         }
         String name =
                 target.name().equals("<init>") ? "new" : body.unit().classes().member(target.name());
-        return new Value(body.mark() + owner + "::" + name, type, Value.Kind.LAMBDA, List.of());
+        return new Value(body.callMark() + owner + "::" + name, type, Value.Kind.LAMBDA, List.of());
     }
 
     /** Whether a method only adapts a Kotlin function to a Java interface. */
@@ -191,6 +203,17 @@ record Closures(Body body) {
                 .collect(Collectors.joining(", ", "(", ")"));
         return new Value(
                 body.mark() + head + " -> {\n" + statements + body.mark() + "}", type, Value.Kind.LAMBDA, List.of());
+    }
+
+    /** Returns the index of the first class of which a value is an instance. After a failed guard, it starts later. */
+    private Value typeSwitch(Object[] labels, Value subject, Value start) {
+        StringBuilder text = new StringBuilder("(");
+        for (int i = 0; i < labels.length; i++) {
+            text.append(start.text().equals("0") ? "" : start.text() + " <= " + i + " && ")
+                    .append(subject.source() + " instanceof "
+                            + body.unit().classes().type(((Type) labels[i]).getClassName()) + " ? " + i + " : ");
+        }
+        return Value.computed(text.append(Value.UNKNOWN.text()).append(')').toString(), "int");
     }
 
     private Value concatenation(InvokeDynamicInsnNode call, Ref site, List<Value> values) {

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -32,12 +33,16 @@ import org.objectweb.asm.tree.VarInsnNode;
  */
 final class Code {
 
+    /** The name of a parameter whose type is a value class. */
+    private static final Pattern VALUE_PARAMETER = Pattern.compile("^\\$v\\$c\\$.*\\$-(.+)\\$\\d++$");
+
     /** An exception handler, with the whole range that it covers. */
     record Handler(int start, int end, int at, String type) {}
 
     /** An entry in the table of local variables. */
     record Local(int start, int end, String name, String type, int slot) {}
 
+    private final Declared method;
     private final int end;
     private final NavigableMap<Integer, Instruction> all = new TreeMap<>();
     private final NavigableMap<Integer, Instruction> live = new TreeMap<>();
@@ -47,6 +52,7 @@ final class Code {
     private final Map<Integer, Integer> droppedOperands = new HashMap<>();
 
     Code(Declared method) {
+        this.method = method;
         MethodNode node = method.method().orElseThrow();
         Instruction.of(node).forEach((at, each) -> all.put(at, normalized(each)));
         end = 2 * (node.instructions.indexOf(at(all.lastKey()).node()) + 1);
@@ -62,7 +68,7 @@ final class Code {
         }
         readDebugTables(node);
         dropNullChecks();
-        restrictTo(skipStateMachine(method), end);
+        restrictTo(skipStateMachine(), end);
     }
 
     /** Keeps the instructions that are reached from one offset before another. */
@@ -78,6 +84,10 @@ final class Code {
 
     NavigableMap<Integer, Instruction> instructions() {
         return live;
+    }
+
+    Declared method() {
+        return method;
     }
 
     Instruction at(int offset) {
@@ -176,7 +186,7 @@ final class Code {
     }
 
     /** Returns the offset at which the function's own code begins. */
-    private int skipStateMachine(Declared method) {
+    private int skipStateMachine() {
         Optional<Integer> marker = all.keySet().stream()
                 .filter(at -> uses(at, "getCOROUTINE_SUSPENDED"))
                 .findFirst();
@@ -214,7 +224,7 @@ final class Code {
             locals.add(new Local(
                     Instruction.offset(method, each.start),
                     Instruction.offset(method, each.end),
-                    each.name,
+                    VALUE_PARAMETER.matcher(each.name).replaceFirst("$1"),
                     Type.getType(each.desc).getClassName(),
                     each.index));
         }

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** What the code that initializes a class or object says about its declaration. */
 final class Construction {
@@ -41,5 +42,18 @@ final class Construction {
     /** Returns the call of another constructor, which Java wants before all other statements. */
     String superCall() {
         return superCall;
+    }
+
+    /** Returns what has been moved out of the code, as statements. */
+    String moved() {
+        return (superCall.isEmpty() ? "" : superCall + ";\n")
+                + initializers.values().stream()
+                        .map(each -> "field = " + each + ";\n")
+                        .collect(Collectors.joining());
+    }
+
+    void clear() {
+        initializers.clear();
+        superCall = "";
     }
 }

@@ -60,7 +60,7 @@ final class Coroutines {
             values.stream().filter(each -> !each.equals(block)).forEach(body::discard);
             String task = carries ? KotlinLibrary.CARRY + "(" + block.text() + ")" : block.text();
             return Value.computed(
-                    body.mark() + KotlinLibrary.IN_PLACE + "." + method.name() + "(" + task + ")", method.result());
+                    body.callMark() + KotlinLibrary.IN_PLACE + "." + method.name() + "(" + task + ")", method.result());
         });
     }
 

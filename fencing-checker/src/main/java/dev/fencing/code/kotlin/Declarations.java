@@ -148,7 +148,7 @@ final class Declarations {
                         .filter(each -> !each.equals("Object"))
                         .findFirst()
                         .orElse("Object")
-                + ofObject.superCall().substring("super".length()) + " {\n" + members(any -> true)
+                + ofObject.superCall().replaceFirst("super", "") + " {\n" + members(any -> true)
                 + (initializer.isBlank() ? "" : "{\n" + initializer + "}\n") + "}";
     }
 
@@ -201,8 +201,11 @@ final class Declarations {
 
     private boolean isWritten(Declared method, Predicate<String> isCalledFromJava) {
         String own = method.name();
-        if (method.is(Opcodes.ACC_BRIDGE)
-                || isLambda(method)
+        if (method.is(Opcodes.ACC_BRIDGE)) {
+            // Java's rules find the target of a bridge only if it has the same name, which a value class prevents.
+            return file.methods().stream().anyMatch(each -> each.name().startsWith(own + "-"))
+                    && (classes.isCalled(method.ref(), file) || isCalledFromJava.test(own));
+        } else if (isLambda(method)
                 || (method.is(Opcodes.ACC_STATIC)
                         && (own.endsWith("$suspendImpl") || (isEnum() && OF_ENUM.contains(own))))) {
             return false;
@@ -260,15 +263,17 @@ final class Declarations {
         List<Value> parameters =
                 code.map(each -> parameters(unit, each, method, 0)).orElseGet(() -> abstractParameters(method, at));
         List<Value> values = Stream.concat(
-                        method.is(Opcodes.ACC_STATIC) ? Stream.empty() : Stream.of(Value.stable("this", file.name())),
-                        parameters.stream())
+                        method.is(Opcodes.ACC_STATIC) ? Stream.empty() : Stream.of(self(method)), parameters.stream())
                 .toList();
-        Optional<String> statements = code.map(each -> new Body(
-                        unit,
-                        holder,
-                        each,
-                        new Body.Context(Body.slots(values, types), captured, ref.result(), at, construction))
-                .source());
+        Optional<String> statements = code.map(each -> unit.body(
+                each.method(),
+                construction,
+                () -> new Body(
+                                unit,
+                                holder,
+                                each,
+                                new Body.Context(Body.slots(values, types), captured, ref.result(), at, construction))
+                        .source()));
         if (ref.name().equals("<clinit>")) {
             return statements
                     .filter(each -> !each.isBlank())
@@ -280,6 +285,15 @@ final class Declarations {
                 + statements
                         .map(each -> " {\n" + first + each + Marks.position(at) + "}\n")
                         .orElse(";\n");
+    }
+
+    /**
+     * A proxy applies a function's annotations to its bridge too, so the bridge's call is not one on the bean itself.
+     */
+    private Value self(Declared method) {
+        return method.is(Opcodes.ACC_BRIDGE) && !classes.isAnonymous(file.name())
+                ? Value.UNKNOWN.castTo(file.name(), classes)
+                : Value.stable("this", file.name());
     }
 
     private String head(Declared method, List<Value> parameters, int at, boolean hasBody) {
@@ -304,7 +318,9 @@ final class Declarations {
         boolean isInterface = file.self().is(Opcodes.ACC_INTERFACE);
         boolean isConstructor = method.name().equals("<init>");
         int flags = method.flags() & (MODIFIERS | (isInterface ? 0 : Modifier.ABSTRACT | Modifier.NATIVE));
-        return Marks.position(at) + (forwardsToCompanion(method) ? "" : annotations.of(method)) + Marks.position(at)
+        return Marks.position(at)
+                + (forwardsToCompanion(method) || method.is(Opcodes.ACC_BRIDGE) ? "" : annotations.of(method))
+                + Marks.position(at)
                 + (unit.source().overrides(at) ? "@Override " : "") + Modifier.toString(flags)
                 + (isInterface && hasBody && !method.is(Opcodes.ACC_STATIC | Opcodes.ACC_PRIVATE) ? " default " : " ")
                 + variables

@@ -147,6 +147,6 @@ record Fields(Body body) {
                 && KotlinLibrary.isWidened(type)) {
             return value;
         }
-        return new Value("((" + classes.type(type) + ") " + value.source() + ")", type, value.kind(), List.of());
+        return value.castTo(type, classes);
     }
 }

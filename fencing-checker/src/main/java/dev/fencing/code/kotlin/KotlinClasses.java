@@ -3,6 +3,8 @@ package dev.fencing.code.kotlin;
 import dev.fencing.code.classpath.ClassFile;
 import dev.fencing.code.classpath.ClassFile.Declared;
 import dev.fencing.code.classpath.ClassFile.Ref;
+import dev.fencing.code.classpath.Instruction;
+import dev.fencing.code.library.KotlinLibrary;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,6 +22,7 @@ import org.objectweb.asm.Opcodes;
 public final class KotlinClasses {
 
     private static final int MAX_HIERARCHY = 8;
+    private static final Pattern MANGLED = Pattern.compile("-(?=impl\\d*$|[\\w-]{7}$)");
     private static final Pattern INVALID = Pattern.compile("[^\\p{L}\\p{N}_$]");
     private static final Set<String> KEYWORDS = Set.of("""
             _ abstract assert boolean break byte case catch char class const continue default do double else enum extends
@@ -35,9 +39,14 @@ public final class KotlinClasses {
     /** For the name of a getter, the classes that declare it. */
     private final Map<String, List<String>> getters = new HashMap<>();
 
+    /** For the name of a method, the types on which the code calls it. */
+    private final Map<String, Set<String>> called = new HashMap<>();
+
     public KotlinClasses(List<ClassFile> classes) {
         for (ClassFile type : classes) {
-            byName.putIfAbsent(type.name(), type);
+            if (byName.putIfAbsent(type.name(), type) != null) {
+                continue;
+            }
             // The compiler appends the module's name to that of an internal member.
             type.methods().stream()
                     .filter(each -> !each.is(Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC | Opcodes.ACC_PRIVATE))
@@ -65,6 +74,20 @@ public final class KotlinClasses {
     /** Returns the {@code const val} declarations with this value, which the compiler copies to where they are used. */
     List<Ref> constants(String value) {
         return constants.getOrDefault(value, List.of());
+    }
+
+    /** Whether Kotlin code calls a method of this name on a class or on one of its supertypes. */
+    boolean isCalled(Ref method, ClassFile in) {
+        if (called.isEmpty()) {
+            byName.values().stream()
+                    .flatMap(type -> type.methods().stream())
+                    .flatMap(each -> Instruction.of(each.method().orElseThrow()).values().stream())
+                    .flatMap(each -> each.member().stream())
+                    .forEach(call -> called.computeIfAbsent(call.name(), key -> new HashSet<>())
+                            .add(call.owner()));
+        }
+        return called.getOrDefault(method.name(), Set.of()).stream()
+                .anyMatch(owner -> find(owner).isEmpty() || isSubtype(in.name(), owner));
     }
 
     boolean isFinal(Ref field) {
@@ -112,6 +135,8 @@ public final class KotlinClasses {
             return type(name.substring(0, name.length() - 2)) + "[]";
         } else if (PRIMITIVES.contains(name)) {
             return name;
+        } else if (name.equals("kotlin.Lazy")) {
+            return "java.util.function.Supplier";
         } else if (isAnonymous(name)) {
             return type(find(name).orElseThrow().supertypes().stream()
                     .filter(each -> !each.equals(Value.OBJECT))
@@ -126,8 +151,8 @@ public final class KotlinClasses {
 
     String member(String name) {
         int suffix = name.indexOf('$');
-        return identifier(
-                suffix > 0 && moduleSuffixes.contains(name.substring(suffix)) ? name.substring(0, suffix) : name);
+        String plain = suffix > 0 && moduleSuffixes.contains(name.substring(suffix)) ? name.substring(0, suffix) : name;
+        return identifier(MANGLED.matcher(plain).replaceFirst(Matcher.quoteReplacement(KotlinLibrary.MANGLED)));
     }
 
     static boolean isPrimitive(String type) {

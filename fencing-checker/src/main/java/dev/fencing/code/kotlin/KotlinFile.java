@@ -15,18 +15,27 @@ import java.util.stream.Collectors;
  * The classes of one Kotlin file as Java source.
  *
  * @param positions for offsets in that source, the offset in the Kotlin file of the code that begins there
+ * @param unread the methods of which only the calls are listed, each with the reason
+ * @param calls how many calls were written, and how many each rule has dropped
  */
-public record KotlinFile(String java, NavigableMap<Integer, Integer> positions) {
+public record KotlinFile(
+        String java, NavigableMap<Integer, Integer> positions, List<String> unread, Map<String, Integer> calls) {
 
     /**
-     * Decompiles the classes of a file. Throws a {@link RuntimeException} if it does not understand one of them.
+     * Decompiles the classes of a file. Throws a {@link RuntimeException} if it does not understand their declarations.
      *
      * @param own the classes that were compiled from the file
      * @param isCalledFromJava whether Java code may call a function of this name
+     * @param isJava whether a text parses; it is asked about each method
      */
     public static KotlinFile of(
-            String name, String text, List<ClassFile> own, KotlinClasses classes, Predicate<String> isCalledFromJava) {
-        Unit unit = new Unit(classes, new KotlinSource(text), name);
+            String name,
+            String text,
+            List<ClassFile> own,
+            KotlinClasses classes,
+            Predicate<String> isCalledFromJava,
+            Predicate<String> isJava) {
+        Unit unit = new Unit(classes, new KotlinSource(text), name, isJava);
         String types = own.stream()
                 .filter(each -> isDeclared(classes, each)
                         && classes.outer(each.name())
@@ -40,8 +49,7 @@ public record KotlinFile(String java, NavigableMap<Integer, Integer> positions) 
                 .map(each -> "package " + classes.type(each.substring(0, each.lastIndexOf('.'))) + ";\n")
                 .findFirst()
                 .orElse("");
-        return withoutMarks(
-                Marks.VARIABLE.matcher(packageName + unit.imports() + types).replaceAll("$1"));
+        return withoutMarks(Marks.finished(packageName + unit.imports() + types), unit);
     }
 
     /** Returns the offset in the Kotlin file for one in the Java source. */
@@ -58,7 +66,7 @@ public record KotlinFile(String java, NavigableMap<Integer, Integer> positions) 
                 && !type.name().endsWith("$WhenMappings");
     }
 
-    private static KotlinFile withoutMarks(String marked) {
+    private static KotlinFile withoutMarks(String marked, Unit unit) {
         StringBuilder java = new StringBuilder();
         NavigableMap<Integer, Integer> positions = new TreeMap<>();
         int done = 0;
@@ -66,6 +74,9 @@ public record KotlinFile(String java, NavigableMap<Integer, Integer> positions) 
             positions.put(java.append(marked, done, mark.start()).length(), Integer.parseInt(mark.group(1)));
         }
         return new KotlinFile(
-                java.append(marked, done, marked.length()).toString(), Collections.unmodifiableNavigableMap(positions));
+                java.append(marked, done, marked.length()).toString(),
+                Collections.unmodifiableNavigableMap(positions),
+                unit.unread(),
+                unit.ledger().totals());
     }
 }

@@ -2,11 +2,16 @@ package dev.fencing.code.kotlin;
 
 import java.util.regex.Pattern;
 
-/** Marks in unfinished Java text, for variables and for positions in the Kotlin file. They use private characters. */
+/**
+ * Marks in unfinished Java text, for variables, for calls and for positions in the Kotlin file. They use private
+ * characters.
+ */
 final class Marks {
 
     static final Pattern VARIABLE = Pattern.compile("\uE000([^\uE001]*+)\uE001");
     static final Pattern POSITION = Pattern.compile("\uE002(\\d++)\uE003");
+
+    static final Pattern CALL = Pattern.compile("\uE004(\\d++)\uE005");
 
     private Marks() {}
 
@@ -18,6 +23,15 @@ final class Marks {
         return "\uE002" + offset + "\uE003";
     }
 
+    static String call(int number) {
+        return "\uE004" + number + "\uE005";
+    }
+
+    /** Removes all marks but those of positions. */
+    static String finished(String text) {
+        return CALL.matcher(VARIABLE.matcher(text).replaceAll("$1")).replaceAll("");
+    }
+
     static String literal(String value) {
         StringBuilder text = new StringBuilder("\"");
         for (int i = 0; i < value.length(); i++) {
@@ -27,7 +41,7 @@ final class Marks {
                 case '\n' -> text.append("\\n");
                 case '\r' -> text.append("\\r");
                 default ->
-                    text.append(c >= '\uE000' && c <= '\uE003' ? "\\u" + Integer.toHexString(c) : String.valueOf(c));
+                    text.append(c >= '\uE000' && c <= '\uE005' ? "\\u" + Integer.toHexString(c) : String.valueOf(c));
             }
         }
         return text.append('"').toString();

@@ -68,6 +68,11 @@ final class Statements {
         return Marks.variable(variable);
     }
 
+    /** Lets a variable hold objects of any class. */
+    void widen(String variable) {
+        types.put(variable.substring(1, variable.length() - 1), "Object");
+    }
+
     void assign(int offset, String position, String variable, String value) {
         step(offset).lines().add(new Line(position, variable.substring(1, variable.length() - 1), value));
     }

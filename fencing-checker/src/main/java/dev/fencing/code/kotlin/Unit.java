@@ -1,9 +1,13 @@
 package dev.fencing.code.kotlin;
 
 import dev.fencing.code.classpath.ClassFile;
+import dev.fencing.code.classpath.ClassFile.Declared;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -20,10 +24,14 @@ final class Unit {
     private final String fileName;
     private final Map<String, String> imports = new TreeMap<>();
     private final Map<String, Integer> names = new HashMap<>();
+    private final CallLedger ledger = new CallLedger();
+    private final List<String> unread = new ArrayList<>();
+    private final Predicate<String> isJava;
     private int instructions;
     private int depth;
 
-    Unit(KotlinClasses classes, KotlinSource source, String fileName) {
+    Unit(KotlinClasses classes, KotlinSource source, String fileName, Predicate<String> isJava) {
+        this.isJava = isJava;
         this.classes = classes;
         this.source = source;
         this.fileName = fileName;
@@ -62,13 +70,46 @@ final class Unit {
         return count == 1 ? name : name + "$" + count;
     }
 
+    CallLedger ledger() {
+        return ledger;
+    }
+
+    List<String> unread() {
+        return List.copyOf(unread);
+    }
+
+    /** Returns the statements of a method, or only its calls if they are not understood or do not reconcile. */
+    String body(Declared method, Construction construction, Supplier<String> decompile) {
+        if (depth > 0) {
+            // The method of an object expression is a part of the member around it.
+            return decompile.get();
+        }
+        ledger.clear();
+        try {
+            String statements = decompile.get();
+            String all = construction.moved() + statements;
+            ledger.reconcile(all);
+            if (!isJava.test("class A { A() {\n"
+                    + Marks.POSITION.matcher(Marks.finished(all)).replaceAll("") + "} }")) {
+                throw new IllegalArgumentException("code that has no equivalent in Java");
+            }
+            return statements;
+        } catch (RuntimeException | StackOverflowError e) {
+            String why =
+                    e instanceof IllegalArgumentException ? String.valueOf(e.getMessage()) : "code that caused " + e;
+            unread.add(method.ref().owner() + "." + method.name() + ": " + why);
+            construction.clear();
+            return new UnreadBody(classes).source(method, why);
+        }
+    }
+
     void beginMember() {
         if (depth == 0) {
             names.clear();
         }
     }
 
-    /** Runs the decompilation of some instructions, inside that of others. */
+    /** Decompiles a nested body, within the size and depth limits. */
     <T> T nested(int size, Supplier<T> work) {
         instructions += size;
         if (instructions > MAX_INSTRUCTIONS || depth >= MAX_DEPTH) {

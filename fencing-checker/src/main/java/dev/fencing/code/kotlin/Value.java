@@ -1,7 +1,9 @@
 package dev.fencing.code.kotlin;
 
+import dev.fencing.code.library.KotlinLibrary;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A Java expression on the operand stack.
@@ -19,7 +21,7 @@ record Value(String text, String type, Kind kind, List<Value> parts) {
     static final Value UNKNOWN = stable("unknownValue", OBJECT);
 
     /** An argument that is left to the default of a library's function. */
-    static final Value DEFAULT = stable("defaultValue", OBJECT);
+    static final Value DEFAULT = stable(KotlinLibrary.DEFAULT, OBJECT);
 
     enum Kind {
         /** It has no effect, and is the same wherever it is evaluated. */
@@ -62,6 +64,20 @@ record Value(String text, String type, Kind kind, List<Value> parts) {
 
     Value typed(String other) {
         return new Value(text, other, kind, parts);
+    }
+
+    Value castTo(String other, KotlinClasses classes) {
+        return new Value("((" + classes.type(other) + ") " + source() + ")", other, kind, List.of());
+    }
+
+    /** Whether a variable of this value's type would hide what another value is. The JDK's types run no user's code. */
+    boolean differsFrom(Value other) {
+        return !type.equals(other.type)
+                && !other.text.equals("null")
+                && Stream.of(type, other.type)
+                        .anyMatch(each -> !KotlinClasses.isPrimitive(each)
+                                && !each.startsWith("java.")
+                                && !each.startsWith("kotlin."));
     }
 
     boolean isWide() {

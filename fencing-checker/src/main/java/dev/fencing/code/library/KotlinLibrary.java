@@ -16,6 +16,15 @@ public final class KotlinLibrary {
 
     public static final String CARRY = "dev.fencing.runtime.CurrentJob.carry";
 
+    /** Stands for an argument that is left to the default of a library's function. */
+    public static final String DEFAULT = "defaultValue";
+
+    /** The call with which the decompiler begins a method that it does not understand. Its argument is the reason. */
+    public static final String UNREAD = "unreadCode$";
+
+    /** In decompiled code, this precedes the hash that Kotlin appends to a function with a value class. */
+    public static final String MANGLED = "$_";
+
     private static final Pattern BUILDER = Pattern.compile(
             "runBlockingK?|withContext|launch|async|coroutineScope|supervisorScope|withTimeout(?:OrNull)?(?:-.*)?");
     private static final Pattern NEUTRAL_CONTEXT =
@@ -34,7 +43,8 @@ public final class KotlinLibrary {
             "kotlin\\.jvm\\.internal\\.(?:Intrinsics\\.(?:check\\w+|needClassReification|reifiedOperationMarker)|InlineMarker\\..*)"
                     + "|kotlin\\.coroutines\\.(?:jvm\\.internal\\.SpillingKt\\..*|intrinsics\\.IntrinsicsKt\\.getCOROUTINE_SUSPENDED)");
     private static final Pattern IN_PLACE_TYPES =
-            Pattern.compile("kotlin\\.(?:collections|text|io|comparisons)\\.\\w+Kt|kotlinx\\.coroutines\\.InPlace");
+            Pattern.compile("kotlin\\.(?:collections|text|io|comparisons)\\.\\w+Kt|kotlinx\\.coroutines\\.InPlace"
+                    + "|kotliquery\\.\\w+|(?:mu|io\\.github\\.oshai\\.kotlinlogging)\\.\\w+");
 
     /** A function, its number of arguments with the receiver, and Java code in which {@code $*} lists all of them. */
     private static final Map<String, String> IN_JAVA = """
@@ -58,6 +68,13 @@ public final class KotlinLibrary {
             kotlin.collections.MapsKt mapOf 1 java.util.Map.of($*)
             kotlin.collections.MapsKt mutableMapOf 1 new java.util.HashMap<>(java.util.Map.of($*))
             kotlin.collections.MapsKt hashMapOf 1 new java.util.HashMap<>(java.util.Map.of($*))
+            kotlin.collections.MapsKt linkedMapOf 1 new java.util.HashMap<>(java.util.Map.of($*))
+            kotlin.collections.MapsKt createMapBuilder 0 new java.util.HashMap<>()
+            kotlin.collections.MapsKt createMapBuilder 1 new java.util.HashMap<>()
+            kotlin.collections.MapsKt build 1 $0
+            kotlin.collections.CollectionsKt createListBuilder 0 new java.util.ArrayList<>()
+            kotlin.collections.CollectionsKt createListBuilder 1 new java.util.ArrayList<>()
+            kotlin.collections.CollectionsKt build 1 $0
             kotlin.collections.MapsKt getValue 2 $0.get($1)
             kotlin.collections.CollectionsKt first 1 $0.get(0)
             kotlin.collections.CollectionsKt firstOrNull 1 $0.get(0)
@@ -67,6 +84,7 @@ public final class KotlinLibrary {
             kotlin.collections.CollectionsKt lastOrNull 1 $0.getLast()
             kotlin.collections.CollectionsKt toList 1 java.util.List.copyOf($0)
             kotlin.collections.CollectionsKt toMutableList 1 new java.util.ArrayList<>($0)
+            kotlin.collections.CollectionsKt chunked 2 com.google.common.collect.Lists.partition($0, $1)
             kotlin.collections.CollectionsKt maxOrThrow 1 java.util.Collections.max($0)
             kotlin.collections.CollectionsKt maxOrNull 1 java.util.Collections.max($0)
             kotlin.collections.CollectionsKt minOrThrow 1 java.util.Collections.min($0)
@@ -78,6 +96,16 @@ public final class KotlinLibrary {
             kotlin.sequences.SequencesKt take 2 $0.limit($1)
             kotlin.sequences.SequencesKt toList 1 $0.toList()
             kotlin.jvm.optionals.OptionalsKt getOrNull 1 $0.orElse(null)
+            kotlin.Result constructor-impl 1 $0
+            kotlin.Result box-impl 1 $0
+            kotlin.Result unbox-impl 1 $0
+            kotlin.LazyKt lazy 1 $0
+            kotlin.Lazy getValue 1 $0.get()
+            kotlinx.coroutines.DelayKt delay 2 Thread.sleep($0)
+            kotlinx.coroutines.DelayKt delay-VtjQ1oo 2 Thread.sleep($0)
+            kotliquery.Session update 2 $0.run($1.getAsUpdate())
+            kotliquery.Session execute 2 $0.run($1.getAsExecute())
+            org.springframework.jdbc.core.JdbcOperationsExtensionsKt query 4 $0.query($1, $3, $2)
             org.springframework.data.repository.CrudRepositoryExtensionsKt findByIdOrNull 2 $0.findById($1).orElse(null)
             """.lines().map(line -> line.split(" ", 4)).collect(
             Collectors.toUnmodifiableMap(words -> words[0] + "." + words[1] + "/" + words[2], words -> words[3]));
@@ -86,7 +114,7 @@ public final class KotlinLibrary {
 
     /** Returns Java code for a call, with {@code $0} for its first argument. The code is empty if it does nothing. */
     public static Optional<String> inJava(String type, String method, int arguments) {
-        String name = type + "." + method;
+        String name = type.replace("kotliquery.Transactional", "kotliquery.") + "." + method;
         return WITHOUT_EFFECT.matcher(name).matches() || name.equals("kotlin.ResultKt.throwOnFailure")
                 ? Optional.of("")
                 : (arguments == 1 && BOXING.matcher(name).matches())
@@ -103,6 +131,50 @@ public final class KotlinLibrary {
                         && Containers.mutates(method)
                 ? Optional.of("$0." + method.replace("OrNull", "") + (parameters.size() > 1 ? "($1)" : "()"))
                 : Optional.empty();
+    }
+
+    /** Returns the name of a decompiled function as its source has it. */
+    public static String sourceName(String method) {
+        int hash = method.indexOf(MANGLED);
+        return hash > 0 ? method.substring(0, hash) : method;
+    }
+
+    /** Returns how an update count passes through a function. */
+    public static Optional<Callbacks.Flow> flow(String type, String function) {
+        String method = sourceName(function);
+        if (type.equals(IN_PLACE) || startsCoroutine(type, method)) {
+            return Optional.of(method.equals("launch") ? Callbacks.Flow.CONSUME : Callbacks.Flow.MAP);
+        }
+        return Optional.of(
+                        switch (method) {
+                            case "using", "transaction" -> Callbacks.Flow.MAP;
+                            case "sumOfInt", "sumOfLong" -> Callbacks.Flow.SUM;
+                            case "run", "awaitAll", "flatten", "toIntArray" -> Callbacks.Flow.KEEP;
+                            case "joinToString" -> Callbacks.Flow.AGGREGATE;
+                            default -> Callbacks.Flow.UNKNOWN;
+                        })
+                .filter(flow -> flow != Callbacks.Flow.UNKNOWN
+                        && (type.startsWith("kotlin") || type.startsWith("kotliquery.") || Exposed.has(type)));
+    }
+
+    /** Whether a function of {@code Result} only tells if there was an exception. */
+    public static boolean testsForException(String method) {
+        return method.endsWith(MANGLED + "impl")
+                && List.of("isSuccess", "isFailure", "exceptionOrNull").contains(sourceName(method));
+    }
+
+    /** Whether a function returns a new map with the entries or pairs of its arguments, of which later ones win. */
+    public static boolean joinsMaps(String type, String method) {
+        return type.equals("kotlin.collections.MapsKt") && method.matches("plus|to(?:Mutable)?Map|\\w*[mM]apOf");
+    }
+
+    public static boolean isPair(String type) {
+        return type.equals("kotlin.Pair");
+    }
+
+    /** Whether a property of this type is a column, which a generator for Java makes a field. */
+    public static boolean isColumn(String type) {
+        return type.equals("org.jooq.TableField");
     }
 
     public static boolean checksForNull(String type, String method) {

@@ -30,6 +30,7 @@ public record Libraries(List<Library> all, Map<String, List<Library>> byType) {
             Jbpm.LIBRARY,
             Liquibase.LIBRARY,
             Vertx.LIBRARY,
+            Kotliquery.LIBRARY,
             MyBatis.LIBRARY,
             MyBatisPlus.LIBRARY,
             MyBatisFlex.LIBRARY,

@@ -17,6 +17,8 @@ public final class NonSqlMethods {
                     "java.lang.System.Logger",
                     "org.slf4j.Logger",
                     "org.slf4j.spi.LoggingEventBuilder",
+                    "io.github.oshai.kotlinlogging.KLogger",
+                    "mu.KLogger",
                     "org.apache.logging.log4j.Logger",
                     "org.apache.logging.log4j.LogBuilder",
                     "org.apache.commons.logging.Log",

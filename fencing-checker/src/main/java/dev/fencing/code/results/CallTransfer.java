@@ -2,6 +2,7 @@ package dev.fencing.code.results;
 
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Callbacks.Flow;
+import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.models.async.AsyncOperators;
 import dev.fencing.code.results.Fact.Dependence;
 import dev.fencing.code.results.Rejection.Phase;
@@ -123,6 +124,9 @@ final class CallTransfer {
             } else {
                 arguments = arguments.combine(last.opaque());
             }
+        }
+        if (arguments.isResult() && KotlinLibrary.testsForException(call.name())) {
+            return Fact.UNRELATED;
         }
         if (Callbacks.asserts(call.name()) && arguments.truth().isPresent()) {
             return arguments.equals(Fact.FALSE) ? fail(call, Exceptions.UNNAMED) : Fact.UNRELATED;

@@ -3,6 +3,7 @@ package dev.fencing.code.results;
 import dev.fencing.code.cfg.ControlFlowGraph;
 import dev.fencing.code.cfg.Taint;
 import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.models.async.AsyncOperators;
 import dev.fencing.code.results.Rejection.Phase;
 import dev.fencing.code.tree.Expression;
@@ -44,6 +45,11 @@ public final class ResultAnalysis {
      * @param mistake why the result is ignored, if it is
      */
     public record Defect(Kind kind, Span at, String name, String other, Mistake mistake) {
+
+        public Defect {
+            name = KotlinLibrary.sourceName(name);
+            other = KotlinLibrary.sourceName(other);
+        }
 
         Defect(Kind kind, Span at, String name, String other) {
             this(kind, at, name, other, Mistake.UNUSED);

@@ -1,6 +1,7 @@
 package dev.fencing.code.summary;
 
 import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.async.AsyncOperators;
 import dev.fencing.code.results.CallFacts;
@@ -222,7 +223,8 @@ public final class BodyCalls implements CallFacts {
                 .filter(each -> body.module().type(each.owner()).isPresent());
         Optional<Method> method = callee.flatMap(body.module().methods()::declaration);
         if (callee.isEmpty()) {
-            return AsyncOperators.flow(call);
+            return KotlinLibrary.flow(site(call).owner(), Trees.methodOf(call))
+                    .orElseGet(() -> AsyncOperators.flow(call));
         }
         // Reading a count from a result object does not test it.
         String returned = method.flatMap(Trees::onlyResult).map(Trees::nameOf).orElse("");

@@ -39,4 +39,9 @@ public record SourceFile(
         int end = Math.min(span.end(), text.length());
         return text.substring(Math.min(span.start(), end), end);
     }
+
+    /** Whether it was decompiled from the classes of a Kotlin file. */
+    public boolean isKotlin() {
+        return path.endsWith(".kt");
+    }
 }

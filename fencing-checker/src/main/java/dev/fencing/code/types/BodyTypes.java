@@ -133,7 +133,10 @@ public final class BodyTypes {
     }
 
     private List<Expression> choices(Expression value) {
-        if (value instanceof Expression.Conditional choice) {
+        List<Expression> erased = member().in().file().isKotlin() ? new ErasedLocals(this).sources(value) : List.of();
+        if (!erased.isEmpty()) {
+            return erased;
+        } else if (value instanceof Expression.Conditional choice) {
             return List.of(choice.whenTrue(), choice.whenFalse());
         } else if (value instanceof Expression.Switch) {
             return Trees.find(value, Statement.Yield.class)

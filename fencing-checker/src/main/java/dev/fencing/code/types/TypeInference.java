@@ -77,6 +77,10 @@ final class TypeInference {
             } else {
                 type = variable.initialValue().map(this::of).orElse(StaticType.ANY);
             }
+            if (scope.in().file().isKotlin()) {
+                known.put(variable, type);
+                type = new ErasedLocals(types).complete(variable, type);
+            }
             known.put(
                     variable,
                     type.isKnown()
@@ -106,7 +110,7 @@ final class TypeInference {
 
     private StaticType infer(Expression expression) {
         if (expression instanceof Expression.Call call) {
-            return result(call);
+            return scope.in().file().isKotlin() ? new ErasedLocals(types).ofParts(call, result(call)) : result(call);
         } else if (expression instanceof Expression.New created) {
             return created(created);
         } else if (expression instanceof Expression.Cast cast) {

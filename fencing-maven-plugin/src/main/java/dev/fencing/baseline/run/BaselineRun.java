@@ -45,7 +45,9 @@ public final class BaselineRun {
 
     /** The same for the checked modules of a build, with such a text for each baseline file. */
     public static String write(List<ModuleConfig> modules, Consumer<String> progress) {
-        Map<Path, List<CheckedModule>> byFile = byFile(check(modules, progress), Baselines::target);
+        List<CheckedModule> checked = check(modules, progress);
+        checked.forEach(CheckedModule::requireCompiled);
+        Map<Path, List<CheckedModule>> byFile = byFile(checked, Baselines::target);
         synchronized (WRITING) {
             return byFile.entrySet().stream()
                     .map(each -> write(each.getKey(), each.getValue()))

@@ -3,6 +3,7 @@ package dev.fencing.code.models.jdk;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.heuristics.MessageNames;
 import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.generated.BuilderNames;
@@ -280,7 +281,9 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
     /** Evaluates the factory methods of maps and lists. */
     public Optional<Value> call(Expression.Call call, String owner) {
         List<Expression> arguments = call.arguments();
-        if (!FACTORIES.contains(owner + "." + call.name())) {
+        if (KotlinLibrary.joinsMaps(owner, call.name())) {
+            return Optional.of(joined(arguments));
+        } else if (!FACTORIES.contains(owner + "." + call.name())) {
             return new ValueListModel(body, evaluator).call(call, owner);
         }
         Value.Named values = create(Entries.NONE);
@@ -293,6 +296,19 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         }
         values.change(entries -> entries.freeze(any -> true));
         return Optional.of(values);
+    }
+
+    /** Each part is a map, a pair, or an array or list of pairs. */
+    private Value joined(List<Expression> parts) {
+        Value.Named values = create(Entries.NONE);
+        for (Expression part : parts) {
+            Value value = evaluator.read(part).current();
+            for (Value each : value instanceof Value.Row pairs ? pairs.elements() : List.of(value)) {
+                Entries added = named(part, each).entries();
+                values.change(entries -> entries.putAll(added));
+            }
+        }
+        return values;
     }
 
     private void take(Value.Named values, Expression other) {
@@ -328,7 +344,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         if (ValueListModel.isList(type)) {
             return Optional.of(new ValueListModel(body, evaluator).made(arguments));
         }
-        if (!isMap(type)) {
+        if (!isMap(type) && !KotlinLibrary.isPair(type)) {
             return Optional.empty();
         }
         Value.Named values = create(Entries.NONE);

@@ -67,7 +67,10 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
                             () -> ofUnknownClass(
                                     call.span(),
                                     call.name(),
-                                    Set.of(body.types().of(passed).orElse(Names.OBJECT))));
+                                    Set.of(body.types()
+                                            .of(passed)
+                                            .filter(any -> !hasErasedElements(passed))
+                                            .orElse(Names.OBJECT))));
         }
     }
 
@@ -80,6 +83,13 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
                 .filter(type -> entities.below(type).isEmpty())
                 .flatMap(type -> entities.ofRows(type).stream())
                 .findFirst();
+    }
+
+    private boolean hasErasedElements(Expression passed) {
+        StaticType type = body.types().type(passed);
+        return body.file().isKotlin()
+                && type.isContainer()
+                && (type.content().isAny() || !type.content().isKnown());
     }
 
     /** Records a write of an argument, and returns whether its table is known. */
@@ -165,7 +175,16 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
                 .ownerOrSelf(call)
                 .filter(owner -> !owner.equals(Names.OBJECT))
                 .isEmpty();
-        own(unknown ? StaticType.of(StoredRecords.ANY) : type, call.span(), call.name());
+        // Kotlin casts a choice of repositories to their raw supertype, which could be that of any table.
+        boolean isChoice = body.file().isKotlin()
+                && body.types()
+                        .alternatives(body.types().receiver(call))
+                        .map(body.types()::type)
+                        .allMatch(each -> !each.name().equals(type.name())
+                                && new Repositories(body.module()).entity(each).isPresent());
+        if (!isChoice) {
+            own(unknown ? StaticType.of(StoredRecords.ANY) : type, call.span(), call.name());
+        }
         body.types()
                 .alternatives(body.types().receiver(call))
                 .map(body.types()::type)

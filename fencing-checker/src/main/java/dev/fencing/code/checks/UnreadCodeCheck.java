@@ -1,0 +1,49 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.library.KotlinLibrary;
+import dev.fencing.code.paths.Paths;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.summary.Demand;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.message.Language;
+import dev.fencing.rule.message.SwitchedOff;
+import java.util.Optional;
+
+/** Reports a Kotlin function of which only the calls are known, if those can reach a protected table. */
+public record UnreadCodeCheck(CallGraph graph, Paths paths, Demand demand) {
+
+    public void check(SourceFile file, FileFindings findings) {
+        if (!file.isKotlin() || !file.text().contains(KotlinLibrary.UNREAD)) {
+            return;
+        }
+        for (Member member : graph.members(file)) {
+            Trees.find(member.method(), Expression.Call.class)
+                    .filter(call -> call.name().equals(KotlinLibrary.UNREAD))
+                    .forEach(call ->
+                            check(member, (Expression.Text) call.arguments().get(0), findings));
+        }
+    }
+
+    private void check(Member member, Expression.Text why, FileFindings findings) {
+        Optional<String> table = paths.steps(member).stream()
+                .map(step -> step.reach().table().name().toString())
+                .findFirst();
+        if (table.isPresent() || new BudgetCheck(demand, findings).mayWrite(member)) {
+            Problem problem = new Problem(
+                    Rule.UnverifiableWrite,
+                    member.method().span(),
+                    table,
+                    PathMessages.name(member) + " may write " + table.orElse("a protected table")
+                            + ", and cannot be checked, because its class file has "
+                            + why.text().text() + ".",
+                    Optional.of("Move that construct into a function that writes nothing, or review this one and add "
+                            + Language.KOTLIN.suppression(Rule.UnverifiableWrite) + ". " + SwitchedOff.EVERY_CALLER));
+            findings.add(findings.allowances(member), problem.in(member.in().file()));
+        }
+    }
+}

@@ -1,0 +1,20 @@
+package dev.fencing.code.library;
+
+import dev.fencing.code.library.Operation.Executes;
+import dev.fencing.code.library.Operation.Outcome;
+import dev.fencing.code.library.Operation.Prepares;
+import dev.fencing.code.library.Operation.Values;
+
+/** kotliquery. A query counts as executed where it becomes an action, which the session then runs. */
+final class Kotliquery {
+
+    static final Library LIBRARY = Library.named("kotliquery")
+            .types("kotliquery.PackageKt")
+            .method(new Prepares(0, new Values.InOrder(1)), "queryOf")
+            .types("kotliquery.Query")
+            .method(new Executes(Outcome.COUNT), "getAsUpdate")
+            .method(new Executes(Outcome.FLAG), "getAsExecute")
+            .build();
+
+    private Kotliquery() {}
+}

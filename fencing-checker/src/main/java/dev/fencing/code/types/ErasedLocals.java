@@ -1,0 +1,160 @@
+package dev.fencing.code.types;
+
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.KotlinLibrary;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.resolve.TypeScope;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.LocalVariable;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Bytecode has no type arguments for local variables, so in Kotlin they follow from what the code stores there. */
+record ErasedLocals(BodyTypes types) {
+
+    /** Returns what a value, or each of its elements, comes from in the code of an inlined loop or a branch. */
+    List<Expression> sources(Expression value) {
+        if (value instanceof Expression.Cast cast) {
+            return List.of(cast.value());
+        } else if (value instanceof Expression.Call call) {
+            return call.name().equals("iterator") || call.name().equals("next")
+                    ? List.of(types.receiver(call))
+                    : List.of();
+        }
+        return types
+                .syntax()
+                .variable(value)
+                .filter(variable -> variable.declaration() instanceof Statement.Local)
+                .stream()
+                .flatMap(variable -> Stream.concat(
+                        assigned(variable),
+                        additions(variable)
+                                .filter(any -> types.type(value).isContainer())
+                                .map(ErasedLocals::last)))
+                .toList();
+    }
+
+    /** The result of {@code listOf(a, b)} or {@code a + b} must not get the class of its first part alone. */
+    StaticType ofParts(Expression.Call call, StaticType type) {
+        if (!type.isContainer()
+                || !(call.name().equals("plus") || call.name().matches("of|\\w+Of(?:NotNull)?"))
+                || !types.isStatic(call)) {
+            return type;
+        }
+        long classes = call.arguments().stream()
+                .map(each -> types.type(each).content().name())
+                .filter(each -> types.module.type(each).isPresent())
+                .distinct()
+                .count();
+        return classes > 1
+                        && types.module.type(types.callees().receiverType(call)).isEmpty()
+                ? type.with(List.of())
+                : type;
+    }
+
+    /** Returns the type with its elements, if all that is stored has one class. */
+    StaticType complete(LocalVariable variable, StaticType type) {
+        if (!KotlinLibrary.isGeneric(type.name())
+                || !type.isContainer()
+                || (!type.element().isAny() && additions(variable).findAny().isEmpty())
+                || !(variable.declaration() instanceof Statement.Local)) {
+            return type;
+        }
+        List<StaticType> elements = Stream.of(
+                        declaredByCallees(variable),
+                        assigned(variable).map(each -> types.type(each).element()),
+                        additions(variable)
+                                .map(call -> call.name().endsWith("All")
+                                        ? types.type(last(call)).element()
+                                        : types.type(last(call))))
+                .flatMap(each -> each)
+                .distinct()
+                .toList();
+        return elements.isEmpty() || elements.equals(List.of(type.element()))
+                ? type
+                : elements.stream()
+                                                .map(each -> each.content().name())
+                                                .distinct()
+                                                .count()
+                                        > 1
+                                || !elements.get(0).isKnown()
+                        ? type.with(List.of())
+                        : type.with(type.name().endsWith("Map") ? List.of(StaticType.ANY, elements.get(0)) : elements);
+    }
+
+    private Stream<Expression> assigned(LocalVariable variable) {
+        BodySyntax syntax = types.syntax();
+        return Stream.concat(
+                        variable.initialValue().stream(),
+                        syntax.uses(variable.declaration()).stream()
+                                .flatMap(use -> syntax.change(use).orElse(null) instanceof Expression.Assignment change
+                                        ? Stream.of(change.value())
+                                        : Stream.empty()))
+                .filter(each -> !isEmpty(each));
+    }
+
+    /** A function that is given the container may add whatever its parameter allows. */
+    private Stream<StaticType> declaredByCallees(LocalVariable variable) {
+        BodySyntax syntax = types.syntax();
+        return syntax.uses(variable.declaration()).stream()
+                .flatMap(use -> syntax.consumer(use).stream()
+                        .flatMap(call -> namesakes(call)
+                                .flatMap(callee -> callee.method().parameters().stream()
+                                        .skip(BodySyntax.position(call.arguments(), use))
+                                        .limit(1)
+                                        .map(each -> new TypeScope(types.module, callee)
+                                                .resolve(each.type(), each.arguments(), each.span())
+                                                .element()))))
+                .filter(each -> !each.isVariable());
+    }
+
+    /** To choose among overloads would need the very type that is being inferred. */
+    private Stream<Member> namesakes(Expression.Call call) {
+        return types.module.type(types.type(types.receiver(call)).name()).stream()
+                .flatMap(in -> types.module.hierarchy(in).stream())
+                .flatMap(in ->
+                        types.module.methods().of(in, call.name()).stream().map(method -> new Member(in, method)));
+    }
+
+    /** Returns the uses of a variable, and of those to which it is assigned. */
+    private Stream<Expression> uses(LocalVariable variable) {
+        BodySyntax syntax = types.syntax();
+        return syntax.uses(variable.declaration()).stream()
+                .flatMap(use -> Stream.concat(
+                        Stream.of(use),
+                        syntax.store(use).flatMap(copy -> syntax.variable(copy.target())).stream()
+                                .flatMap(alias -> syntax.uses(alias.declaration()).stream())));
+    }
+
+    private boolean isEmpty(Expression value) {
+        if (value instanceof Expression.New created) {
+            return Containers.isContainer(created.type())
+                    && created.arguments().stream()
+                            .noneMatch(each -> types.type(each).isContainer());
+        }
+        return Trees.isLiteral(value, "null")
+                || (value instanceof Expression.Call call
+                        && call.name().equals("of")
+                        && call.arguments().isEmpty());
+    }
+
+    private Stream<Expression.Call> additions(LocalVariable variable) {
+        BodySyntax syntax = types.syntax();
+        return uses(variable)
+                .filter(use -> syntax.consumer(use).isEmpty())
+                .flatMap(use -> syntax.parent(use).orElse(null) instanceof Expression.Call call
+                        ? Stream.of(call)
+                        : Stream.empty())
+                .filter(call -> Containers.stores(call.name())
+                        && !call.name().matches("set.+")
+                        && !call.arguments().isEmpty());
+    }
+
+    private static Expression last(Expression.Call call) {
+        return call.arguments().get(call.arguments().size() - 1);
+    }
+}
