@@ -142,6 +142,10 @@ final class Body {
         return context;
     }
 
+    boolean isGetter() {
+        return code.method().name().startsWith("get");
+    }
+
     int position() {
         return position;
     }

@@ -258,6 +258,12 @@ record Calls(Body body) {
                 && !values.get(0).parts().isEmpty()) {
             body.dropCall(Dropped.OPERATOR);
             body.push(values.get(0).parts().get(HALVES.indexOf(method.name()) % 2));
+        } else if (method.owner().equals("kotlin.Lazy")
+                && method.name().equals("getValue")
+                && body.context().result().equals(Value.STRING)
+                && body.isGetter()) {
+            // The field may be declared as the string itself.
+            body.push(Value.computed(body.callMark() + values.get(0).source() + ".toString()", Value.STRING));
         } else if (template.isEmpty()) {
             return false;
         } else if (template.get().isEmpty()) {

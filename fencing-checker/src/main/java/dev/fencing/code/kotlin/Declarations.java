@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -22,6 +23,10 @@ import org.objectweb.asm.Opcodes;
 final class Declarations {
 
     private static final Pattern LAMBDA = Pattern.compile(".*\\$lambda(?:[$-]\\d++)++");
+    /** Matches {@code by lazy { "…" }}, whose string is the same whenever it is computed if it needs no call. */
+    private static final Pattern LAZY_STRING =
+            Pattern.compile("[^(]*LazyKt[^(]*\\([^(]*\\(\\) -> \\{\n\\P{L}*return (\\P{L}*\".*);\n\\P{L}*");
+
     private static final Set<String> OF_ENUM =
             Set.of("values", "valueOf", "getEntries", "$values", "$VALUES", "$ENTRIES");
     private static final int MODIFIERS =
@@ -239,11 +244,16 @@ final class Declarations {
                         ? Value.number(number).to(type)
                         : Marks.literal((String) constant))
                 .or(() -> (field.is(Opcodes.ACC_STATIC) ? ofClass : ofObject).initializer(field.name()));
+        Optional<String> lazy = value.map(LAZY_STRING::matcher)
+                .filter(Matcher::matches)
+                .map(found -> found.group(1))
+                .filter(text -> !Marks.CALL.matcher(text).find());
         int hidden = new Getters(classes).exposes(file, field.ref()) ? Modifier.PRIVATE : 0;
         return Marks.position(at) + new Annotations(unit, at).of(field) + Marks.position(at)
-                + Modifier.toString(field.flags() & ~hidden & (MODIFIERS | Modifier.TRANSIENT)) + " " + type + " "
+                + Modifier.toString(field.flags() & ~hidden & (MODIFIERS | Modifier.TRANSIENT)) + " "
+                + (lazy.isPresent() ? "String" : type) + " "
                 + (field.name().equals("Companion") ? "INSTANCE$" : classes.member(field.name()))
-                + value.map(each -> " = " + each).orElse("") + ";\n";
+                + lazy.or(() -> value).map(each -> " = " + each).orElse("") + ";\n";
     }
 
     private String method(Declared method, Construction construction) {

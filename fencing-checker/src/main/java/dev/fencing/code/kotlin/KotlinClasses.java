@@ -135,8 +135,7 @@ public final class KotlinClasses {
             return type(name.substring(0, name.length() - 2)) + "[]";
         } else if (PRIMITIVES.contains(name)) {
             return name;
-        } else if (name.equals("kotlin.Lazy")) {
-            return "java.util.function.Supplier";
+
         } else if (isAnonymous(name)) {
             return type(find(name).orElseThrow().supertypes().stream()
                     .filter(each -> !each.equals(Value.OBJECT))

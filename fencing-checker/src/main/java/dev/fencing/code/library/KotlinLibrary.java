@@ -99,8 +99,6 @@ public final class KotlinLibrary {
             kotlin.Result constructor-impl 1 $0
             kotlin.Result box-impl 1 $0
             kotlin.Result unbox-impl 1 $0
-            kotlin.LazyKt lazy 1 $0
-            kotlin.Lazy getValue 1 $0.get()
             kotlinx.coroutines.DelayKt delay 2 Thread.sleep($0)
             kotlinx.coroutines.DelayKt delay-VtjQ1oo 2 Thread.sleep($0)
             kotliquery.Session update 2 $0.run($1.getAsUpdate())

@@ -7,6 +7,7 @@ import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.View;
 import dev.fencing.code.library.Conventions;
 import dev.fencing.code.library.EntryTypes;
+import dev.fencing.code.library.Exposed;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.Operation;
@@ -66,6 +67,7 @@ public final class UnexplainedCalls {
     private final ProgramIndex module;
     private final Set<String> statements;
     private final CallSubjects subjects;
+    private final ExposedCalls exposed;
     private final DatabaseTypes databases;
     private final List<Entity> rows;
     private final List<String> words;
@@ -80,6 +82,7 @@ public final class UnexplainedCalls {
         this.module = graph.module();
         this.statements = statements;
         this.subjects = new CallSubjects(orm);
+        this.exposed = new ExposedCalls(orm);
         this.databases = DatabaseTypes.of(module);
         this.hasClassPath = module.outside().exists(Names.OBJECT);
         this.rows = Stream.concat(
@@ -127,7 +130,16 @@ public final class UnexplainedCalls {
                 name -> namesTable || abstractMethods.contains(name) || (hasClassPath && namesWrite(name));
         NavigableSet<Integer> explained = sql.get().map(Span::end).collect(Collectors.toCollection(TreeSet::new));
         List<Found> found = new ArrayList<>();
+        boolean usesExposed = exposed.mayBeIn(file);
         for (Member member : graph.members(file)) {
+            if (usesExposed) {
+                TypedBody body = graph.body(member);
+                body.syntax()
+                        .calls()
+                        .forEach(call -> exposed.written(body, call)
+                                .forEach(table -> found.add(new Found(
+                                        new Mention(member, call), "this call of Exposed", table, Optional.empty()))));
+            }
             if (mayCall(member, wanted)) {
                 TypedBody body = graph.body(member);
                 body.syntax().calls().stream()
@@ -212,6 +224,7 @@ public final class UnexplainedCalls {
     private boolean isUnmodelled(TypedBody body, Expression.Call call, String owner) {
         return !owner.isEmpty()
                 && !owner.startsWith("java.")
+                && !Exposed.has(owner)
                 && !owner.startsWith("dev.fencing.runtime.")
                 && module.type(owner).isEmpty()
                 && body.operations(call).isEmpty()
