@@ -27,7 +27,8 @@ class MapperRunTest extends CheckedFolder {
                 </mapper>
                 """);
 
-        assertThat(findings(config())).containsExactly("db/m.xml:8:32 MissingEpochPredicate");
+        assertThat(findings(config()))
+                .containsExactly("db/m.xml:2:32 UnfencedInsert", "db/m.xml:8:32 MissingEpochPredicate");
     }
 
     @Test
@@ -109,7 +110,8 @@ class MapperRunTest extends CheckedFolder {
                 }
                 """);
 
-        assertThat(findings(both())).containsExactly("src/StockMapper.java:5:5 FencedResultIgnored");
+        assertThat(findings(both()))
+                .containsExactly("db/m.xml:4:20 UnfencedInsert", "src/StockMapper.java:5:5 FencedResultIgnored");
     }
 
     @Test
