@@ -69,6 +69,13 @@
         <kotlin-compiler-reflect.version>1.6.10</kotlin-compiler-reflect.version>
         <kotlin-compiler-coroutines.version>1.8.0</kotlin-compiler-coroutines.version>
         <kotlin-compiler-annotations.version>13.0</kotlin-compiler-annotations.version>
+        <!-- The newest compiler, and the libraries that the Kotlin tests use or decompile -->
+        <kotlin-newest.version>2.4.21</kotlin-newest.version>
+        <exposed.version>0.61.0</exposed.version>
+        <kotliquery.version>1.9.1</kotliquery.version>
+        <kotlin-logging.version>7.0.7</kotlin-logging.version>
+        <okhttp.version>4.12.0</okhttp.version>
+        <ktorm.version>4.1.1</ktorm.version>
 
         <!-- The runtime's optional integrations: also tested on Boot 3.2, so use no newer API -->
         <spring-boot.version>3.5.16</spring-boot.version>
