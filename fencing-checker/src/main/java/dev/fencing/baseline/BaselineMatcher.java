@@ -2,8 +2,10 @@ package dev.fencing.baseline;
 
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
 import dev.fencing.sql.Chars;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -36,6 +38,7 @@ public final class BaselineMatcher {
     private final UnaryOperator<String> names;
     private final Recorder needed = new Recorder();
 
+    private final Set<List<Object>> listedPlaces = new HashSet<>();
     private final Set<BaselineEntry> kept = new HashSet<>();
 
     /** The entry that each place or identity has used up, because many paths ask about the same one. */
@@ -75,6 +78,7 @@ public final class BaselineMatcher {
             return finding.paths().stream().flatMap(paths -> PathIdentity.of(finding, paths).stream());
         };
         open.stream().flatMap(identities).forEach(each -> {
+            each.write().indirection().ifPresent(how -> how.setUps().forEach(this::isListed));
             List<CallPaths.Place> toWrite = each.write().calls();
             at(Stream.of(each.entry().first(), toWrite.get(toWrite.size() - 1)), rules(each.finding()));
         });
@@ -86,13 +90,42 @@ public final class BaselineMatcher {
     }
 
     /** Returns the writes for which {@link #remaining} has kept a finding about call paths. */
-    public List<CallPaths.Write> unsuppressed(Finding finding, CallPaths paths) {
+    private List<CallPaths.Write> unsuppressed(Finding finding, CallPaths paths) {
         return byKey.isEmpty()
                 ? paths.writes()
                 : PathIdentity.of(finding, paths).stream()
                         .filter(each -> !suppress(each))
                         .map(PathIdentity::write)
                         .toList();
+    }
+
+    /**
+     * Whether a build has accepted each write of a finding at another place: where its statement is set up, or at the
+     * foreign keys and triggers, of which {@code failing} holds the unaccepted ones.
+     */
+    public boolean isAcceptedElsewhere(Finding finding, Set<String> failing) {
+        List<Optional<Indirection>> writes = finding.paths()
+                .map(paths -> paths.writes().stream()
+                                .allMatch(each -> each.indirection().isEmpty())
+                        ? paths.writes()
+                        : unsuppressed(finding, paths))
+                .map(open -> open.stream().map(CallPaths.Write::indirection).toList())
+                .orElseGet(() -> List.of(finding.indirection()));
+        return !writes.isEmpty()
+                && writes.stream()
+                        .allMatch(each -> each.filter(Indirection::isWrite)
+                                .filter(how -> ((how.links().isEmpty()
+                                                        || !how.setUps().isEmpty())
+                                                && how.setUps().stream().allMatch(this::isListed))
+                                        || (!how.links().isEmpty() && Collections.disjoint(how.links(), failing)))
+                                .isPresent());
+    }
+
+    /** Keeps the entries for the place at which a statement is set up, and returns whether there are any. */
+    private boolean isListed(CallPaths.Write setUp) {
+        return listedPlaces.contains(place(setUp.write().at()))
+                || keep(byWrite.getOrDefault(PathIdentity.hash(setUp, needed::file), List.of()))
+                || keep(at(Stream.of(setUp.write()), ERRORS));
     }
 
     /** Takes the entry for the place at which a finding is shown, and returns whether that settles the finding. */
@@ -104,6 +137,7 @@ public final class BaselineMatcher {
             return false;
         }
         entry.ifPresent(each -> needed.add(each.withCount(1)));
+        entry.ifPresent(each -> listedPlaces.add(place(finding)));
         return entry.isPresent();
     }
 

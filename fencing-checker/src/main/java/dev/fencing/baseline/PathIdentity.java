@@ -52,6 +52,10 @@ record PathIdentity(Finding finding, CallPaths.Entry entry, CallPaths.Write writ
 
     /** Returns the beginning of the fingerprint, which does not depend on what is wrong with the paths. */
     String hash(Function<CallPaths.Place, Fingerprints> files) {
+        return hash(write, files);
+    }
+
+    static String hash(CallPaths.Write write, Function<CallPaths.Place, Fingerprints> files) {
         CallPaths.Place place = write.write();
         return StatementDigest.of(Stream.concat(
                         Stream.of(

@@ -1,6 +1,9 @@
 package dev.fencing.code;
 
+import dev.fencing.code.library.Libraries;
 import dev.fencing.code.resolve.ModuleGraph;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.table.MappedClass;
@@ -13,6 +16,21 @@ public final class ConfiguredModule {
 
     public static Module of(List<SourceFile> files, Outside outside, List<MappedClass> mapped, SqlParser sql) {
         return of(files, outside, mapped, sql, ModuleGraph.ONE_MODULE);
+    }
+
+    /**
+     * Whether a module has no class path, although it imports types that are neither its own, the JDK's nor modelled.
+     */
+    public static boolean lacksClassPath(Module module) {
+        ProgramIndex index = module.index();
+        return !index.outside().exists(Names.OBJECT)
+                && index.files().stream()
+                        .flatMap(file -> file.imports().stream())
+                        .map(SourceFile.Import::name)
+                        .anyMatch(type -> !type.startsWith("java.")
+                                && !type.startsWith("dev.fencing.")
+                                && index.type(type).isEmpty()
+                                && !Libraries.ALL.knows(type));
     }
 
     /** Creates one program from the files of several modules. */

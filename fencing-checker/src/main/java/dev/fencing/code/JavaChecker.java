@@ -20,6 +20,7 @@ import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.paths.DeclaredWrites;
 import dev.fencing.code.paths.Paths;
+import dev.fencing.code.paths.StoredStatements;
 import dev.fencing.code.paths.UnexplainedCalls;
 import dev.fencing.code.paths.Write;
 import dev.fencing.code.resolve.Member;
@@ -37,14 +38,18 @@ import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.InternalAccess;
+import dev.fencing.rule.NamedWrite;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.check.UpdateCountRules;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +58,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Checks Java source files in the context of their module. */
 public final class JavaChecker {
@@ -78,6 +84,12 @@ public final class JavaChecker {
     private final LocalDate today;
     private final boolean suppressions;
     private final Set<String> answering;
+    private final List<NamedWrite> named;
+    private @Nullable StoredStatements stored;
+
+    /** The writes of each file that do not depend on their paths. */
+    private final Map<String, List<WriteSite>> listed = new HashMap<>();
+
     private final Map<String, List<SqlSource>> mapperSql;
 
     /** A file is evaluated when it is checked or when a path leads into it, whichever comes first. */
@@ -113,7 +125,7 @@ public final class JavaChecker {
                 sources,
                 declarations,
                 checker,
-                new Surroundings(answering, Map.of(), Map.of(), Set.of()),
+                new Surroundings(answering, Map.of(), Map.of(), Set.of(), List.of()),
                 today,
                 suppressions,
                 false);
@@ -130,6 +142,7 @@ public final class JavaChecker {
         ProgramIndex module = sources.index();
         (seesBuild ? View.WHOLE_BUILD : View.ONE_MODULE).applyTo(module);
         this.answering = surroundings.answering();
+        this.named = surroundings.named();
         this.mapperSql = surroundings.mapperSql();
         this.module = module;
         this.declarations = declarations;
@@ -214,12 +227,51 @@ public final class JavaChecker {
             entryPoints.put(file.path(), pathCheck.check(file, local.findings()));
         }
         unreadCode.check(file, local.findings());
+        orm.graph().members(file).stream()
+                .flatMap(stored()::executedIn)
+                .forEach(call -> local.findings().withdraw(Rule.UnverifiableSql, call));
         jobStarts.check(file, local.findings());
         CheckResult result = requestAdvice.apply(file, local.findings().result(local.allowances()));
         return suppressions ? Suppressions.in(file).apply(result) : result;
     }
 
+    StoredStatements stored() {
+        if (stored == null) {
+            Map<Member, List<Write>> found = new LinkedHashMap<>();
+            for (SourceFile file : orm.hasTransactionFence() ? module.files() : List.<SourceFile>of()) {
+                try {
+                    orm.graph().members(file).forEach(member -> found.put(member, foundIn(member)));
+                } catch (RuntimeException | StackOverflowError e) {
+                    // It fails again when this file is checked, and must not cost the others their check.
+                }
+            }
+            stored = new StoredStatements(orm, found, named, this::allows);
+        }
+        return stored;
+    }
+
     private List<Write> writesOf(Member member) {
+        List<Write> executed = executedIn(member);
+        List<Write> wrapped = declaredWrites.ofWrapper(member, this::writtenIn);
+        return wrapped.isEmpty()
+                ? executed
+                : Stream.concat(executed.stream(), wrapped.stream()).toList();
+    }
+
+    private Stream<String> writtenIn(Member member) {
+        return Stream.concat(
+                executedIn(member).stream()
+                        .map(each -> each.reach().table().name().toString()),
+                listed.getOrDefault(member.in().file().path(), List.of()).stream()
+                        .filter(site -> member.method().span().contains(new Span(site.start(), site.start())))
+                        .map(WriteSite::table));
+    }
+
+    private List<Write> executedIn(Member member) {
+        return stored().in(member, foundIn(member));
+    }
+
+    private List<Write> foundIn(Member member) {
         SourceFile file = member.in().file();
         if (!member.isCompiled() && !writes.containsKey(file)) {
             pending.put(file, evaluate(file, selected(file).orElse(any -> false)));
@@ -279,6 +331,7 @@ public final class JavaChecker {
                 .map(member -> Diagnostics.line(member.name(), member.budget()))
                 .collect(Collectors.joining()));
         writes.put(file, rules.writes());
+        listed.put(file.path(), rules.found().sites());
         return new Local(
                 rules.found(),
                 evaluator.allowances(),

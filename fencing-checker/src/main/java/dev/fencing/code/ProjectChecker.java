@@ -4,9 +4,11 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.FenceChecker;
+import dev.fencing.rule.Finding;
 import dev.fencing.table.Declarations;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Set;
 
 /** A {@link JavaChecker} that knows the other inputs of its project, and lists entry points. This type is internal. */
 public final class ProjectChecker {
@@ -20,6 +22,11 @@ public final class ProjectChecker {
 
     public CheckResult check(SourceFile file) {
         return checker.check(file);
+    }
+
+    /** Returns the findings of those named writes that are reported where code runs them. */
+    public Set<Finding> followed() {
+        return checker.stored().followed();
     }
 
     /** Returns the entry points in the files that have been checked. */

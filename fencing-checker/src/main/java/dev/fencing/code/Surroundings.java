@@ -1,5 +1,6 @@
 package dev.fencing.code;
 
+import dev.fencing.rule.NamedWrite;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.TableName;
 import java.util.List;
@@ -13,13 +14,15 @@ import java.util.Set;
  * @param statements the tables that each statement of a mapper file leaves to its callers to fence, by the qualified
  *     name of its method
  * @param mapperSql the texts of each statement of a mapper file, by the qualified name of its method
+ * @param named the writes in other files that code can run by a name
  * @param otherFiles the paths of the sources that are known but not checked
  */
 public record Surroundings(
         Set<String> answering,
         Map<String, List<TableName>> statements,
         Map<String, List<SqlSource>> mapperSql,
-        Set<String> otherFiles) {
+        Set<String> otherFiles,
+        List<NamedWrite> named) {
 
     public Surroundings {
         answering = Set.copyOf(answering);

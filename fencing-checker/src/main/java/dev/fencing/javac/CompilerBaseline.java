@@ -82,6 +82,8 @@ final class CompilerBaseline {
         Fingerprints fingerprints = new Fingerprints(source.toString(), Chars.of(text.toString()));
         return matcher.remaining(findings.stream().map(fingerprints::of).toList(), each -> each).stream()
                 .map(Fingerprint::finding)
+                // A check has one severity, so only the plugin can show these as warnings.
+                .filter(finding -> !matcher.isAcceptedElsewhere(finding, Set.of()))
                 .toList();
     }
 

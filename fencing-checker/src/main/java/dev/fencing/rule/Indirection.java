@@ -1,5 +1,7 @@
 package dev.fencing.rule;
 
+import dev.fencing.sql.StatementDigest;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -10,10 +12,17 @@ import java.util.stream.Stream;
  * to 0.4.0 reported those instead of the write. So if a build has accepted them, the write is only a warning. This type
  * is internal.
  *
+ * <p>The same holds for a statement that is set up in one place and run in another, which releases up to 0.5.0 reported
+ * where it is set up.
+ *
+ * @param setUps the places at which such statements are set up, unless they have an allowance
  * @param links identify the foreign keys and triggers that finally write the fenced table
  * @param explanation a sentence for the message of a write
  */
-public record Indirection(Role role, Set<String> links, String explanation) {
+public record Indirection(Role role, Set<String> links, String explanation, List<CallPaths.Write> setUps) {
+
+    public static final Indirection WITHOUT_RUNNER =
+            new Indirection(Role.WITHOUT_RUNNER, Set.of(), "No code was found that runs this statement.");
 
     /** What a finding with this value is about. */
     public enum Role {
@@ -22,11 +31,34 @@ public record Indirection(Role role, Set<String> links, String explanation) {
         /** A foreign key or a trigger. */
         LINK,
         /** A foreign key or a trigger whose writers are checked, so that its own finding is not shown. */
-        FOLLOWED_LINK
+        FOLLOWED_LINK,
+        /** A statement that is reported where it is set up, so that accepting it accepts whatever runs it. */
+        WITHOUT_RUNNER
     }
 
     public Indirection {
         links = Set.copyOf(links);
+    }
+
+    public Indirection(Role role, Set<String> links, String explanation) {
+        this(role, links, explanation, List.of());
+    }
+
+    /**
+     * Returns the value for running a statement that is set up at a place, and that has the value {@code own} there.
+     */
+    public static Indirection ofStored(
+            CallPaths.Place place, Optional<StatementDigest> sql, Optional<Indirection> own, boolean allowed) {
+        String where =
+                "The statement is in " + place.member() + (allowed ? ", where it is allowed for every caller." : ".");
+        return allowed
+                ? new Indirection(Role.WRITE, Set.of(), where)
+                : new Indirection(
+                        Role.WRITE,
+                        own.map(Indirection::links).orElse(Set.of()),
+                        where + own.map(each -> " " + each.explanation).orElse(""),
+                        List.of(new CallPaths.Write(
+                                place.at().table().orElse(""), place, sql, List.of(place), List.of())));
     }
 
     public static Indirection ofLink(String link) {
@@ -49,6 +81,9 @@ public record Indirection(Role role, Set<String> links, String explanation) {
 
     public Indirection and(Indirection other) {
         return new Indirection(
-                role, Stream.concat(links.stream(), other.links.stream()).collect(Collectors.toSet()), explanation);
+                role,
+                Stream.concat(links.stream(), other.links.stream()).collect(Collectors.toSet()),
+                explanation,
+                Stream.concat(setUps.stream(), other.setUps.stream()).toList());
     }
 }

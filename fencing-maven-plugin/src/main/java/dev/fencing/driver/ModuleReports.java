@@ -76,7 +76,8 @@ final class ModuleReports {
                         sources.unreadable().stream().filter(own::contains).toList(),
                         notes(module, found),
                         module.overrides())
-                .withGuards(guards.status());
+                .withGuards(guards.status())
+                .lackingClassPath(!own.isEmpty() && sources.lacksClassPath());
         if (!config.allowEmpty()) {
             requireSomething(module, coverage, foreign);
         }

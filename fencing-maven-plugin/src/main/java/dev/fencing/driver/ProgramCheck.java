@@ -11,6 +11,7 @@ import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.JavaPlace;
+import dev.fencing.rule.NamedWrite;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.rule.result.ResultMerger;
@@ -119,7 +120,8 @@ final class ProgramCheck {
         FenceChecker ofCode = indirect.inform(checker.knowing(shared));
         mappers.add(new MapperCheck(ofCode, declarations, methods, Set.of(), method -> false)
                 .check(List.of(), otherStatements()));
-        JavaSources.Checked java = java(ofCode, mappers);
+        NamedWrites named = new NamedWrites(sources.size() == 0 ? Map.of() : results, declarations, methods.keySet());
+        JavaSources.Checked java = java(ofCode, mappers, named.all());
         KotlinFindings kotlin = new KotlinFindings(program);
         CheckResult inJava = kotlin.moved(MapperCheck.continuePaths(java.result(), mappers, this::text)
                 .and(incomparableEpochs(java.result(), mappers)));
@@ -134,7 +136,7 @@ final class ProgramCheck {
                     module,
                     new Found(
                             TemplateStatements.resolve(
-                                    indirect.apply(ResultMerger.all(own)),
+                                    indirect.apply(named.without(java.followed(), ResultMerger.all(own))),
                                     module.inputs().texts()),
                             java.entryPoints().stream()
                                     .filter(each -> paths.contains(each.path()))
@@ -164,7 +166,7 @@ final class ProgramCheck {
         return results;
     }
 
-    private JavaSources.Checked java(FenceChecker checker, List<MapperCheck.Result> mappers) {
+    private JavaSources.Checked java(FenceChecker checker, List<MapperCheck.Result> mappers, List<NamedWrite> named) {
         Set<String> withUpdateCount = new HashSet<>();
         Map<String, List<TableName>> leftToCallers = new HashMap<>();
         for (MapperCheck.Result each : mappers) {
@@ -188,8 +190,9 @@ final class ProgramCheck {
                         .flatMap(each -> each.inputs().statements().stream())
                         .collect(Collectors.toMap(
                                 MapperStatement::method, MapperStatement::variants, (one, other) -> one)),
+                named,
                 progress.counting("source file", sources.size()));
-        return new JavaSources.Checked(unseen.and(java.result()), java.entryPoints());
+        return new JavaSources.Checked(unseen.and(java.result()), java.entryPoints(), java.followed());
     }
 
     private CheckResult incomparableEpochs(CheckResult java, List<MapperCheck.Result> mappers) {

@@ -1,6 +1,7 @@
 package dev.fencing.report;
 
 import dev.fencing.rule.CallPaths;
+import dev.fencing.rule.Indirection;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -20,7 +21,16 @@ public final class AcceptedFindings {
         }
         return "\nNewly accepted:"
                 + findings.stream().map(AcceptedFindings::line).collect(Collectors.joining())
-                + (findings.stream().allMatch(each -> each.finding().paths().isPresent()) ? "" : "\n" + SWITCHED_OFF);
+                + (findings.stream().allMatch(AcceptedFindings::checksCallers) ? "" : "\n" + SWITCHED_OFF);
+    }
+
+    private static boolean checksCallers(ReportedFinding reported) {
+        return reported.finding()
+                .paths()
+                .filter(paths -> paths.writes().stream()
+                        .flatMap(each -> each.indirection().stream())
+                        .noneMatch(Indirection.WITHOUT_RUNNER::equals))
+                .isPresent();
     }
 
     private static String line(ReportedFinding reported) {
@@ -33,7 +43,7 @@ public final class AcceptedFindings {
         String text = reported.place() + ": " + reported.severity().name().toLowerCase(Locale.ROOT) + ": ["
                 + reported.rule().id() + "] " + reported.finding().message()
                 + (jobs.isEmpty() ? "" : " Accepted jobs: " + jobs + ".");
-        return (reported.finding().paths().isPresent() ? "\n  " : "\n* ")
+        return (checksCallers(reported) ? "\n  " : "\n* ")
                 + Printable.clean(text).replace('\n', ' ');
     }
 }

@@ -190,6 +190,9 @@ public final class ConsoleReport {
                                 + Counted.of(
                                         unread, coverage.count(Coverage.Kind.DEFINITION) > 0 ? "definition" : "file")
                                 + ".")
+                + (coverage.lacksClassPath()
+                        ? " Without a class path, calls into unknown libraries were not checked."
+                        : "")
                 + OtherLanguages.summary(coverage.inputs())
                         .map(sentence -> " " + sentence)
                         .orElse("")

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param notes warnings about the configuration
  * @param inputs the status of each file and skipped part
  * @param guards the state of the guards, as far as it is shown
+ * @param lacksClassPath whether the sources use libraries, and there was no class path to look them up
  */
 public record Coverage(
         List<String> tables,
@@ -27,7 +28,8 @@ public record Coverage(
         List<String> notes,
         List<Input> inputs,
         Overrides overrides,
-        GuardStatus guards) {
+        GuardStatus guards,
+        boolean lacksClassPath) {
 
     /** The kinds of input that the summary counts. */
     public enum Kind {
@@ -81,7 +83,7 @@ public record Coverage(
             List<String> notes,
             List<Input> inputs,
             Overrides overrides) {
-        this(tables, withoutEpochColumn, counts, unreadable, opaque, notes, inputs, overrides, GuardStatus.NONE);
+        this(tables, withoutEpochColumn, counts, unreadable, opaque, notes, inputs, overrides, GuardStatus.NONE, false);
     }
 
     /** Returns the coverage of a check that read all of its input. */
@@ -119,6 +121,21 @@ public record Coverage(
     }
 
     public Coverage withGuards(GuardStatus status) {
-        return new Coverage(tables, withoutEpochColumn, counts, unreadable, opaque, notes, inputs, overrides, status);
+        return new Coverage(
+                tables,
+                withoutEpochColumn,
+                counts,
+                unreadable,
+                opaque,
+                notes,
+                inputs,
+                overrides,
+                status,
+                lacksClassPath);
+    }
+
+    public Coverage lackingClassPath(boolean lacks) {
+        return new Coverage(
+                tables, withoutEpochColumn, counts, unreadable, opaque, notes, inputs, overrides, guards, lacks);
     }
 }

@@ -53,23 +53,10 @@ final class FollowedLinks {
                 .collect(Collectors.toSet());
         return remaining.stream()
                 .filter(each -> !isHidden(each))
-                .map(each -> isAccepted(each, failing, matcher)
+                .map(each -> matcher.isAcceptedElsewhere(each.finding(), failing)
                         ? new ReportedFinding(each.finding(), Severity.WARNING, each.lines(), each.fingerprint())
                         : each)
                 .toList();
-    }
-
-    private static boolean isAccepted(ReportedFinding reported, Set<String> failing, BaselineMatcher matcher) {
-        if (writes(reported).noneMatch(Optional::isPresent)) {
-            return false;
-        }
-        return Indirection.ofAll(reported.finding()
-                        .paths()
-                        .map(paths -> matcher.unsuppressed(reported.finding(), paths).stream()
-                                .map(CallPaths.Write::indirection))
-                        .orElseGet(() -> writes(reported)))
-                .filter(each -> Collections.disjoint(each.links(), failing))
-                .isPresent();
     }
 
     /** Returns how each write of a finding reaches its table, which is empty for a direct one. */

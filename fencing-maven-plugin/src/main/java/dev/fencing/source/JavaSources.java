@@ -20,6 +20,7 @@ import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.JavaPlace;
+import dev.fencing.rule.NamedWrite;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
@@ -141,6 +142,11 @@ public final class JavaSources {
                 .toList();
     }
 
+    /** Whether the sources import a library that has no model, and there is no class path to tell what it does. */
+    public boolean lacksClassPath() {
+        return ConfiguredModule.lacksClassPath(module);
+    }
+
     /** Returns the number of files that {@link #check} visits. */
     public int size() {
         return read.size();
@@ -237,7 +243,7 @@ public final class JavaSources {
      *     result says whether it was fenced out
      */
     public CheckResult check(Declarations declarations, FenceChecker checker, LocalDate today, Set<String> answering) {
-        return check(declarations, checker, today, answering, Map.of(), Map.of(), path -> {})
+        return check(declarations, checker, today, answering, Map.of(), Map.of(), List.of(), path -> {})
                 .result();
     }
 
@@ -277,12 +283,13 @@ public final class JavaSources {
     }
 
     /** The findings and writes of the sources, and the entry points from which tables are written. */
-    public record Checked(CheckResult result, List<EntryPoint> entryPoints) {}
+    public record Checked(CheckResult result, List<EntryPoint> entryPoints, Set<Finding> followed) {}
 
     /**
      * The same, passing each path to {@code progress} before its file is checked.
      *
      * @param statements the tables that the statements of mapper files leave to their callers to fence, by method
+     * @param named the writes of other files; the result has those whose callers were followed
      * @param mapperSql the texts of those statements, by method
      */
     public Checked check(
@@ -292,12 +299,17 @@ public final class JavaSources {
             Set<String> answering,
             Map<String, List<TableName>> statements,
             Map<String, List<SqlSource>> mapperSql,
+            List<NamedWrite> named,
             Consumer<String> progress) {
         if (declarations.isEmpty()) {
-            return new Checked(CheckResult.empty(), List.of());
+            return new Checked(CheckResult.empty(), List.of(), Set.of());
         }
         ProjectChecker java = new ProjectChecker(
-                module, declarations, checker, new Surroundings(answering, statements, mapperSql, others), today);
+                module,
+                declarations,
+                checker,
+                new Surroundings(answering, statements, mapperSql, others, named),
+                today);
         List<Finding> findings = new ArrayList<>();
         List<WriteSite> sites = new ArrayList<>();
         for (SourceFile file : read) {
@@ -309,7 +321,8 @@ public final class JavaSources {
             }
         }
         findings.addAll(0, syntaxErrors());
-        return new Checked(new CheckResult(findings, sites), java.entryPoints());
+        return new Checked(
+                new CheckResult(findings, sites), java.entryPoints(), named.isEmpty() ? Set.of() : java.followed());
     }
 
     private static CheckResult checked(ProjectChecker checker, SourceFile file) {

@@ -25,6 +25,7 @@ class BrokenGuardsTest extends MigratedProject {
             postgresql        | changes the definition                  | CREATE OR REPLACE TRIGGER zz_fencing_guard_update BEFORE UPDATE ON account FOR EACH ROW WHEN (false) EXECUTE FUNCTION fencing_guard_account()
             postgresql        | disables the guard zz                   | ALTER TABLE account DISABLE TRIGGER zz_fencing_guard_insert
             postgresql        | disables the guards                     | ALTER TABLE ONLY account DISABLE TRIGGER USER
+            postgresql        | disables the guards                     | ALTER TABLE account ADD COLUMN note TEXT, DISABLE TRIGGER USER
             postgresql        | disables the guards                     | DO $$ BEGIN EXECUTE 'ALTER TABLE account DISABLE TRIGGER ALL'; END $$
             postgresql        | disables the guard zz                   | ALTER TABLE account ENABLE REPLICA TRIGGER zz_fencing_guard_update
             postgresql        | disables the guards                     | ALTER TABLE account DISABLE TRIGGER ALL; ALTER TABLE account ENABLE TRIGGER zz_fencing_guard_update

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides from the class path whether a library's type can reach a database. */
@@ -21,7 +22,7 @@ public final class DatabaseTypes {
 
     private final ProgramIndex module;
     private final Map<String, Boolean> types = new HashMap<>();
-    private final Map<String, Boolean> packages = new HashMap<>();
+    private final Map<String, Set<String>> packages = new HashMap<>();
 
     /** The types from which no signature leads to a database API, so that each is searched only once. */
     private final Set<String> exhausted = new HashSet<>();
@@ -45,7 +46,7 @@ public final class DatabaseTypes {
                         || Libraries.ALL.isWriter(type)
                         || (module.type(type).isEmpty()
                                 && module.signature(type).isPresent()
-                                && (leadsToApi(type) || packages.computeIfAbsent(packageOf(type), this::usesApi))));
+                                && (leadsToApi(type) || isBesideUser(type))));
     }
 
     private boolean leadsToApi(String start) {
@@ -77,12 +78,17 @@ public final class DatabaseTypes {
                 .flatMap(names -> names);
     }
 
-    private boolean usesApi(String name) {
-        return module.outside()
-                .classesBelow(name)
-                .filter(classes -> Conventions.DATABASE_APIS.stream()
-                        .anyMatch(api -> !classes.naming(api.replace('.', '/')).isEmpty()))
-                .isPresent();
+    /** An annotation has no code around it, so the packages below its own count too. */
+    private boolean isBesideUser(String type) {
+        Set<String> using = packages.computeIfAbsent(
+                packageOf(type),
+                name -> module.outside().classesBelow(name).stream()
+                        .flatMap(classes -> Conventions.DATABASE_APIS.stream()
+                                .flatMap(api -> classes.naming(api.replace('.', '/')).stream()))
+                        .map(DatabaseTypes::packageOf)
+                        .collect(Collectors.toSet()));
+        return using.contains(packageOf(type))
+                || (!using.isEmpty() && module.withSupertypes(type).contains("java.lang.annotation.Annotation"));
     }
 
     private static String packageOf(String type) {

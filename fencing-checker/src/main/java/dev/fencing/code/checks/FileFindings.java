@@ -140,8 +140,13 @@ public final class FileFindings {
     }
 
     /** Removes a finding that a more precise one replaces. */
-    void withdraw(Rule rule, Span at) {
+    public void withdraw(Rule rule, Span at) {
         findings.remove(rule + "@" + at.start());
+    }
+
+    /** Returns the writes that are listed so far. */
+    public List<WriteSite> sites() {
+        return List.copyOf(sites.values());
     }
 
     /** The allowances at the declaration of a constant. */

@@ -371,7 +371,7 @@ public final class MemberChecker {
         if (use.generated().isEmpty()
                 && !found.findings().isEmpty()
                 && found.findings().stream().allMatch(each -> each.rule() == Rule.UnverifiableWrite)
-                && names.areOtherTables(use)) {
+                && (orm.isFencedForAnyTable(use, text.atUse().text()) || names.areOtherTables(use))) {
             found.findings().forEach(finding -> inFile.addRuledOut(body.place(), text.constants(), finding));
             return false;
         }

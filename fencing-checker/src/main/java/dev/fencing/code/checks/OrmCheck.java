@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the writes of entities in a file, reports those that are wrong anywhere, and records the others. */
@@ -52,6 +53,8 @@ final class OrmCheck {
             this(kind, rule, subject, Optional.empty());
         }
     }
+
+    private static final Pattern ROW_WRITE = Pattern.compile("(?i)\\s*+(?:INSERT|UPDATE|DELETE|MERGE)\\s[^;]*+");
 
     private final OrmAnalysis orm;
     private final FencedEntities entities;
@@ -117,6 +120,19 @@ final class OrmCheck {
     boolean runsOnlyInJobs(SqlUse use) {
         return use.isRun()
                 && orm.hasEpochFence()
+                && writes.at(use.at())
+                        .filter(at -> new JobConnections(orm.graph(), orm.scopes()).cover(at.member(), at.at()))
+                        .isPresent();
+    }
+
+    /** Whether a job fences a statement whichever table it writes, so that a computed name does not matter. */
+    boolean isFencedForAnyTable(SqlUse use, String sql) {
+        return use.isRun()
+                && orm.declarations().claims().isEmpty()
+                && orm.declarations().fenced().stream()
+                        .allMatch(table ->
+                                !table.hasEpochColumn() && table.repository().isEmpty())
+                && ROW_WRITE.matcher(sql).matches()
                 && writes.at(use.at())
                         .filter(at -> new JobConnections(orm.graph(), orm.scopes()).cover(at.member(), at.at()))
                         .isPresent();

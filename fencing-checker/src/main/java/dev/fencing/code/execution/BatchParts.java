@@ -8,9 +8,10 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
 
 /** Finds the code that the steps of a Spring Batch job run. */
-record BatchParts(CallGraph graph) {
+public record BatchParts(CallGraph graph) {
 
     /** Whether a step calls the method, or the method declares the bean of a step or of one of its parts. */
     boolean isPart(Member member) {
@@ -22,7 +23,7 @@ record BatchParts(CallGraph graph) {
                                         && (type.contains(".") || !graph.isApplication(type)));
     }
 
-    boolean isBean(Member member) {
+    public boolean isBean(Member member) {
         return member.method().annotations().stream()
                         .anyMatch(each -> ThreadTransactions.declaresBean(Names.simple(each.type())))
                 && BatchSteps.isStepOrPart(
@@ -41,7 +42,7 @@ record BatchParts(CallGraph graph) {
 
     /** Whether code in such a bean method runs when the bean is created, rather than configuring a later write. */
     boolean runsAtStartup(Member member, Expression code) {
-        if (!isBean(member)) {
+        if (!isBean(member) || BatchSteps.takesCallback(Trees.methodOf(code))) {
             return false;
         }
         TypedBody body = graph.body(member);

@@ -100,7 +100,7 @@ public final class BatchSteps {
 
     /** Behind a wildcard import, a name may be unqualified. */
     private static boolean isBatch(String type) {
-        return type.startsWith(PACKAGE) || !type.contains(".");
+        return type.startsWith(PACKAGE) || type.startsWith("org.mybatis.spring.batch.") || !type.contains(".");
     }
 
     private static String simple(String type) {

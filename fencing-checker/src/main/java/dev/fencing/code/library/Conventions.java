@@ -108,6 +108,11 @@ public final class Conventions {
         return alsoWrites(name) || (!Collections.disjoint(words(name), WRITING) && !isPassive(name));
     }
 
+    /** Whether a method makes something new, which may be a row or only an object. */
+    public static boolean creates(String method) {
+        return method.startsWith("create") || method.equals("newObject");
+    }
+
     /** Whether a method runs the statement that its receiver or an argument stands for. */
     public static boolean executes(String method) {
         return EXECUTING.contains(words(method).get(0));

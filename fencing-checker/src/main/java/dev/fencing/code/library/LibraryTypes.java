@@ -142,6 +142,11 @@ public final class LibraryTypes {
                 && (method.equals("insert") || method.equals("update") || method.equals("delete"));
     }
 
+    /** Whether a method takes the id of a mapper's statement as its first argument, to execute it now or later. */
+    public static boolean takesStatementId(String type, String method) {
+        return runsMappedStatement(type, method) || method.equals("statementId") || method.equals("setStatementId");
+    }
+
     /** Whether a method of Commons Lang, given this second argument, changes only the last word of its first. */
     public static boolean trimsLastWord(String method, String end) {
         return switch (method) {

@@ -30,6 +30,18 @@ public sealed interface Operation {
                 || this instanceof ReturnsWriter;
     }
 
+    /** Whether the statement goes to the database here, rather than being kept for later. */
+    default boolean executes() {
+        return this instanceof Runs
+                || this instanceof RunsPart
+                || this instanceof Prepares
+                || this instanceof PreparesNamed
+                || this instanceof Executes
+                || this instanceof WritesEntity
+                || this instanceof WritesOwn
+                || this instanceof WritesRow;
+    }
+
     /** Executes a SQL argument. {@code overloaded} is set if overloads take other types in its place. */
     record Runs(int text, Values values, Outcome outcome, boolean overloaded, Language language) implements Operation {
         Runs(int text, Values values, Outcome outcome, boolean overloaded) {

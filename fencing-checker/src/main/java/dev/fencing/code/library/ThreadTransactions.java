@@ -18,7 +18,7 @@ public final class ThreadTransactions {
     private static final Pattern RUNS_IN_PLACE = Pattern.compile(
             "(?:with|use)(?:Handle|Extension)|(?:in|use)Transaction|transaction(?:Result)?|do(?:Returning)?Work"
                     + "|executeWithLock|executeBatch|(?:run|call)(?:InTransaction|WithConnection)"
-                    + "|(?:in|from)(?:Stateless)?(?:Session|Transaction)");
+                    + "|tx(?:WithResult)?|(?:in|from)(?:Stateless)?(?:Session|Transaction)");
     private static final Pattern COMPONENT = Pattern.compile(
             "Component|Service|Repository|(?:Rest|RepositoryRest)?Controller(?:Advice)?|(?:Auto)?Configuration|SpringBootApplication");
     private static final Set<String> SUSPENDING = Set.of("REQUIRES_NEW", "NOT_SUPPORTED", "NEVER");

@@ -34,11 +34,7 @@ final class Beans {
 
     /** Traces what Spring injects into a field or parameter. */
     Optional<Stream<Mention>> injected(Known in, String type, String name, List<Annotation> annotations) {
-        Optional<String> qualifier = annotations.stream()
-                .flatMap(each -> DataSources.qualifier(Names.simple(each.type())).stream()
-                        .map(element -> graph.module().string(each, element, in)))
-                .filter(each -> !each.isEmpty())
-                .findFirst();
+        Optional<String> qualifier = qualifier(in, annotations);
         if (qualifier.isPresent()) {
             return named(qualifier.get());
         }
@@ -54,6 +50,30 @@ final class Beans {
                 && (primary.isEmpty()
                         || annotations.stream().anyMatch(each -> DataSources.injectsByName(Names.simple(each.type()))));
         return results(nameFirst ? byName : primary.isEmpty() ? candidates : primary);
+    }
+
+    /** Whether a field or parameter of a fitting type may get a bean, because it names no other one. */
+    boolean mayInject(Member bean, Known in, String name, List<Annotation> annotations) {
+        return graph.module().runTogether(in, bean.in())
+                && qualifier(in, annotations)
+                        .map(each -> hasName(bean, each))
+                        .orElseGet(() -> hasName(bean, name)
+                                || isPrimary(bean)
+                                || (!Names.isTextType(bean.method().result())
+                                        && declared.stream()
+                                                .noneMatch(each -> hasName(each, name)
+                                                        && each.method()
+                                                                .result()
+                                                                .equals(bean.method()
+                                                                        .result()))));
+    }
+
+    private Optional<String> qualifier(Known in, List<Annotation> annotations) {
+        return annotations.stream()
+                .flatMap(each -> DataSources.qualifier(Names.simple(each.type())).stream()
+                        .map(element -> graph.module().string(each, element, in)))
+                .filter(each -> !each.isEmpty())
+                .findFirst();
     }
 
     /** Traces the bean of a name. One that the sources do not declare is on another pool, unless Boot creates it. */

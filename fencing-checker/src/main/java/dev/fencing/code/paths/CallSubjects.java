@@ -89,7 +89,15 @@ final class CallSubjects {
                     ? Optional.of(new Mention(step.member(), body.receiver(call)))
                     : step.at() instanceof Expression.Assignment assignment
                             ? Optional.of(new Mention(step.member(), assignment.value()))
-                            : new Usages(module).definitions(step).findFirst();
+                            : new Usages(module)
+                                    .definitions(step)
+                                    .findFirst()
+                                    // The elements that a callback receives come from the receiver of its call.
+                                    .or(() -> body.syntax()
+                                            .inputOf(step.at())
+                                            .filter(any -> body.type(step.at()).isAny())
+                                            .flatMap(body.syntax()::consumer)
+                                            .map(each -> new Mention(step.member(), body.receiver(each))));
         }
         return List.copyOf(steps);
     }
@@ -207,6 +215,7 @@ final class CallSubjects {
             return List.of();
         }
         List<Subject> found = new ArrayList<>();
+        List<Subject> nested = new ArrayList<>();
         for (Expression argument : body.syntax().asCall(step.at()).arguments().stream()
                 .flatMap(body.types()::alternatives)
                 .toList()) {
@@ -218,13 +227,12 @@ final class CallSubjects {
                         .forEach(table -> found.add(new Subject(table, Optional.empty())));
             } else if (!found.addAll(ofType(type))
                     && !Containers.isValue(type.name())
-                    && !graph.isApplication(type.content().name())
-                    && found.isEmpty()) {
+                    && !graph.isApplication(type.content().name())) {
                 // As in insert(Row.of("account").set(...)).
-                found.addAll(ofStatement(new Mention(step.member(), argument), seen));
+                nested.addAll(ofStatement(new Mention(step.member(), argument), seen));
             }
         }
-        return found;
+        return found.isEmpty() ? nested : found;
     }
 
     private Stream<TableName> named(Expression text, Known in) {

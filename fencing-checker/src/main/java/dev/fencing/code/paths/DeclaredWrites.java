@@ -7,6 +7,7 @@ import dev.fencing.code.entity.EntityChanges;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.entity.SavingCalls;
 import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.Operation;
@@ -25,12 +26,17 @@ import dev.fencing.rule.classify.Sentences;
 import dev.fencing.rule.classify.SqlShapes;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -57,6 +63,35 @@ public record DeclaredWrites(OrmAnalysis orm, Map<String, List<TableName>> state
                     .forEach(table -> all.add(write(whole(member), table, orm.isRepository(member.className()))));
         }
         return all;
+    }
+
+    /**
+     * Returns the writes that {@code @FencedWrite} declares for a method whose body shows none, because it wraps an
+     * unknown API. {@code written} gives the tables that a member is seen to write itself.
+     */
+    public List<Write> ofWrapper(Member member, Function<Member, Stream<String>> written) {
+        CallGraph graph = orm.graph();
+        Optional<List<TableName>> declared = member.method().body().isEmpty()
+                        || member.method().annotations().isEmpty()
+                ? Optional.empty()
+                : new Roles(graph.module()).fencedWrite(member);
+        Set<FencedTable> unseen = new LinkedHashSet<>(declared.isEmpty() ? List.of() : annotated(member));
+        Set<Member> seen = new HashSet<>();
+        for (Deque<Member> pending = new ArrayDeque<>(List.of(member)); !unseen.isEmpty() && !pending.isEmpty(); ) {
+            Member next = pending.pop();
+            written.apply(next)
+                    .forEach(table ->
+                            unseen.removeIf(each -> declared.orElseThrow().isEmpty()
+                                    || each.name().toString().equals(table)));
+            if (usesOwnFence(next)) {
+                return List.of();
+            }
+            Links.of(graph).from(next).stream()
+                    .map(Links.Link::callee)
+                    .filter(seen::add)
+                    .forEach(pending::add);
+        }
+        return unseen.stream().map(table -> write(whole(member), table, false)).toList();
     }
 
     /** Returns the compiled methods for which {@link #in} may find a write, by the constants of their classes. */

@@ -53,7 +53,8 @@ public final class Pools {
      */
     List<Write> byReceiver(Member member, Write write) {
         Predicate<String> isOfJob = type -> new Pools(graph, beans, Optional.of(type)).isOfJob(member, write.at());
-        if (write.reach().onJobConnection() || !isOfJob.test(member.className())) {
+        // A stored statement can be on another pool although its call shows none.
+        if (write.reach().onJobConnection() || isOfJob(member, write.at()) || !isOfJob.test(member.className())) {
             return List.of(write);
         }
         return Stream.concat(
@@ -95,6 +96,15 @@ public final class Pools {
         return true;
     }
 
+    /** Whether some code gives another pool than a job's to a method or constructor. */
+    boolean passesOtherPool(Mention code) {
+        TypedBody body = graph.body(code.member());
+        return Trees.expressionsIn(code.at()).stream()
+                .filter(each -> body.syntax().consumer(each).isPresent()
+                        && DataSources.mayCarryPool(body.type(each).name()))
+                .anyMatch(each -> isOtherPool(new Mention(code.member(), each)));
+    }
+
     /** A static method or a constructor gets its pool as an argument. */
     private static Expression executor(TypedBody body, Expression.Call call) {
         return body.types().isStatic(call) || call.name().equals(BodySyntax.CONSTRUCTOR) ? call : body.receiver(call);
@@ -112,7 +122,7 @@ public final class Pools {
                 .toList();
     }
 
-    private boolean leavesThread(Member member, Expression code) {
+    boolean leavesThread(Member member, Expression code) {
         Placements placements = Placements.of(graph);
         return placements.of(member, code).stream().anyMatch(place -> placements.leavesThread(member, place));
     }

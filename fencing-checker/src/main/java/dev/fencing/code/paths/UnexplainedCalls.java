@@ -11,6 +11,7 @@ import dev.fencing.code.library.Exposed;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.QueryResults;
 import dev.fencing.code.library.SqlAnnotations;
 import dev.fencing.code.library.Transactions;
 import dev.fencing.code.models.mapping.Cascade;
@@ -24,6 +25,7 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.resolve.TypeScope;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.DeferredStatements;
@@ -40,6 +42,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -126,8 +129,9 @@ public final class UnexplainedCalls {
         }
         boolean namesTable = hasClassPath
                 && words.stream().anyMatch(word -> module.mentions().contains(file, word));
-        Predicate<String> wanted =
-                name -> namesTable || abstractMethods.contains(name) || (hasClassPath && namesWrite(name));
+        Predicate<String> wanted = name -> namesTable
+                || abstractMethods.contains(name)
+                || (hasClassPath && (namesWrite(name) || Conventions.creates(name)));
         NavigableSet<Integer> explained = sql.get().map(Span::end).collect(Collectors.toCollection(TreeSet::new));
         List<Found> found = new ArrayList<>();
         boolean usesExposed = exposed.mayBeIn(file);
@@ -259,6 +263,8 @@ public final class UnexplainedCalls {
                     || (forEffect && !module.withSupertypes(body.owner(call)).contains(result.name()));
         }
         return (counts && !call.arguments().isEmpty())
+                || (Conventions.creates(call.name())
+                        && !subjects.ofClass(result.name()).isEmpty())
                 || (Conventions.executes(call.name()) && (counts || forEffect))
                 || (forEffect
                         && !Trees.isItself(body.receiver(call))
@@ -322,6 +328,9 @@ public final class UnexplainedCalls {
     private Stream<Subject> ofFramework(TypedBody body, Expression.Call call, List<Member> targets) {
         Member declared = targets.get(0);
         if (declared.method().body().isPresent()
+                || graph.methodAnnotations(declared)
+                        .map(each -> each.toLowerCase(Locale.ROOT))
+                        .anyMatch(QueryResults::isQuery)
                 || !(mayWrite(body, call, "")
                         || targets.stream().flatMap(graph::methodAnnotations).anyMatch(this::namesWrite))) {
             return Stream.empty();
@@ -334,7 +343,17 @@ public final class UnexplainedCalls {
                 .filter(type -> isLeftToFramework(type, call, targets))
                 .flatMap(type -> {
                     List<Subject> stored = subjects.ofType(StaticType.of(type));
-                    List<Subject> about = stored.isEmpty() ? subjects.of(new Mention(body.member(), call)) : stored;
+                    List<Subject> about = !stored.isEmpty()
+                            ? stored
+                            : Stream.concat(
+                                            subjects.of(new Mention(body.member(), call)).stream(),
+                                            declared.method().parameters().stream()
+                                                    .flatMap(each -> subjects
+                                                            .ofType(new TypeScope(module, declared)
+                                                                    .resolve(
+                                                                            each.type(), each.arguments(), each.span()))
+                                                            .stream()))
+                                    .toList();
                     return about.stream()
                             .filter(each -> given.isEmpty()
                                     || given.stream()

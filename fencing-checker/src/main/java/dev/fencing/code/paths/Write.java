@@ -1,5 +1,6 @@
 package dev.fencing.code.paths;
 
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
@@ -56,6 +57,16 @@ public record Write(
                 ofStatement,
                 both,
                 Indirection.ofAll(Stream.of(indirection, other.indirection)));
+    }
+
+    /** Returns this write at the same call in another tree of its member. */
+    Write in(BodySyntax syntax) {
+        Expression same = syntax.calls().stream()
+                .filter(call -> call.span().equals(at.span()))
+                .map(Expression.class::cast)
+                .findFirst()
+                .orElse(at);
+        return new Write(same, reach, rule, subject, site, ofStatement, sql, indirection);
     }
 
     Write with(Reach other) {

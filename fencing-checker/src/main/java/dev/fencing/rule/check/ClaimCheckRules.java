@@ -54,7 +54,8 @@ final class ClaimCheckRules {
                             "Use DELETE or INSERT in the fenced transaction."))
                     : Optional.empty();
         }
-        ClaimCheck.Result result = ClaimCheck.of(write, declared.proofRules(), declarations);
+        ClaimCheck.Result result =
+                ClaimCheck.of(declared.step().statement().tokens(), write, declared.proofRules(), declarations);
         if (result instanceof ClaimCheck.Checked checked) {
             return bindings.other(checked.uses())
                     .map(value -> Messages.boundToOther(kind, table.name(), value, declared.wording()));
@@ -83,7 +84,8 @@ final class ClaimCheckRules {
         if (!inserts || !byWorker || isInTransaction(declared)) {
             return Optional.empty();
         }
-        ClaimCheck.Result result = ClaimCheck.of(write, declared.proofRules(), declarations);
+        ClaimCheck.Result result =
+                ClaimCheck.of(declared.step().statement().tokens(), write, declared.proofRules(), declarations);
         Optional<String> problem = result instanceof ClaimCheck.Checked checked
                 ? bindings.other(checked.uses())
                         .map(value -> "its claim check is bound to " + value + ", not to the claim's epoch")

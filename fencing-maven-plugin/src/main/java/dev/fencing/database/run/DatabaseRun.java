@@ -113,7 +113,8 @@ public final class DatabaseRun {
                 notes,
                 List.of(),
                 new Overrides(config.controls().severities(), Map.of()),
-                status(live.intactGuards()));
+                status(live.intactGuards()),
+                false);
         return Report.of(result, live.texts(), coverage);
     }
 

@@ -1,0 +1,161 @@
+package dev.fencing.code.paths;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.library.LibraryTypes;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.rule.NamedWrite.Kind;
+import dev.fencing.rule.NamedWrite.Name;
+import dev.fencing.sql.SqlText;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the code that runs a mapper's statement, a routine, a property or a script by its name. */
+final class NameUses {
+
+    private final CallGraph graph;
+    private final ProgramIndex module;
+    private final Map<Name, List<Mention>> values = new HashMap<>();
+    private final Map<String, List<Mention>> statementIds = new HashMap<>();
+
+    NameUses(CallGraph graph) {
+        this.graph = graph;
+        this.module = graph.module();
+        graph.calling(name -> LibraryTypes.takesStatementId("SqlSession", name))
+                .map(graph::body)
+                .forEach(body -> body.syntax().calls().stream()
+                        .filter(call -> !call.arguments().isEmpty()
+                                && LibraryTypes.takesStatementId("SqlSession", call.name())
+                                && LibraryTypes.takesStatementId(body.owner(call), call.name()))
+                        .map(call -> call.arguments().get(0))
+                        .forEach(argument -> {
+                            String id = String.join(
+                                    "",
+                                    module.strings(
+                                            body.syntax().initialValue(argument).orElse(argument),
+                                            body.member().in()));
+                            statementIds
+                                    .computeIfAbsent(
+                                            id.substring(id.lastIndexOf(SqlText.HOLE) + 1), key -> new ArrayList<>())
+                                    .add(new Mention(body.member(), argument));
+                        }));
+    }
+
+    /** Returns the expressions whose value is the name, or the statement that a framework has looked up by it. */
+    Stream<Mention> values(Name name) {
+        return values.computeIfAbsent(name, key -> find(name).toList()).stream();
+    }
+
+    private Stream<Mention> find(Name name) {
+        String text = name.text();
+        return switch (name.kind()) {
+            case MAPPER_STATEMENT ->
+                statementIds.entrySet().stream()
+                        .filter(each -> !each.getKey().isEmpty() && endsWith(text, each.getKey()))
+                        .flatMap(each -> each.getValue().stream());
+            case ROUTINE ->
+                literals(
+                        text,
+                        Pattern.compile(
+                                        "(?is)(?:^(?:\\w+\\.)?|^\\W*(?:call|exec|execute|select|begin|do|with|insert|update|values)\\b.*\\b)"
+                                                + Pattern.quote(text) + "\\b")
+                                .asPredicate());
+            case PROPERTY ->
+                Stream.concat(
+                        literals(
+                                text,
+                                each -> each.equals(text)
+                                        || each.contains("${" + text + "}")
+                                        || each.contains("${" + text + ":")),
+                        boundFields(text));
+            case SCRIPT ->
+                literals(
+                        Names.simple(dotted(text)),
+                        each -> (each.contains(".") || each.contains("/")) && endsWith(dotted(text), dotted(each)));
+        };
+    }
+
+    /** Returns the calls that run it because of their method's name, which a mapper may have inherited. */
+    Stream<Mention> calls(Name name) {
+        String id = name.kind() == Kind.SCRIPT ? dotted(name.text()) : name.text();
+        String method = Names.simple(id);
+        return graph.calling(method)
+                .map(graph::body)
+                .flatMap(body -> body.syntax().calls().stream()
+                        .filter(call -> call.name().equals(method)
+                                && body.targets(call).stream()
+                                        .anyMatch(each -> each.method().body().isEmpty()))
+                        .filter(call -> name.kind() == Kind.ROUTINE
+                                ? body.targets(call).stream()
+                                        .flatMap(graph::methodAnnotations)
+                                        .anyMatch("Procedure"::equals)
+                                : Stream.concat(
+                                                module.withSupertypes(body.owner(call)).stream(),
+                                                graph.subtypes(body.owner(call)))
+                                        .anyMatch(type -> endsWith(id, type + "." + method)))
+                        .map(call -> new Mention(body.member(), call)));
+    }
+
+    /** Whether some code computes such a name, and so may run any. */
+    boolean isComputed(Name name) {
+        return name.kind() == Kind.MAPPER_STATEMENT && statementIds.containsKey("");
+    }
+
+    private Stream<Mention> literals(String word, Predicate<String> wanted) {
+        Pattern inAnyCase = Pattern.compile(word, Pattern.LITERAL | Pattern.CASE_INSENSITIVE);
+        return module.files().stream()
+                .filter(file -> inAnyCase.matcher(file.text()).find())
+                .flatMap(file -> Stream.concat(
+                        graph.members(file).stream(),
+                        Known.in(file).stream()
+                                .flatMap(NameUses::injectedFields)
+                                .map(Member::of)))
+                .flatMap(member -> graph.body(member)
+                        .syntax()
+                        .nodes(Expression.Text.class)
+                        .filter(each -> wanted.test(each.text().text()))
+                        .map(each -> new Mention(member, each)));
+    }
+
+    /** Boot binds {@code sql.reset-all} to the field {@code resetAll} of a class with the prefix {@code sql}. */
+    private Stream<Mention> boundFields(String key) {
+        return module.allTypes()
+                .flatMap(in -> in.type().annotations().stream()
+                        .filter(each -> each.is("ConfigurationProperties"))
+                        .map(each -> module.string(each, "value", in) + module.string(each, "prefix", in))
+                        .flatMap(prefix -> in.type().fields().stream()
+                                .filter(field ->
+                                        relaxed(prefix + "." + field.name()).equals(relaxed(key))))
+                        .flatMap(field -> Holders.of(graph).reads(new KnownField(in, field))));
+    }
+
+    private static Stream<KnownField> injectedFields(Known in) {
+        return in.type().fields().stream()
+                .filter(each ->
+                        each.initializer().isEmpty() && !each.annotations().isEmpty())
+                .map(each -> new KnownField(in, each));
+    }
+
+    private static String relaxed(String key) {
+        return key.replaceAll("[-_]", "").toLowerCase(Locale.ROOT);
+    }
+
+    private static String dotted(String path) {
+        return path.substring(path.indexOf(':') + 1).replaceFirst("\\.sql$", "").replaceAll("[/$]", ".");
+    }
+
+    private static boolean endsWith(String name, String end) {
+        return ("." + name).endsWith(end.startsWith(".") ? end : "." + end);
+    }
+}

@@ -1,0 +1,390 @@
+package dev.fencing.code.paths;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.DatabaseTypes;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.BatchParts;
+import dev.fencing.code.execution.Components;
+import dev.fencing.code.library.BatchSteps;
+import dev.fencing.code.library.Conventions;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.LocalVariable;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Usages;
+import dev.fencing.code.value.Callee;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows a statement, or the name of one, from where it is written to the calls that execute it. Whatever a library
+ * makes from it, such as a statement object or a map, stands for it. Each expression is visited once for each calling
+ * site.
+ */
+final class Runners {
+
+    /** The call of a helper that the search has entered, and the one that led there. */
+    private record Frame(Mention call, @Nullable Frame caller) {
+        Mention outermost() {
+            return caller == null ? call : caller.outermost();
+        }
+    }
+
+    /**
+     * An expression whose value has the statement.
+     *
+     * @param part the key or field under which a map or an object has it, if that is known
+     * @param stored whether it has been in a field or a bean
+     */
+    private record Value(
+            Mention at,
+            String part,
+            boolean stored,
+            @Nullable Frame frame) {
+        Value to(Expression next) {
+            return new Value(new Mention(at.member(), next), part, stored, frame);
+        }
+
+        Value under(String other) {
+            return new Value(at, other, stored, frame);
+        }
+    }
+
+    private final CallGraph graph;
+    private final Holders holders;
+    private final DatabaseTypes databases;
+    private final Deque<Value> pending = new ArrayDeque<>();
+    private final Set<List<Object>> seen = new HashSet<>();
+    private final List<Mention> calls = new ArrayList<>();
+
+    private final List<Mention> settings = new ArrayList<>();
+    private boolean stored;
+    private boolean complete = true;
+
+    /** {@code elsewhere} is whether the statement is in another file, so that the start has no write of its own. */
+    Runners(CallGraph graph, Mention start, boolean elsewhere) {
+        this.graph = graph;
+        this.holders = Holders.of(graph);
+        this.databases = DatabaseTypes.of(graph.module());
+        Value first = new Value(start, "", elsewhere, null);
+        if (start.at() instanceof Expression.Call call && !elsewhere) {
+            inLibrary(first, call, 0);
+        } else {
+            pending.add(first);
+        }
+        while (!pending.isEmpty()) {
+            Value next = pending.pop();
+            Frame frame = next.frame();
+            if (seen.add(List.of(
+                    key(next.at()),
+                    next.stored(),
+                    frame == null ? "" : List.of(key(frame.call()), key(frame.outermost()))))) {
+                follow(next);
+            }
+        }
+    }
+
+    /** Returns the calls that execute the statement after it has been stored. */
+    List<Mention> calls() {
+        return calls;
+    }
+
+    /** Whether the statement is kept in a field or a bean, and runs nowhere but in {@link #calls}. */
+    boolean areAll() {
+        return complete && stored;
+    }
+
+    /** Whether the statement goes where the search cannot follow it. */
+    boolean isLost() {
+        return !complete;
+    }
+
+    /** Whether every pool that the statement's object is given is that of a job. */
+    boolean usesJobPool() {
+        return settings.stream().noneMatch(Pools.of(graph)::passesOtherPool);
+    }
+
+    private static List<Object> key(Mention at) {
+        return List.of(at.member().className(), at.at().span(), at.at().getClass());
+    }
+
+    private void follow(Value value) {
+        Member member = value.at().member();
+        Expression at = value.at().at();
+        BodySyntax syntax = graph.body(member).syntax();
+        Object parent = syntax.container(at).orElse(at);
+        if (parent instanceof Expression.Call call) {
+            inCall(value, call, BodySyntax.position(call.arguments(), at));
+        } else if (parent instanceof Statement.Local local && local.name().isEmpty()) {
+            member.in().type().fields().stream()
+                    .filter(field -> field.span().contains(at.span()))
+                    .forEach(field -> store(value, holders.reads(new KnownField(member.in(), field))));
+        } else if (parent instanceof Statement.Local || parent instanceof Field) {
+            uses(value, parent);
+        } else if (parent instanceof Statement.Loop loop) {
+            loop.before().forEach(variable -> uses(value, variable));
+        } else if (parent instanceof Expression.Assignment assignment) {
+            assign(value, assignment.target());
+            pending.add(value.to(assignment));
+        } else if (parent instanceof Statement.Return) {
+            returned(value, syntax.function(parent).orElse(parent));
+        } else if (parent instanceof Statement.Yield) {
+            syntax.nodes(Expression.Switch.class)
+                    .filter(each -> each.span().contains(at.span()))
+                    .forEach(each -> pending.add(value.to(each)));
+        } else if (parent instanceof Annotation) {
+            annotated(value, syntax.container(parent).orElse(parent));
+        } else if (parent instanceof Expression outer && !(outer instanceof Expression.Operation)) {
+            pending.add(value.to(outer));
+        }
+    }
+
+    /** A framework injects what the annotation names, or runs it for a method without a body. */
+    private void annotated(Value value, Object declaration) {
+        Member member = value.at().member();
+        if (declaration instanceof Parameter) {
+            uses(value, declaration);
+        } else if (member.field().isPresent()) {
+            store(
+                    value,
+                    holders.reads(new KnownField(member.in(), member.field().get())));
+        } else if (member.method().body().isEmpty()) {
+            run(value, value.at().at());
+        } else {
+            member.method().parameters().forEach(each -> uses(value, each));
+        }
+    }
+
+    private void returned(Value value, Object function) {
+        Member member = value.at().member();
+        Frame frame = value.frame();
+        if (function instanceof Expression lambda) {
+            pending.add(value.to(lambda));
+        } else if (frame != null) {
+            pending.add(new Value(frame.call(), value.part(), value.stored(), frame.caller()));
+        } else if (graph.methodAnnotations(member).anyMatch(ThreadTransactions::declaresBean)) {
+            store(value, holders.ofBean(member));
+        } else {
+            complete &= value.stored() || !graph.callers(member).isEmpty();
+            graph.callers(member)
+                    .forEach(site -> pending.add(
+                            new Value(new Mention(site.caller(), site.call()), value.part(), value.stored(), null)));
+        }
+    }
+
+    private void inCall(Value value, Expression.Call call, int position) {
+        Member member = value.at().member();
+        List<Member> callees = graph.body(member).targets(call).stream()
+                .filter(each -> each.method().body().isPresent() && !each.isCompiled())
+                .toList();
+        if (callees.isEmpty()) {
+            inLibrary(value, call, position);
+        }
+        for (Member callee : callees) {
+            TypedBody body = graph.body(callee);
+            List<Parameter> parameters = callee.method().parameters();
+            Value inside = new Value(
+                    new Mention(callee, call),
+                    value.part(),
+                    value.stored(),
+                    new Frame(new Mention(member, call), value.frame()));
+            if (position < 0 || parameters.isEmpty()) {
+                inObject(inside, body);
+                continue;
+            }
+            Parameter parameter = parameters.get(Math.min(position, parameters.size() - 1));
+            // The other objects of a class that is no bean, such as an enum, have other statements.
+            if (call.name().equals(BodySyntax.CONSTRUCTOR)
+                    && !Components.of(graph).contains(callee.className())) {
+                pending.add(value.to(call)
+                        .under(body.syntax().uses(parameter).stream()
+                                .flatMap(use -> body.syntax().store(use).stream())
+                                .map(each -> Trees.nameOf(each.target()))
+                                .findFirst()
+                                .orElse("")));
+            } else {
+                uses(inside, parameter);
+            }
+        }
+    }
+
+    /** Enters a method of an object that has the statement. */
+    private void inObject(Value value, TypedBody body) {
+        for (Expression each : body.syntax().expressions()) {
+            if (Trees.isThis(each)
+                    ? !(body.syntax().parent(each).orElse(null) instanceof Expression.Select)
+                    : body.types()
+                            .ownField(each)
+                            .map(KnownField::field)
+                            .filter(field -> value.part().isEmpty()
+                                    ? field.initializer().isEmpty() && Names.isTextType(field.type())
+                                    : field.name().equals(value.part()))
+                            .isPresent()) {
+                pending.add(Trees.isThis(each) ? value.to(each) : value.to(each).under(""));
+            } else if (each instanceof Expression.Call own
+                    && own.receiver().isEmpty()
+                    && value.frame() != null
+                    && seen.add(
+                            List.of(key(value.to(own).at()), key(value.frame().outermost())))) {
+                inCall(value, own, -1);
+            }
+        }
+    }
+
+    private void inLibrary(Value value, Expression.Call call, int position) {
+        Member member = value.at().member();
+        TypedBody body = graph.body(member);
+        String owner = body.owner(call);
+        List<Operation> operations = body.operations(call);
+        if (operations.contains(new Operation.Logs())
+                || graph.module().isThrown(owner)
+                || isOtherKey(value, call, position)
+                || operations.stream()
+                        .anyMatch(each -> each instanceof Operation.Binds
+                                ? position >= 0
+                                : each instanceof Operation.Runs runs
+                                        && position > runs.text()
+                                        && !operations.contains(new Operation.RunsEach()))) {
+            return;
+        } else if (executes(body, call)) {
+            run(value, call);
+            return;
+        }
+        settings.add(new Mention(member, call));
+        Value next = owner.endsWith("Map") && position > 0
+                ? value.under(constant(call.arguments().get(position - 1)))
+                : value;
+        pending.add(next.to(call));
+        if (position < 0) {
+            for (Expression callback : call.arguments()) {
+                if (callback instanceof Expression.Lambda lambda) {
+                    lambda.parameters().forEach(each -> uses(value, each));
+                } else if (callback instanceof Expression.Reference reference) {
+                    Expression.Call applied = body.syntax().asCall(reference);
+                    inCall(value, applied, body.types().isStatic(applied) ? -1 : 0);
+                }
+            }
+            return;
+        }
+        if (!(Trees.root(call) instanceof Expression.New)
+                && !body.syntax().isUsed(CallSubjects.lastOfChain(body.syntax(), call))
+                && Conventions.keepsArgument(call.name())) {
+            assign(next, body.receiver(Trees.chain(call).get(0)));
+        } else {
+            complete &= body.syntax().isUsed(call);
+        }
+    }
+
+    private boolean executes(TypedBody body, Expression.Call call) {
+        String owner = body.owner(call);
+        String name = call.name();
+        if (name.equals(BodySyntax.CONSTRUCTOR) || name.equals("super")) {
+            return false;
+        } else if (BatchSteps.takesCallback(name)) {
+            return new BatchParts(graph).isBean(body.member());
+        } else if (!BatchSteps.isWriter(owner) && body.operations(call).stream().anyMatch(Operation::executes)) {
+            return true;
+        }
+        StaticType result = body.type(call);
+        boolean ends =
+                !body.syntax().isUsed(call) || result.name().equals("void") || Callee.COUNTS.contains(result.name());
+        return !owner.startsWith("java.")
+                && body.operations(call).stream().noneMatch(Operation.Builds.class::isInstance)
+                && (Conventions.executes(name)
+                        || Conventions.namesWrite(name)
+                        || (ends
+                                && !Conventions.isPassive(name)
+                                && !Conventions.keepsArgument(name)
+                                && databases.contains(owner)));
+    }
+
+    private static boolean isOtherKey(Value value, Expression.Call call, int position) {
+        String key =
+                position < 0 && call.name().equals("get") && call.arguments().size() == 1
+                        ? constant(call.arguments().get(0))
+                        : "";
+        return !key.isEmpty() && value.part().startsWith(key.substring(0, 1)) && !key.equals(value.part());
+    }
+
+    /**
+     * Returns a map's key in a form that only an equal key has, with a first character for its kind; empty if it
+     * varies.
+     */
+    private static String constant(Expression key) {
+        return key instanceof Expression.Text text
+                ? '"' + text.text().text()
+                : Trees.nameOf(key).matches("[\\p{Lu}\\d_]+") ? '.' + Trees.nameOf(key) : "";
+    }
+
+    private void assign(Value value, Expression target) {
+        Member member = value.at().member();
+        TypedBody body = graph.body(member);
+        Optional<LocalVariable> variable = body.syntax().variable(target);
+        Optional<KnownField> field = body.types().field(target);
+        new Usages(graph.module()).definitions(new Mention(member, target)).forEach(settings::add);
+        if (variable.isPresent()) {
+            complete &= !(variable.get().declaration() instanceof Parameter);
+            uses(value, variable.get().declaration());
+        } else if (field.isPresent()) {
+            store(value, holders.reads(field.get()));
+        } else if (Trees.isItself(target)
+                && body.syntax().enclosingClosure(value.at().at()).isEmpty()) {
+            // The class extends a library's statement.
+            store(value, holders.ofClass(member.className()));
+            for (Member own : seen.add(List.of(member.className())) ? Member.of(member.in()) : List.<Member>of()) {
+                TypedBody code = graph.body(own);
+                code.syntax().calls().stream()
+                        .filter(call -> Trees.isItself(code.receiver(call))
+                                && code.targets(call).isEmpty())
+                        .forEach(call -> inLibrary(new Value(new Mention(own, call), "", true, null), call, -1));
+            }
+        } else {
+            complete = false;
+        }
+    }
+
+    private void uses(Value value, Object declaration) {
+        BodySyntax syntax = graph.body(value.at().member()).syntax();
+        syntax.uses(declaration).stream()
+                .filter(use -> syntax.change(use).isEmpty())
+                .forEach(use -> pending.add(value.to(use)));
+    }
+
+    private void store(Value value, Stream<Mention> reads) {
+        stored = true;
+        reads.forEach(read -> pending.add(new Value(read, value.part(), true, null)));
+    }
+
+    /** A helper runs other statements for its other callers, so the call of the helper is the write. */
+    private void run(Value value, Expression call) {
+        Frame frame = value.frame();
+        Mention at = new Mention(value.at().member(), call);
+        complete &= value.stored();
+        if (value.stored()) {
+
+            // The callers of a helper that changes the thread cannot fence the statement.
+            for (; frame != null && !Pools.of(graph).leavesThread(at.member(), at.at()); frame = frame.caller()) {
+                at = frame.call();
+            }
+            calls.add(at);
+        }
+    }
+}

@@ -1,0 +1,215 @@
+package dev.fencing.code.paths;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.execution.BatchParts;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.library.BatchSteps;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.CallPaths.Place;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Indirection;
+import dev.fencing.rule.NamedWrite;
+import dev.fencing.rule.NamedWrite.Kind;
+import dev.fencing.rule.NamedWrite.Name;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteSite;
+import dev.fencing.table.FencedTable;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Moves each write of a {@code Fence.TRANSACTION} table from where its statement is set up to the calls that execute
+ * it. Otherwise a correct job would be reported, and accepting that finding would accept every later job too.
+ */
+public final class StoredStatements {
+
+    /** A write by its position, because javac may convert a file twice. */
+    private record Key(Member member, Span at, FencedTable table) {
+        Key(Member member, Write write) {
+            this(member, write.at().span(), write.reach().table());
+        }
+    }
+
+    private final CallGraph graph;
+    private final Paths.Allowances allows;
+    private final Set<Key> moved = new HashSet<>();
+    private final Set<Key> withoutRunner = new HashSet<>();
+    private final Map<Member, Map<Key, Write>> carried = new HashMap<>();
+    private final Set<Finding> followed = new HashSet<>();
+
+    /** {@code writes} holds the writes of the sources as they were found. */
+    public StoredStatements(
+            OrmAnalysis orm, Map<Member, List<Write>> writes, List<NamedWrite> named, Paths.Allowances allows) {
+        this.graph = orm.graph();
+        this.allows = allows;
+        writes.forEach((member, own) -> own.stream()
+                .filter(write -> !write.reach().table().hasEpochColumn())
+                .forEach(write -> {
+                    if (member.method().body().isEmpty()) {
+                        ofMapperMethod(member, write, writes);
+                    } else if (write.ofStatement().isPresent()
+                            || write.sql().isPresent()
+                            || write.site().isEmpty()
+                            || (write.rule() == Rule.UnverifiableWrite
+                                    && write.reach().open().isEmpty())) {
+                        ofCode(member, write);
+                    }
+                }));
+        for (NamedWrite each : named) {
+            each.finding()
+                    .table()
+                    .map(Names::table)
+                    .flatMap(orm.declarations()::fenced)
+                    .ifPresent(table -> ofFile(each, table));
+        }
+    }
+
+    /** Returns the writes that a member executes, given those that were found in it. */
+    public List<Write> in(Member member, List<Write> found) {
+        Stream<Write> own = found.stream()
+                .filter(each -> !moved.contains(new Key(member, each)))
+                // The statement explains the call that runs it.
+                .filter(each -> each.rule() != Rule.UnverifiableWrite
+                        || !carried.getOrDefault(member, Map.of()).containsKey(new Key(member, each)))
+                .map(each -> withoutRunner.contains(new Key(member, each))
+                                && each.indirection().isEmpty()
+                        ? each.through(Optional.of(Indirection.WITHOUT_RUNNER))
+                        : each);
+        return Stream.concat(
+                        own,
+                        carried.getOrDefault(member, Map.of()).values().stream()
+                                .map(each -> each.in(graph.body(member).syntax())))
+                .toList();
+    }
+
+    /** Returns the places in a member whose SQL has turned out to be such a statement. */
+    public Stream<Span> executedIn(Member member) {
+        return carried.getOrDefault(member, Map.of()).keySet().stream().map(Key::at);
+    }
+
+    /** Returns the findings of other files whose statements are reported where they run instead. */
+    public Set<Finding> followed() {
+        return followed;
+    }
+
+    private void ofCode(Member member, Write write) {
+        Runners runners = new Runners(graph, new Mention(member, write.at()), false);
+        // The bean of a step's writer already counts as a part of the step.
+        List<Mention> calls = runners.calls().stream()
+                .filter(each ->
+                        !new BatchParts(graph).isBean(member) || !BatchSteps.takesCallback(Trees.methodOf(each.at())))
+                .toList();
+        FencedTable table = write.reach().table();
+        boolean allowed = !calls.isEmpty()
+                && Links.of(graph).above(Stream.of(member)).stream()
+                        .anyMatch(each -> allows.test(each, table, write.rule()));
+        if (runners.areAll() && calls.size() == runners.calls().size() && !allowed) {
+            (calls.isEmpty() ? withoutRunner : moved).add(new Key(member, write));
+        }
+        for (Mention call : calls) {
+            Finding at = write.ofStatement()
+                    .orElseGet(() -> new Problem(
+                                    write.rule(),
+                                    write.at().span(),
+                                    Optional.of(table.name().toString()),
+                                    "",
+                                    Optional.empty())
+                            .in(member.in().file()));
+            Place place = new Place(
+                    member.className(),
+                    member.in().type().name(),
+                    member.in().file().text(),
+                    at);
+            carry(
+                    call,
+                    new Reach(
+                            table,
+                            write.reach().onJobConnection() && runners.usesJobPool(),
+                            write.reach().managed()),
+                    Optional.of(Indirection.ofStored(place, write.sql(), write.indirection(), allowed)));
+        }
+    }
+
+    /** The statement of a mapper's method can also be run by its id. */
+    private void ofMapperMethod(Member method, Write write, Map<Member, List<Write>> writes) {
+        if (write.reach().managed()) {
+            return;
+        }
+        names().values(new Name(
+                        Kind.MAPPER_STATEMENT,
+                        method.className() + "." + method.method().name()))
+                .map(id -> new Runners(graph, id, true))
+                .forEach(runners -> runners.calls().stream()
+                        .filter(call -> writes.getOrDefault(call.member(), List.of()).stream()
+                                .noneMatch(each ->
+                                        each.at().span().equals(call.at().span())))
+                        .forEach(call -> carry(
+                                call,
+                                new Reach(write.reach().table(), runners.usesJobPool(), false),
+                                write.indirection())));
+    }
+
+    private void ofFile(NamedWrite write, FencedTable table) {
+        Finding finding = write.finding();
+        Optional<Indirection> how = Optional.of(Indirection.ofStored(
+                new Place("", finding.path(), write.text(), finding),
+                Optional.empty(),
+                finding.indirection(),
+                write.allowed()));
+        List<Runners> searches = write.names().stream()
+                .flatMap(names()::values)
+                .map(each -> new Runners(graph, each, true))
+                .toList();
+        List<Mention> calls = write.names().stream().flatMap(names()::calls).toList();
+        calls.forEach(call -> carry(call, new Reach(table, true, false), how));
+        searches.forEach(each ->
+                each.calls().forEach(call -> carry(call, new Reach(table, each.usesJobPool(), false), how)));
+        if ((!calls.isEmpty()
+                        || searches.stream().anyMatch(each -> !each.calls().isEmpty()))
+                && searches.stream().noneMatch(Runners::isLost)
+                && write.names().stream().noneMatch(names()::isComputed)) {
+            followed.add(finding);
+        }
+    }
+
+    private void carry(Mention call, Reach reach, Optional<Indirection> how) {
+        Member member = call.member();
+        Pools pools = Pools.of(graph);
+        boolean staysInJob = pools.isOfJob(member, call.at()) && !pools.passesOtherPool(call);
+        WriteSite site = new WriteSite(
+                reach.table().name().toString(),
+                "CALL",
+                member.in().file().path(),
+                call.at().span().start(),
+                WriteSite.Status.FENCED,
+                "",
+                how);
+        Write write = new Write(
+                call.at(),
+                staysInJob ? reach : reach.offJobConnection(),
+                Rule.UnfencedWrite,
+                "This call runs a statement that writes",
+                Optional.of(site));
+        carried.computeIfAbsent(member, key -> new LinkedHashMap<>())
+                .merge(
+                        new Key(member, write),
+                        write,
+                        (one, other) -> one.reach().onJobConnection() ? other.or(one) : one.or(other));
+    }
+
+    private NameUses names() {
+        return graph.module().shared(NameUses.class, "", () -> new NameUses(graph));
+    }
+}

@@ -1,0 +1,18 @@
+package example.trap;
+
+import dev.fencing.annotations.FencedJob;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+@Component
+public class BadOtherThread {
+    @Autowired
+    OtherThreadStore store;
+
+    @Scheduled(fixedDelay = 60_000)
+    @FencedJob("badotherthread")
+    public void run() throws Exception {
+        store.reset();
+    }
+}
