@@ -32,6 +32,10 @@ public final class Fingerprint {
         return finding;
     }
 
+    Chars text() {
+        return text;
+    }
+
     String line() {
         return BaselineEntry.text(text, finding.start());
     }

@@ -65,7 +65,7 @@ record KotlinFiles(
                                 "Only the SQL strings in this file are checked, and not its classes: " + not.why()
                                         + ".",
                                 SwitchedOff.after(
-                                        "Compile it again. If that does not help, review it and add a comment at its top: fencing:allow-file <table> because <reason>")));
+                                        "Move its tables and writes to another file, or compile a damaged class again. Otherwise, review it and add a comment at its top: fencing:allow-file <table> because <reason>")));
             } else {
                 uncompiled.add(path);
             }

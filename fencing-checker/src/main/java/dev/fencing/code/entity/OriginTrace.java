@@ -185,6 +185,11 @@ final class OriginTrace {
                 }
             } else if (includesContents(name, change)) {
                 stored(use, change);
+                if (body.type(name).isContainer()) {
+                    syntax.usesOfCopy(use).stream()
+                            .filter(each -> syntax.change(each).isEmpty())
+                            .forEach(each -> stored(each, change));
+                }
             }
         }
     }

@@ -116,6 +116,16 @@ public final class BodySyntax {
         return uses ? Optional.ofNullable((Expression) parent) : Optional.empty();
     }
 
+    /** Returns the uses of the local variable to which a value is assigned. */
+    public List<Expression> usesOfCopy(Expression value) {
+        return context(value).parent() instanceof Expression.Assignment copy
+                        && parent(value).isEmpty()
+                ? variable(copy.target())
+                        .map(alias -> uses(alias.declaration()))
+                        .orElse(List.of())
+                : List.of();
+    }
+
     /** Returns the call to which an expression is passed. */
     public Optional<Expression.Call> consumer(Expression argument) {
         return context(argument).parent() instanceof Expression.Call call && position(call.arguments(), argument) >= 0

@@ -124,10 +124,7 @@ record ErasedLocals(BodyTypes types) {
     private Stream<Expression> uses(LocalVariable variable) {
         BodySyntax syntax = types.syntax();
         return syntax.uses(variable.declaration()).stream()
-                .flatMap(use -> Stream.concat(
-                        Stream.of(use),
-                        syntax.store(use).flatMap(copy -> syntax.variable(copy.target())).stream()
-                                .flatMap(alias -> syntax.uses(alias.declaration()).stream())));
+                .flatMap(use -> Stream.concat(Stream.of(use), syntax.usesOfCopy(use).stream()));
     }
 
     private boolean isEmpty(Expression value) {
