@@ -153,7 +153,7 @@ val TARIFF = Tariff()
 
 @Service class GoodListedMap(private val named: NamedParameterJdbcTemplate) {
     @FencedWrite("tariff") fun set(@FencingEpoch e: Long) {
-        check(named.update("UPDATE tariff SET writer_epoch = :e WHERE id = :id AND writer_epoch < :e", listOf("id" to 1, "e" to 0L, "e" to e).toMap()) == 1)
+        check(named.update("UPDATE tariff SET writer_epoch = :e WHERE id = :id AND writer_epoch < :e", listOf("id" to 1, "e" to e).toMap()) == 1)
     }
 }
 
@@ -202,5 +202,20 @@ val TARIFF = Tariff()
 @Service class BadColumn(private val sql: DSLContext) {
     @FencedWrite("tariff") fun set(@FencingEpoch e: Long) {
         check(sql.update(TARIFF).set(TARIFF.WRITER_EPOCH, e).where(TARIFF.ID.lt(e)).execute() == 1)
+    }
+}
+
+@Service class BadOptionalPair(private val named: NamedParameterJdbcTemplate) {
+    @FencedWrite("tariff") fun set(@FencingEpoch e: Long) {
+        val pairs = mutableListOf("e" to 0L)
+        if (flag()) pairs.add("e" to e)
+        check(named.update("UPDATE tariff SET writer_epoch = :e WHERE id = 1 AND writer_epoch < :e", pairs.toMap()) == 1)
+    }
+}
+
+@Service class GoodReturnedRow(private val session: Session) {
+    @FencedWrite("tariff") fun set(@FencingEpoch e: Long) {
+        val update = queryOf("UPDATE tariff SET writer_epoch = ? WHERE id = 1 AND writer_epoch < ? RETURNING id", e, e)
+        session.single(update) { it.int(1) } ?: error("superseded")
     }
 }

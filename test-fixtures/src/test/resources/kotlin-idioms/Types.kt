@@ -236,3 +236,7 @@ interface OtherNotes : org.springframework.data.jpa.repository.JpaRepository<Not
         notes.findAll().groupBy { it.text }.forEach { (_, group) -> template.updateAll(group) }
     }
 }
+
+@Service class BadFallback(val dry: DryRunCleaner, val real: RealCleaner) {
+    @Scheduled(fixedDelay = 1) fun run() = mapOf<Int, Cleaner>(1 to dry).getOrDefault(2, real).clean()
+}

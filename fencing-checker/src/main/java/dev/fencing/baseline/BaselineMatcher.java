@@ -131,7 +131,17 @@ public final class BaselineMatcher {
     /** Takes the entry for the place at which a finding is shown, and returns whether that settles the finding. */
     private boolean takeOwn(Fingerprint fingerprint) {
         Finding finding = fingerprint.finding();
-        Optional<BaselineEntry> entry = take(fingerprint).or(() -> takeOfKotlinString(finding));
+        Optional<BaselineEntry> entry = take(fingerprint)
+                .or(() -> takeOfKotlinString(finding))
+                .or(() -> finding.paths().isEmpty()
+                                && finding.statement().isPresent()
+                                && wasMisread(finding, fingerprint.text())
+                        ? takeByLine(
+                                names.apply(finding.path()),
+                                List.of(finding.rule(), Rule.MissingEpochPredicate, Rule.UnverifiableWrite),
+                                fingerprint.line(),
+                                "")
+                        : Optional.empty());
         if (finding.paths().isPresent()) {
             entry.ifPresent(each -> taken.put(List.of(place(finding), rules(finding)), entry));
             return false;
@@ -181,7 +191,15 @@ public final class BaselineMatcher {
                         () -> rules.stream()
                                 .flatMap(rule ->
                                         take(path, rule, hash + identity.origin(), BaselineEntry.CURRENT).stream())
-                                .findFirst())
+                                .findFirst()
+                                .or(() -> identity.write().sql().isPresent()
+                                                && wasMisread(
+                                                        identity.write().write().at(),
+                                                        Chars.of(identity.write()
+                                                                .write()
+                                                                .text()))
+                                        ? takeByLine(path, rules, identity.text(), identity.origin())
+                                        : Optional.empty()))
                 .isPresent();
         List<BaselineEntry> onPath = listed ? List.of() : onPath(identity, rules);
         if (!listed && onPath.isEmpty()) {
@@ -264,12 +282,24 @@ public final class BaselineMatcher {
         return Stream.concat(Stream.of(at.rule(), Rule.UnparsableSql), rules.stream())
                 .flatMap(rule -> take(file.of(at.as(rule))).stream())
                 .findFirst()
-                .or(() -> byPath.getOrDefault(names.apply(at.path()), List.of()).stream()
-                        .filter(each -> each.text().equals(line) && !PathIdentity.isOne(each.fingerprint()))
-                        .flatMap(each -> rules.stream()
-                                .filter(rule -> rule.id().equals(each.rule()))
-                                .flatMap(rule -> take(each.path(), rule, each.fingerprint(), each.version()).stream()))
-                        .findFirst());
+                .or(() -> takeByLine(names.apply(at.path()), rules, line, ""));
+    }
+
+    /** Release 0.5.0 did not know the columns of jOOQ's Kotlin tables and garbled emoji, so it hashed other SQL. */
+    private static boolean wasMisread(Finding at, Chars file) {
+        return at.path().endsWith(".kt")
+                && (file.indexOf("jooq", 0) >= 0 || file.codePoints().anyMatch(Character::isSupplementaryCodePoint));
+    }
+
+    /** @param origin the job of an entry about paths, or nothing for another entry */
+    private Optional<BaselineEntry> takeByLine(String path, List<Rule> rules, String line, String origin) {
+        return byPath.getOrDefault(path, List.of()).stream()
+                .filter(each -> each.text().equals(line)
+                        && each.fingerprint().replaceFirst("^[^@]*", "").equals(origin))
+                .flatMap(each -> rules.stream()
+                        .filter(rule -> rule.id().equals(each.rule()))
+                        .flatMap(rule -> take(each.path(), rule, each.fingerprint(), each.version()).stream()))
+                .findFirst();
     }
 
     private Optional<BaselineEntry> take(Fingerprint finding) {

@@ -86,8 +86,12 @@ public final class KotlinCompilation {
                 return new Unreadable(broken.get().getFileName() + " is damaged");
             } else if (compiled.isEmpty() ? DECLARATION.matcher(text).find() : !isFresh && newer.isEmpty()) {
                 return new Uncompiled();
-            } else if (text.contains("JvmMultifileClass")) {
-                return new Unreadable("calls of a multifile class are not followed");
+            } else if (text.contains("JvmMultifileClass")
+                    && compiled.stream()
+                            .filter(each -> each.type().name().endsWith("Kt"))
+                            .flatMap(each -> each.type().methods().stream())
+                            .anyMatch(each -> isCalledFromJava.test(each.name()))) {
+                return new Unreadable("Java's calls of a multifile class are not followed");
             }
             List<ClassFile> current = (newer.isEmpty() ? compiled : newer)
                     .stream().map(Compiled::type).toList();

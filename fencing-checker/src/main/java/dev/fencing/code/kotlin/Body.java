@@ -340,7 +340,7 @@ final class Body {
         } else if (op >= Opcodes.INVOKEVIRTUAL && op <= Opcodes.INVOKEINTERFACE) {
             Ref method = opcode.member().orElseThrow();
             call = unit.ledger().expect(method.owner() + "." + method.name());
-            new Calls(this).invoke(op, method);
+            new Calls(this).invoke(op, unit.classes().inPart(method));
         } else if (opcode.node() instanceof InvokeDynamicInsnNode dynamic) {
             call = unit.ledger().expect(dynamic.name);
             push(new Closures(this).dynamic(dynamic));

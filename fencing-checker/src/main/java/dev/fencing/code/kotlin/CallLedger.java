@@ -44,7 +44,7 @@ final class CallLedger {
         Marks.CALL.matcher(text).results().forEach(mark -> settle(Integer.parseInt(mark.group(1)), "WRITTEN"));
         if (!expected.isEmpty()) {
             throw new IllegalArgumentException(
-                    "a call of " + expected.values().iterator().next() + " that has no place in the result");
+                    "an invocation of " + expected.values().iterator().next() + " that has no place in the result");
         }
     }
 

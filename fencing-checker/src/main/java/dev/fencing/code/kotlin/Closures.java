@@ -35,10 +35,10 @@ record Closures(Body body) {
             body.dropCall(Dropped.OPERATOR);
             return typeSwitch(call.bsmArgs, body.keep(values.get(0)), body.keep(values.get(1)));
         } else if (!site.owner().equals("java.lang.invoke.LambdaMetafactory")) {
-            throw new IllegalArgumentException("a dynamic call of " + call.bsm.getName());
+            throw new IllegalArgumentException("a dynamic invocation of " + call.bsm.getName());
         }
         Handle handle = (Handle) call.bsmArgs[1];
-        Ref target = Ref.of(handle.getOwner(), handle.getName(), handle.getDesc());
+        Ref target = body.unit().classes().inPart(Ref.of(handle.getOwner(), handle.getName(), handle.getDesc()));
         Ref shape = Ref.of(handle.getOwner(), call.name, ((Type) call.bsmArgs[2]).getDescriptor());
         Optional<Declared> method = body.file()
                 .method(target.name(), target.parameters())

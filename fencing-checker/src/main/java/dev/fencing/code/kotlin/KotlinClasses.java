@@ -36,6 +36,8 @@ public final class KotlinClasses {
     private final Set<String> moduleSuffixes = new HashSet<>();
     private final Map<String, List<Ref>> constants = new HashMap<>();
 
+    private final Map<String, List<ClassFile>> parts = new HashMap<>();
+
     /** For the name of a getter, the classes that declare it. */
     private final Map<String, List<String>> getters = new HashMap<>();
 
@@ -46,6 +48,10 @@ public final class KotlinClasses {
         for (ClassFile type : classes) {
             if (byName.putIfAbsent(type.name(), type) != null) {
                 continue;
+            }
+            if (type.name().endsWith("Kt") && type.name().contains("__")) {
+                parts.computeIfAbsent(type.name().substring(0, type.name().indexOf("__")), key -> new ArrayList<>())
+                        .add(type);
             }
             // The compiler appends the module's name to that of an internal member.
             type.methods().stream()
@@ -86,8 +92,16 @@ public final class KotlinClasses {
                     .forEach(call -> called.computeIfAbsent(call.name(), key -> new HashSet<>())
                             .add(call.owner()));
         }
-        return called.getOrDefault(method.name(), Set.of()).stream()
-                .anyMatch(owner -> find(owner).isEmpty() || isSubtype(in.name(), owner));
+        return called.getOrDefault(method.name(), Set.of()).stream().anyMatch(owner -> isSubtype(in.name(), owner));
+    }
+
+    /** Calls name the facade of a multifile class, which only forwards them to the part that has the function. */
+    Ref inPart(Ref call) {
+        return parts.getOrDefault(call.owner(), List.of()).stream()
+                .flatMap(part -> part.method(call.name(), call.parameters()).stream())
+                .map(Declared::ref)
+                .findFirst()
+                .orElse(call);
     }
 
     boolean isFinal(Ref field) {

@@ -61,7 +61,8 @@ final class UnreadBody {
         }
     }
 
-    private void add(int code, Ref member) {
+    private void add(int code, Ref named) {
+        Ref member = classes.inPart(named);
         Optional<ClassFile> owner = classes.find(member.owner());
         Optional<Declared> hidden = owner.flatMap(type -> type.method(member.name(), member.parameters()))
                 .filter(each -> Declarations.isLambda(each)

@@ -101,6 +101,8 @@ public final class KotlinLibrary {
             kotlin.Result unbox-impl 1 $0
             kotlinx.coroutines.DelayKt delay 2 Thread.sleep($0)
             kotlinx.coroutines.DelayKt delay-VtjQ1oo 2 Thread.sleep($0)
+            kotliquery.Session single 3 $0.run($1.map($2).getAsSingle())
+            kotliquery.Session list 3 $0.run($1.map($2).getAsList())
             kotliquery.Session update 2 $0.run($1.getAsUpdate())
             kotliquery.Session execute 2 $0.run($1.getAsExecute())
             org.springframework.jdbc.core.JdbcOperationsExtensionsKt query 4 $0.query($1, $3, $2)

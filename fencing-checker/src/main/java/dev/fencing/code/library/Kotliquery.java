@@ -14,6 +14,8 @@ final class Kotliquery {
             .types("kotliquery.Query")
             .method(new Executes(Outcome.COUNT), "getAsUpdate")
             .method(new Executes(Outcome.FLAG), "getAsExecute")
+            .types("kotliquery.action.ResultQueryActionBuilder")
+            .method(new Executes(Outcome.ROWS), "getAsSingle", "getAsList")
             .build();
 
     private Kotliquery() {}

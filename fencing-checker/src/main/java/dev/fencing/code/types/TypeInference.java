@@ -115,7 +115,14 @@ final class TypeInference {
             return created(created);
         } else if (expression instanceof Expression.Cast cast) {
             StaticType type = written(cast.type(), cast, List.of(cast.value()));
-            return type.arguments().isEmpty() && !type.isVariable() ? narrowed(of(cast.value()), type) : type;
+            // Kotlin's cast has the class that the compiler inferred, of which a guess may be only one subclass.
+            boolean isExact = scope.in().file().isKotlin()
+                    && module.type(type.name())
+                            .filter(in -> in.type().parameters().isEmpty())
+                            .isPresent();
+            return type.arguments().isEmpty() && !type.isVariable() && !isExact
+                    ? narrowed(of(cast.value()), type)
+                    : type;
         } else if (expression instanceof Expression.Conditional choice) {
             return of(
                     of(choice.whenTrue()).isKnown() || of(choice.whenFalse()).equals(StaticType.FOREIGN)

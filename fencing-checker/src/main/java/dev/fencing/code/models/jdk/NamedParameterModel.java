@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Models maps, parameter sources and records of bind values. */
 public record NamedParameterModel(MethodState body, Evaluator evaluator) implements LibraryModel {
@@ -303,8 +304,17 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         Value.Named values = create(Entries.NONE);
         for (Expression part : parts) {
             Value value = evaluator.read(part).current();
-            for (Value each : value instanceof Value.Row pairs ? pairs.elements() : List.of(value)) {
-                Entries added = named(part, each).entries();
+            if (value instanceof Value.Row row) {
+                // A list may lack any of its rows, so each value of a key can be the last.
+                List<Entries> pairs = row.elements().stream()
+                        .map(each -> named(part, each).entries())
+                        .toList();
+                List<Entries> candidates = Stream.concat(Stream.of(values.entries()), pairs.stream())
+                        .toList();
+                Entries all = candidates.stream().reduce(Entries.NONE, Entries::putAll);
+                values.change(entries -> candidates.stream().map(all::putAll).reduce(all, Entries::join));
+            } else {
+                Entries added = named(part, value).entries();
                 values.change(entries -> entries.putAll(added));
             }
         }
