@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /** Resolves the type names of one file through its imports and package. */
 public final class Names {
@@ -56,12 +57,23 @@ public final class Names {
     private final List<SourceFile.Import> onDemand = new ArrayList<>();
     private final Map<String, String> imported = new HashMap<>();
     private final ClasspathLookup outside;
+    private final BiFunction<String, String, Optional<String>> inherited;
     private final Map<String, List<String>> owners = new HashMap<>();
     /** The resolved names, by the enclosing type and then by the name as written. */
     private final Map<String, Map<String, String>> found = new HashMap<>();
 
     /** {@code known} is the qualified names of all types among the sources. */
     public Names(SourceFile file, Set<String> known, ClasspathLookup outside) {
+        this(file, known, outside, (within, name) -> Optional.empty());
+    }
+
+    /** {@code inherited} finds the member type of a name that a class, or one around it, inherits. */
+    Names(
+            SourceFile file,
+            Set<String> known,
+            ClasspathLookup outside,
+            BiFunction<String, String, Optional<String>> inherited) {
+        this.inherited = inherited;
         this.outside = outside;
         this.file = file;
         this.known = known;
@@ -92,13 +104,14 @@ public final class Names {
         Map<String, String> here = found.computeIfAbsent(within, key -> new HashMap<>());
         String type = here.get(written);
         if (type == null) {
-            type = resolve(written, within);
+            type = inherited.apply(within, written).orElseGet(() -> resolve(written, within));
             here.put(written, type);
         }
         return type;
     }
 
-    private String resolve(String written, String within) {
+    /** Resolves a name without regard to inherited member types. */
+    String resolve(String written, String within) {
         int dot = written.indexOf('.');
         String first = dot < 0 ? written : written.substring(0, dot);
         String rest = dot < 0 ? "" : written.substring(dot);
@@ -114,7 +127,7 @@ public final class Names {
     }
 
     private Optional<String> find(String name, String within) {
-        for (String around = within; !around.isEmpty(); around = parent(around)) {
+        for (String around = within; !around.isEmpty() && !around.equals(file.packageName()); around = parent(around)) {
             if (around.endsWith("." + name) || around.equals(name)) {
                 return Optional.of(around);
             }

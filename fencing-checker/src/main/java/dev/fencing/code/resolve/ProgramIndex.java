@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -88,6 +89,7 @@ public final class ProgramIndex {
     private final Map<String, Names> names = new HashMap<>();
     private final Map<String, List<String>> supertypes = new HashMap<>();
 
+    private final Set<String> memberTypes = new HashSet<>();
     private final ModuleGraph modules;
     private final List<SourceFile> withClaims;
     private final boolean compiledClaims;
@@ -115,9 +117,10 @@ public final class ProgramIndex {
             Known.in(file).forEach(known -> types.putIfAbsent(known.type().qualifiedName(), known));
         }
         for (SourceFile file : files) {
-            names.put(file.path(), new Names(file, types.keySet(), outside));
+            names.put(file.path(), new Names(file, types.keySet(), outside, this::inheritedType));
         }
 
+        types.values().forEach(each -> each.type().types().forEach(inner -> memberTypes.add(inner.name())));
         compiledClaims = outside.hasClaimStatements();
         withClaims =
                 types.values().stream().filter(this::claimsIn).map(Known::file).toList();
@@ -126,6 +129,30 @@ public final class ProgramIndex {
     /** Returns the entry of a class in a mapping file. */
     public Optional<MappedClass> mapped(String qualifiedType) {
         return Optional.ofNullable(mapped.get(qualifiedType));
+    }
+
+    /** It walks the hierarchy itself, because {@link #withSupertypes} needs names to be resolved. */
+    private Optional<String> inheritedType(String within, String name) {
+        Known start = types.get(within);
+        // The syntax tree does not tell which member types are private, so any other meaning of the name comes first.
+        if (start == null
+                || !memberTypes.contains(name)
+                || !names(start.file()).resolve(name, within).equals(name)) {
+            return Optional.empty();
+        }
+        Set<String> seen = new HashSet<>();
+        for (Deque<Known> pending = new ArrayDeque<>(withEnclosing(start)); !pending.isEmpty(); ) {
+            Known next = pending.pop();
+            String owner = next.type().qualifiedName();
+            if (types.containsKey(owner + "." + name)) {
+                return Optional.of(owner + "." + name);
+            }
+            next.type().supertypes().stream()
+                    .map(each -> names(next.file()).resolve(each.name(), owner))
+                    .filter(seen::add)
+                    .forEach(each -> type(each).ifPresent(pending::add));
+        }
+        return Optional.empty();
     }
 
     private boolean claimsIn(Known known) {

@@ -76,6 +76,7 @@ public record LambdaParameters(BodyTypes types) {
         return syntax.consumer(value)
                 .flatMap(call -> types.callees()
                         .of(call)
+                        .or(() -> types.callees().constructor(call))
                         .filter(callee -> !Libraries.ALL.knows(callee.owner()))
                         .flatMap(types.module.methods()::signature)
                         .map(method -> types.callees()
@@ -105,8 +106,11 @@ public record LambdaParameters(BodyTypes types) {
         if (listed.isPresent() || Callbacks.flow(call.name()) == Callbacks.Flow.STORE) {
             return listed.orElse(StaticType.ANY);
         } else if (types.isStatic(call)
-                && Containers.isContainer(types.callees().receiverType(call))) {
-            // A collector or comparator takes the elements of the stream to which it is passed.
+                && (Containers.isContainer(types.callees().receiverType(call))
+                        || (call.arguments().size() == 1
+                                && index == 0
+                                && types.syntax().consumer(call).isPresent()))) {
+            // A collector, a comparator or a wrapped callback takes the elements of the stream to which it is passed.
             return type(call, 0);
         }
         StaticType receiver = types.type(types.receiver(call));
