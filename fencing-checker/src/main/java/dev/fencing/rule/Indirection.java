@@ -21,8 +21,10 @@ import java.util.stream.Stream;
  */
 public record Indirection(Role role, Set<String> links, String explanation, List<CallPaths.Write> setUps) {
 
-    public static final Indirection WITHOUT_RUNNER =
-            new Indirection(Role.WITHOUT_RUNNER, Set.of(), "No code was found that runs this statement.");
+    public static final Indirection WITHOUT_RUNNER = new Indirection(
+            Role.WITHOUT_RUNNER,
+            Set.of(),
+            "The statement is only set up here, and not all code that runs it is known.");
 
     /** What a finding with this value is about. */
     public enum Role {
