@@ -428,6 +428,11 @@
                             <outputDirectory>${project.basedir}/target/libraries</outputDirectory>
                             <artifactItems>
                                 <artifactItem>
+                                    <groupId>com.github.seratch</groupId>
+                                    <artifactId>kotliquery</artifactId>
+                                    <version>${kotliquery.version}</version>
+                                </artifactItem>
+                                <artifactItem>
                                     <groupId>org.jdbi</groupId>
                                     <artifactId>jdbi</artifactId>
                                     <version>${jdbi2.version}</version>

@@ -54,10 +54,12 @@ final class UnreadBody {
                     add(
                             target.getTag() == Opcodes.H_INVOKESTATIC ? Opcodes.INVOKESTATIC : Opcodes.INVOKEVIRTUAL,
                             Ref.of(target.getOwner(), target.getName(), target.getDesc()));
+                } else if (argument instanceof String template) {
+                    mention(template.replace('\u0001', '?'));
                 }
             }
         } else if (instruction.node() instanceof LdcInsnNode load && load.cst instanceof String text) {
-            statements.add("String text" + statements.size() + " = " + Marks.literal(text));
+            mention(text);
         }
     }
 
@@ -87,5 +89,9 @@ final class UnreadBody {
 
     private String unknown(String type) {
         return Value.UNKNOWN.castTo(type, classes).text();
+    }
+
+    private void mention(String text) {
+        statements.add("String text" + statements.size() + " = " + Marks.literal(text));
     }
 }

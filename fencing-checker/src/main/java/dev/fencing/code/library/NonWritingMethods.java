@@ -8,6 +8,10 @@ final class NonWritingMethods {
      * wildcard. A method with an operation needs no entry, and its operation takes precedence over a wildcard.
      */
     static final String BY_TYPE = """
+        # kotliquery
+        kotliquery.PackageKt
+        sessionOf using
+
         # JDBC
         java.sql.Connection
         abort beginRequest clearWarnings close commit createArrayOf createBlob createClob createNClob createSQLXML
