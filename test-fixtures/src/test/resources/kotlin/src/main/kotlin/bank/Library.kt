@@ -43,7 +43,7 @@ interface Wiper { fun wipe() }
 @Service class Wrapper(real: RealWiper) : Wiper by real
 fun interface Action { fun go() }
 enum class Purge(val sql: String) { ALL("DELETE FROM account") } // expect: UnfencedWrite
-enum class Special(val sql: String) { ALL("DELETE FROM basket") { override fun toString() = "all" } } // expect: UnfencedWrite
+enum class Special(val sql: String) { ALL("DELETE FROM basket") { override fun toString() = "all" } }
 data class Holder(val row: Account)
 sealed interface Found { data class One(val row: Account) : Found; data object None : Found }
 inline fun <reified T> EntityManager.load(id: Long): T = find(T::class.java, id)
@@ -103,7 +103,7 @@ class LibraryCalls(
     @Scheduled(cron = "-") @Transactional fun castToMutable() { (baskets.getReferenceById(1).readOnly as MutableList<Line>).clear() } // expect: UnfencedWrite
     @Scheduled(cron = "-") @Transactional fun castToFunction(task: Any) { (task as (Accounts) -> Unit)(accounts) }
     @Scheduled(cron = "-") fun eachConstant() = Purge.entries.forEach { jdbc.update(it.sql) }
-    @Scheduled(cron = "-") fun constantWithABody() { jdbc.update(Special.ALL.sql) }
+    @Scheduled(cron = "-") fun constantWithABody() { jdbc.update(Special.ALL.sql) } // expect: UnfencedWrite
     @Scheduled(cron = "-") @Transactional fun sortedCopy() { accounts.findAll().filter { it.id > 0 }.sortedBy { it.id }.forEach { it.balance = 0 } } // expect: UnfencedWrite
     @Scheduled(cron = "-") @Transactional fun smallestWith() { accounts.findAll().filter { it.id > 0 }.minWith(compareBy { it.id }).balance = 0 } // expect: UnfencedWrite
     @Scheduled(cron = "-") @Transactional fun sortedSequence() { accounts.findAll().asSequence().sortedBy { it.id }.forEach { it.balance = 0 } } // expect: UnfencedWrite
