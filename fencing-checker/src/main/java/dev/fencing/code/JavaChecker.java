@@ -8,6 +8,7 @@ import dev.fencing.code.checks.FileEvaluator;
 import dev.fencing.code.checks.FileFindings;
 import dev.fencing.code.checks.FileWrites;
 import dev.fencing.code.checks.JobStartCheck;
+import dev.fencing.code.checks.JobSurvey;
 import dev.fencing.code.checks.MemberChecker;
 import dev.fencing.code.checks.OrmRules;
 import dev.fencing.code.checks.PathCheck;
@@ -74,6 +75,7 @@ public final class JavaChecker {
     private final Demand demand;
     private final OrmAnalysis orm;
     private final PathCheck pathCheck;
+    private final Paths paths;
     private final DeclaredWrites declaredWrites;
     private final UnexplainedCalls unexplained;
     private final boolean followsPaths;
@@ -160,7 +162,7 @@ public final class JavaChecker {
         this.unexplained = new UnexplainedCalls(orm, mapperSql.keySet());
         this.followsPaths = orm.isNeeded()
                 || module.files().stream().anyMatch(file -> file.text().contains("NonJobWriter"));
-        Paths paths = new Paths(orm, new OrmRules(orm), this::writesOf, this::writing, this::allows);
+        this.paths = new Paths(orm, new OrmRules(orm), this::writesOf, this::writing, this::allows);
         this.pathCheck = new PathCheck(orm, paths, followsPaths, seesBuild);
         this.unreadCode = new UnreadCodeCheck(orm.graph(), paths, demand);
         this.jobStarts = new JobStartCheck(orm, paths);
@@ -207,6 +209,10 @@ public final class JavaChecker {
      */
     public CheckResult checkEveryMember(SourceFile file) {
         return finish(file, evaluate(file, member -> true));
+    }
+
+    JobSurvey survey() {
+        return new JobSurvey(orm, paths, queries, summaries);
     }
 
     /** Returns the entry points in the files that have been checked. */

@@ -3,13 +3,10 @@ package dev.fencing.code;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.checks.EffectCalls;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Links;
-import dev.fencing.code.library.Effects;
-import dev.fencing.code.models.effects.SentRequests;
 import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -83,7 +80,7 @@ public final class JobEffects {
         TypedBody body = graph.body(member);
         String text = member.in().file().text();
         return body.syntax().calls().stream()
-                .filter(call -> sends(body, call) && part.calls().test(call))
+                .filter(call -> EffectCalls.sends(body, call) && part.calls().test(call))
                 .map(call -> new Effect(
                         member.in().file().path(),
                         1
@@ -91,19 +88,7 @@ public final class JobEffects {
                                         .limit(call.span().start())
                                         .filter(c -> c == '\n')
                                         .count(),
-                        name(body.owner(call), call.name()),
-                        name(member.className(), member.method().name())));
-    }
-
-    private static boolean sends(TypedBody body, Expression.Call call) {
-        return body.operations(call).stream().anyMatch(each -> SentRequests.isOne(each, call.arguments()))
-                || body.targets(call).stream()
-                        .filter(target -> target.method().body().isEmpty())
-                        .flatMap(target -> target.method().annotations().stream())
-                        .anyMatch(annotation -> Effects.declaresRequest(Names.simple(annotation.type())));
-    }
-
-    private static String name(String type, String method) {
-        return method.equals(BodySyntax.CONSTRUCTOR) ? "new " + Names.simple(type) : Names.simple(type) + "." + method;
+                        EffectCalls.name(body.owner(call), call.name()),
+                        EffectCalls.name(member.className(), member.method().name())));
     }
 }

@@ -5,6 +5,7 @@ import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.SurveyedJob;
 import dev.fencing.table.Declarations;
 import java.time.LocalDate;
 import java.util.List;
@@ -27,6 +28,11 @@ public final class ProjectChecker {
     /** Returns the findings of those named writes that are reported where code runs them. */
     public Set<Finding> followed() {
         return checker.stored().followed();
+    }
+
+    /** Returns the jobs, given the findings of all files. */
+    public List<SurveyedJob> jobs(List<Finding> findings) {
+        return checker.survey().jobs(findings);
     }
 
     /** Returns the entry points in the files that have been checked. */

@@ -13,7 +13,6 @@ import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.message.Language;
-import dev.fencing.rule.message.SwitchedOff;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -61,9 +60,6 @@ public final class UnseenStatements {
                 method.span(),
                 "No mapper file was found for " + type.name() + "." + method.name()
                         + ", so it may write a fenced table.",
-                "Add the folder of the mapper file to the checked files (in a build, the option 'mappers'). If "
-                        + type.name() + " writes no fenced table, add " + language.suppression(Rule.UnverifiableSql)
-                        + ". "
-                        + SwitchedOff.EVERY_CALLER);
+                "Add the folder of the mapper file to the checked files (in a build, the option 'mappers').");
     }
 }

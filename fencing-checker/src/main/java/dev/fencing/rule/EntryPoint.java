@@ -11,6 +11,13 @@ package dev.fencing.rule;
  */
 public record EntryPoint(String table, String name, String kind, Status status, String path, int start) {
 
+    /** The kind of an entry point that serves a web request. */
+    public static final String REQUEST = "request handler";
+
+    public boolean isRequest() {
+        return kind.equals(REQUEST);
+    }
+
     /** The result for the paths that begin at an entry point, worst first. */
     public enum Status {
         UNFENCED,

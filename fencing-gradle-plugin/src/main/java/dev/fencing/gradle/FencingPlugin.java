@@ -36,6 +36,11 @@ public final class FencingPlugin implements Plugin<Project> {
                 tasks.register("fencingCheck", "check", "Checks all projects for unfenced writes.", List.of("junit"));
         check.configure(FencingTask::skipIfUnchanged);
         tasks.register(
+                "fencingSurvey",
+                "survey",
+                "Shows the jobs, the tables that they write, and which need a fence.",
+                List.of());
+        tasks.register(
                 "fencingBaseline",
                 "baseline",
                 "Accepts the current findings, so that fencingCheck fails only on new ones.",

@@ -12,6 +12,7 @@ import dev.fencing.driver.FailOn;
 import dev.fencing.driver.FrontEnd;
 import dev.fencing.driver.ModuleConfig;
 import dev.fencing.driver.Outputs;
+import dev.fencing.driver.SurveyRun;
 import dev.fencing.input.file.ReportPath;
 import dev.fencing.migration.run.MigrationOptions;
 import dev.fencing.migration.run.MigrationRun;
@@ -87,6 +88,12 @@ final class GradleMain {
             case "jobs", "reset-epochs" -> {
                 return operate(command);
             }
+            case "survey" ->
+                SurveyRun.publish(
+                        build.modules(),
+                        build.required("title"),
+                        Path.of(build.required("reports"), "survey.html"),
+                        this::print);
             case "baseline" ->
                 print(
                         build.option("prune").orElse("false").equals("false")
@@ -231,7 +238,8 @@ final class GradleMain {
     }
 
     private void print(Report report, String prefix) {
-        for (ConsoleReport.Message message : ConsoleReport.of(report, FrontEnd.GRADLE.pruneCommand())) {
+        for (ConsoleReport.Message message :
+                ConsoleReport.of(report, FrontEnd.GRADLE.pruneCommand(), FrontEnd.GRADLE::explainCommand)) {
             print((message.level() == ConsoleReport.Level.INFO ? prefix : "") + ReportOptions.withLevel(message));
         }
     }

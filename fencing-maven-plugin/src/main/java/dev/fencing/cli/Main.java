@@ -48,6 +48,7 @@ public final class Main implements Callable<Integer> {
     static int run(Path folder, Terminal terminal, String... arguments) {
         try {
             CommandLine command = new CommandLine(new Main())
+                    .addSubcommand(new SurveyCommand(folder, terminal))
                     .addSubcommand(new CheckCommand(folder, terminal))
                     .addSubcommand(new BaselineCommand(folder, terminal))
                     .addSubcommand(new MigrationCommand(folder, terminal))
@@ -73,7 +74,7 @@ public final class Main implements Callable<Integer> {
     @Override
     public Integer call() {
         throw new ConfigurationException(
-                "No command was given: use check, baseline, migration, verify-database, jobs, reset-epochs, explain or --help.");
+                "No command was given: use check, survey, baseline, migration, verify-database, jobs, reset-epochs, explain or --help.");
     }
 
     static String version() {
@@ -86,7 +87,7 @@ public final class Main implements Callable<Integer> {
             String argument = "'" + unknown.getUnmatched().get(0) + "'";
             if (wrong.getCommandLine().getParent() == null) {
                 return "Unknown command " + argument
-                        + ": start with check, baseline, migration, verify-database, jobs, reset-epochs, explain or --help.";
+                        + ": start with check, survey, baseline, migration, verify-database, jobs, reset-epochs, explain or --help.";
             }
             return (unknown.isUnknownOption() ? "Unknown option " : "Unexpected argument ")
                     + argument

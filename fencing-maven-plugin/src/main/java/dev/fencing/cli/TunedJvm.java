@@ -26,7 +26,7 @@ final class TunedJvm {
         // On Windows, the second launcher would expand quoted wildcards and lose quotes.
         if (File.separatorChar != '/'
                 || arguments.length == 0
-                || !List.of("check", "baseline").contains(arguments[0])
+                || !List.of("check", "baseline", "survey").contains(arguments[0])
                 || ModuleLayer.boot().findModule("java.management").isEmpty()) {
             return OptionalInt.empty();
         }

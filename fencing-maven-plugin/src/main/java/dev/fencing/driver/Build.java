@@ -101,6 +101,11 @@ public final class Build implements AutoCloseable {
                 program, key -> declaring(() -> names(program.tableGroup()).of(declared(program))));
     }
 
+    /** Replaces the tables that a program declares. */
+    void declare(Program program, Declarations tables) {
+        declarations.put(program, tables);
+    }
+
     private Declarations declared(Program program) {
         Declarations all = Declarations.none();
         for (LoadedModule module : program.own()) {

@@ -39,7 +39,9 @@ public final class DeclaredNames {
 
     /** Returns the error for a run without tables, with no full stop. */
     public static String nothingDeclared(FrontEnd frontEnd) {
-        return "No table is declared, so there is nothing to protect: declare one with @FencedTable"
+        return "No table is declared, so there is nothing to protect. To see which tables your jobs write, run "
+                + frontEnd.choose("mvn fencing:survey", "gradle fencingSurvey", "'survey'")
+                + ". Then declare one with @FencedTable"
                 + frontEnd.choose(", in <tables>,", "", "") + " or with " + frontEnd.argument(Option.TABLES)
                 + "=inventory:-:TRANSACTION, or =inventory:writer_epoch for a table with an epoch column";
     }

@@ -4,7 +4,6 @@ import dev.fencing.input.Inputs;
 import dev.fencing.input.format.LineComments;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.rule.check.UnreadPart;
-import dev.fencing.rule.message.SwitchedOff;
 import dev.fencing.source.KotlinCompilation;
 import dev.fencing.source.KotlinCompilation.Decompiled;
 import dev.fencing.sql.Chars;
@@ -64,8 +63,7 @@ record KotlinFiles(
                                 path,
                                 "Only the SQL strings in this file are checked, and not its classes: " + not.why()
                                         + ".",
-                                SwitchedOff.after(
-                                        "Move its tables and writes to another file, or compile a damaged class again. Otherwise, review it and add a comment at its top: fencing:allow-file <table> because <reason>")));
+                                "Move its tables and writes to another file, or compile a damaged class again."));
             } else {
                 uncompiled.add(path);
             }

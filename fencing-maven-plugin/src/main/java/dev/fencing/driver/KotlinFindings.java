@@ -119,7 +119,7 @@ final class KotlinFindings {
     /**
      * Class files tell only the line on which an expression begins, so the words of a string are searched from there.
      */
-    private int start(String path, int offset) {
+    int start(String path, int offset) {
         File file = files.get(path);
         if (file == null) {
             return offset;

@@ -7,7 +7,6 @@ import dev.fencing.input.format.TextFile;
 import dev.fencing.input.mybatis.MapperTemplates;
 import dev.fencing.input.script.JavaScriptFiles;
 import dev.fencing.rule.check.UnreadPart;
-import dev.fencing.rule.message.SwitchedOff;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
@@ -39,8 +38,7 @@ final class UnsupportedFiles {
     private static final Pattern LIBRARY =
             Pattern.compile("Repository|Dao\\b|EntityManager|\\b(?:persistence|hibernate|jooq|exposed|slick|gorm)\\b");
 
-    private static final String REMEDY = SwitchedOff.after(
-            "Move its SQL to a .sql file, or review it and add a comment at its top: fencing:allow-file <table> because <reason>");
+    private static final String REMEDY = "Move its SQL to a .sql file.";
 
     private UnsupportedFiles() {}
 
@@ -58,11 +56,7 @@ final class UnsupportedFiles {
     static void record(Path path, boolean inNamedLocation, boolean namedAsMigration, InputLedger ledger) {
         String name = String.valueOf(path.getFileName());
         if (COMPRESSED_SQL.matcher(name).matches()) {
-            ledger.unopened(
-                    path,
-                    UnreadPart.Kind.EXECUTED,
-                    "Compressed SQL is not analysed.",
-                    SwitchedOff.after("Unpack it, or review it and add it to the baseline."));
+            ledger.unopened(path, UnreadPart.Kind.EXECUTED, "Compressed SQL is not analysed.", "Unpack it.");
         } else if (FileKind.runsNoSql(path)) {
             ledger.exclude(ledger.path(path), "documentation, data or a binary file");
         } else {
@@ -116,13 +110,11 @@ final class UnsupportedFiles {
     static void recordCode(TextFile file, InputLedger ledger) {
         boolean writes = LIBRARY.matcher(file.chars()).find()
                 && LIBRARY_WRITE.matcher(file.chars()).find();
-        ledger.unread(
-                Region.of(file)
-                        .unread(
-                                writes ? UnreadPart.Kind.EXECUTED : UnreadPart.Kind.UNKNOWN,
-                                "",
-                                "Only the SQL strings in this file are analysed, not its calls to persistence libraries.",
-                                SwitchedOff.after(
-                                        "Move writes to protected tables to Java, or review the file and add a comment at its top: fencing:allow-file <table> because <reason>")));
+        ledger.unread(Region.of(file)
+                .unread(
+                        writes ? UnreadPart.Kind.EXECUTED : UnreadPart.Kind.UNKNOWN,
+                        "",
+                        "Only the SQL strings in this file are analysed, not its calls to persistence libraries.",
+                        "Move writes to protected tables to Java."));
     }
 }

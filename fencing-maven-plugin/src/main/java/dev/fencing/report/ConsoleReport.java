@@ -3,6 +3,7 @@ package dev.fencing.report;
 import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
 import dev.fencing.rule.Severity;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Formats a report like compiler output: position, severity, rule, message, source line and fix. */
@@ -40,11 +42,14 @@ public final class ConsoleReport {
 
     /** Returns the messages for Maven's log. */
     public static List<Message> of(Report report) {
-        return of(report, "mvn fencing:baseline -Dfencing.prune");
+        return of(report, "mvn fencing:baseline -Dfencing.prune", Rule.EXPLAIN::concat);
     }
 
-    /** Returns the messages. {@code pruneCommand} is how the user removes fixed findings from the baseline. */
-    public static List<Message> of(Report report, String pruneCommand) {
+    /**
+     * Returns the messages. {@code pruneCommand} is how the user removes fixed findings from the baseline, and
+     * {@code explainCommand} gives the command that prints a page.
+     */
+    public static List<Message> of(Report report, String pruneCommand, UnaryOperator<String> explainCommand) {
         List<Message> messages = findings(report.findings());
         if (messages.size() < report.findings().size()) {
             messages.add(new Message(Level.INFO, FOLDED));
@@ -75,6 +80,12 @@ public final class ConsoleReport {
         report.coverage().notes().forEach(note -> messages.add(new Message(Level.WARNING, Printable.clean(note))));
         report.coverage().guards().lines().forEach(line -> messages.add(new Message(Level.INFO, oneLine(line))));
         report.coverage().overrides().sentences().forEach(sentence -> messages.add(new Message(Level.INFO, sentence)));
+        report.findings().stream()
+                .findFirst()
+                .ifPresent(first -> messages.add(new Message(
+                        Level.INFO,
+                        "Each rule's page has other fixes and the exemptions: "
+                                + explainCommand.apply(first.rule().id()))));
         messages.add(new Message(Level.INFO, summary(report)));
         return messages;
     }

@@ -50,6 +50,7 @@ public final class HelpPage {
             "shedlock",
             "spring",
             "spring-batch",
+            "survey",
             "takeover",
             "testing",
             "upgrading");

@@ -6,6 +6,7 @@ import dev.fencing.code.FencedWriteTables;
 import dev.fencing.code.JobEffects;
 import dev.fencing.code.MappedQueries;
 import dev.fencing.code.MappedRelations;
+import dev.fencing.code.MappedTables;
 import dev.fencing.code.MapperMethods;
 import dev.fencing.code.Module;
 import dev.fencing.code.Outside;
@@ -23,6 +24,7 @@ import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.NamedWrite;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.SurveyedJob;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.allowance.SharedAllowances;
 import dev.fencing.rule.context.EpochCounters;
@@ -58,6 +60,7 @@ public final class JavaSources {
     private final List<Finding> unreadable;
     private final Module module;
     private final Optional<SourceParser> parser;
+    private Supplier<List<SurveyedJob>> jobs = List::of;
 
     private JavaSources(
             List<SourceFile> read,
@@ -275,6 +278,16 @@ public final class JavaSources {
         return MapperMethods.runsOnlyInJobs(module, method);
     }
 
+    /** Returns the tables of the entities and repositories. */
+    public Stream<TableName> mappedTables() {
+        return MappedTables.in(module);
+    }
+
+    /** Returns the jobs, with the writes that the last {@link #check} has found. */
+    public List<SurveyedJob> jobs() {
+        return jobs.get();
+    }
+
     /** Describes each call by which a job has an effect outside the database. */
     public List<String> effects() {
         return JobEffects.in(module).stream()
@@ -321,6 +334,7 @@ public final class JavaSources {
             }
         }
         findings.addAll(0, syntaxErrors());
+        jobs = () -> java.jobs(findings);
         return new Checked(
                 new CheckResult(findings, sites), java.entryPoints(), named.isEmpty() ? Set.of() : java.followed());
     }

@@ -61,7 +61,7 @@ final class CausesTest extends CheckedFolder {
         callers(12, "Mail mail; @Scheduled void run() { mail.send(); }");
         assertThat(found()).singleElement().satisfies(finding -> {
             assertThat(finding.message()).contains("pool.execute() in Mail.send", "12 entry points");
-            assertThat(finding.remedy().orElseThrow()).contains("@FencedJob", "background = true");
+            assertThat(finding.remedy().orElseThrow()).contains("@FencedJob").doesNotContain("background = true");
         });
 
         bean("Mail", "Task task; Executor pool; void send() { pool.execute(() -> task.close()); }");
@@ -79,8 +79,7 @@ final class CausesTest extends CheckedFolder {
         callers(4, "java.util.List<Object> rows; @Scheduled void run() { store.merge(rows.get(0)); }");
         bean("Nightly", "Store store; @Scheduled void run() { store.merge(new Parcel()); }");
         assertThat(found()).extracting(Finding::path).containsExactly("src/Nightly.java", "src/Store.java");
-        assertThat(found().get(1).remedy().orElseThrow())
-                .contains("@SuppressWarnings(\"UnverifiableWrite\") to Store.merge");
+        assertThat(found().get(1).remedy().orElseThrow()).contains("Give each of these jobs a lease");
 
         bean("Store", merge.formatted("@SuppressWarnings(\"UnverifiableWrite\")"));
         assertThat(found()).extracting(Finding::path).containsExactly("src/Nightly.java");

@@ -113,7 +113,7 @@ class ConsoleReportTest {
         List<Message> messages =
                 ConsoleReport.of(Report.of(new CheckResult(unknown, List.of()), files, Reports.coverage()));
 
-        assertThat(messages).hasSize(3);
+        assertThat(messages).hasSize(4);
         assertThat(messages.get(0).text())
                 .startsWith("a.sql:1:1: error")
                 .contains("""
@@ -123,7 +123,7 @@ class ConsoleReportTest {
                         """)
                 .endsWith("b18.sql:1\n        and 2 more files");
         assertThat(messages.get(1).text()).contains("same kind of fix", "--html FILE");
-        assertThat(messages.get(2).text()).endsWith("14 errors.");
+        assertThat(messages.get(3).text()).endsWith("14 errors.");
         assertThat(ConsoleReport.of(statements))
                 .as("wrong statements stay apart")
                 .hasSize(14);
@@ -154,7 +154,7 @@ class ConsoleReportTest {
         List<Message> messages =
                 ConsoleReport.of(Report.of(new CheckResult(findings, List.of()), files, Reports.coverage()));
 
-        assertThat(messages).hasSize(4);
+        assertThat(messages).hasSize(5);
         assertThat(messages.get(0).text())
                 .contains("also: 4 more UnfencedWrite findings that lead to Dao.close, in 4 files:");
         assertThat(messages.get(1).text()).startsWith("F.java").doesNotContain("also:");
@@ -165,12 +165,12 @@ class ConsoleReportTest {
         List<Message> messages = ConsoleReport.of(
                 Reports.of(Map.of("data.sql", "UPDATE a;\n".repeat(26), "fix.sql", "UPDATE a;\nUPDATE b;")));
 
-        assertThat(messages).hasSize(5);
+        assertThat(messages).hasSize(6);
         assertThat(messages.get(0).text())
                 .startsWith("data.sql:1:1: error")
                 .endsWith(
                         "also: 25 more MissingEpochPredicate findings for inventory in this file, on lines 2, 3, 4, 5, 6, 7, 8, 9, 10, 11 and 15 more");
-        assertThat(messages.get(4).text()).endsWith("28 errors.");
+        assertThat(messages.get(5).text()).endsWith("28 errors.");
     }
 
     @Test

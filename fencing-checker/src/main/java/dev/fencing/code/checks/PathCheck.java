@@ -85,7 +85,7 @@ public final class PathCheck {
         this.paths = paths;
         this.rules = new OrmRules(orm);
         this.messages = new PathMessages(graph);
-        this.fixes = language -> new PathFixes(graph, contexts, seesBuild, language);
+        this.fixes = language -> new PathFixes(graph, contexts, paths, seesBuild, language);
     }
 
     /** Adds the findings and writes of a file, and returns its entry points. */

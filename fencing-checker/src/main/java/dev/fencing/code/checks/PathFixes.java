@@ -4,6 +4,7 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.Contexts;
+import dev.fencing.code.execution.Dispatch;
 import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.HandOffs;
 import dev.fencing.code.execution.JobCode;
@@ -11,21 +12,25 @@ import dev.fencing.code.execution.JobMethods;
 import dev.fencing.code.execution.SpringPresence;
 import dev.fencing.code.execution.Start;
 import dev.fencing.code.library.KotlinLibrary;
+import dev.fencing.code.paths.Paths;
 import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.Route;
 import dev.fencing.code.paths.Step;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.rule.Rule;
 import dev.fencing.rule.message.Language;
-import dev.fencing.rule.message.SwitchedOff;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes the fix for the paths that one finding stands for. */
+/** Writes the one fix that most users need for the paths of a finding. The rule's page has the alternatives. */
 final class PathFixes {
 
     private static final int LISTED = 10;
@@ -35,9 +40,7 @@ final class PathFixes {
             "In a job, use the application's own DataSource, and take each connection inside the job.";
     private static final String CARRY_COROUTINE =
             " For a coroutine, create its dispatcher in the job: CurrentJob.executor(Dispatchers.IO.asExecutor()).asCoroutineDispatcher().";
-    private static final String HARMLESS = " If a stale run can do no harm, ";
-    private static final String OUTSIDE_REQUESTS =
-            " If it runs outside a web request, as at startup, also set background = true, or the runtime warns.";
+
     private static final String PARTIAL_VIEW =
             " The compiler sees only this module. If the callers are in other modules,"
                     + " leave this check to the Maven or Gradle plugin, which sees the whole build.";
@@ -46,11 +49,13 @@ final class PathFixes {
     private final Contexts contexts;
     private final PathMessages messages;
     private final JobAdvice jobs;
+    private final Paths paths;
     private final boolean seesBuild;
     private final Language language;
     private final WriterAdvice writers;
 
-    PathFixes(CallGraph graph, Contexts contexts, boolean seesBuild, Language language) {
+    PathFixes(CallGraph graph, Contexts contexts, Paths paths, boolean seesBuild, Language language) {
+        this.paths = paths;
         this.language = language;
         this.writers = new WriterAdvice(graph, language);
         this.graph = graph;
@@ -72,18 +77,13 @@ final class PathFixes {
             return route.start() == Start.JOB || route.start().hasClaim()
                     ? "Call a @FencedWrite method instead."
                     : startJob(route) + " Call a @FencedWrite method instead of the writer, with the token of"
-                            + " FencedTransactions.current()." + optOut(route);
+                            + " FencedTransactions.current().";
         }
         boolean unseen = !seesBuild
                 && !route.foreign()
                 && (route.start() == Start.UNKNOWN || route.start() == Start.UNCALLED)
                 && !EntryPoints.of(graph).mayBeJob(route.first().member());
         return remedy(routes, chain)
-                + (reach.open().isPresent() && route.verdict() == Reach.Verdict.REJECTED
-                        ? " If the object is never one of this table, declare its class where it is passed, or add "
-                                + language.suppression(route.step().rule()) + " to "
-                                + PathMessages.name(route.step().member()) + ". " + SwitchedOff.EVERY_CALLER
-                        : "")
                 + (unseen ? PARTIAL_VIEW : "")
                 + (language == Language.KOTLIN && startsCoroutine(chain) ? CARRY_COROUTINE : "");
     }
@@ -101,7 +101,17 @@ final class PathFixes {
         Route route = routes.get(0);
         Reach reach = route.step().reach();
         boolean isWarning = route.verdict() == Reach.Verdict.UNKNOWN;
-        if (route.isMoved() && (route.lacksLease() || isWarning)) {
+        List<Member> handlers = (route.lacksLease() && !route.isMoved()) || route.start() == Start.ESCAPED
+                ? handlers(route)
+                : List.of();
+        if (!handlers.isEmpty() && !SpringPresence.of(graph).isAbsent(handlers.get(0))) {
+            return handlers.stream()
+                    .map(job -> route.start() == Start.LISTENER
+                            ? "Annotate " + PathMessages.name(job) + " with " + jobs.forListener(job) + "."
+                            : annotate(job))
+                    .sorted()
+                    .collect(Collectors.joining("\n"));
+        } else if (route.isMoved() && (route.lacksLease() || isWarning)) {
             return reach.onJobConnection() || messages.isOnOtherPool(chain) ? forEach(routes) : ownLease(route.step());
         }
         return switch (route.start()) {
@@ -114,17 +124,10 @@ final class PathFixes {
                         + " Without Spring, write on tx.connection() of a FencedTransaction.";
             case SCHEDULED, LISTENER, STEP, LOOP, SHUTDOWN ->
                 startJob(route)
-                        + (messages.handOff(chain.subList(1, chain.size())).isPresent() ? " " + stay(chain) : "")
-                        + optOut(route);
+                        + (messages.handOff(chain.subList(1, chain.size())).isPresent() ? " " + stay(chain) : "");
             case NON_JOB, REQUEST, EVENT -> capitalize(declare(route, chain, false));
-            case UNCALLED ->
-                startJob(route) + " If only code outside this " + (seesBuild ? "build" : "module")
-                        + " calls it, add " + language.suppression(Rule.UnknownEntryPoint) + " instead. "
-                        + SwitchedOff.UNKNOWN_CALLERS;
-            case UNKNOWN ->
-                (route.isMoved() ? "If " + PathMessages.name(route.first().member()) : "If it") + " is a job, "
-                        + uncapitalize(startJob(route)) + " If it is not, "
-                        + (isWarning ? notAJob(route.first()) : declare(route, chain, false));
+            case UNCALLED -> startJob(route);
+            case UNKNOWN -> ofUnknown(route, chain);
         };
     }
 
@@ -132,12 +135,52 @@ final class PathFixes {
         return writers.declare(chain, route.steps().size() - 1, background);
     }
 
-    private String notAJob(Step step) {
+    /** The fix keeps its condition, because declaring a job to be a non-job writer would leave it unfenced. */
+    private String ofUnknown(Route route, List<Step> chain) {
+        Step first = route.first();
+        String subject = "If " + (route.isMoved() ? PathMessages.name(first.member()) : "it");
+        boolean isWarning = route.verdict() == Reach.Verdict.UNKNOWN;
+        if (WriterAdvice.isGeneric(first)
+                && contexts.of(first.member()).stream().allMatch(each -> each.start() == Start.UNKNOWN)) {
+            return "Call this generic method only from jobs and non-job writers, or remove it if nothing calls it.";
+        } else if (EntryPoints.of(graph).mayBeJob(first.member())
+                || (!first.member().method().annotations().isEmpty() && servesFencedJob(first.member()))
+                || (isWarning && !writers.fits(first.member()))) {
+            return subject + " is a job, " + uncapitalize(startJob(route));
+        }
+        return subject + " is not a job, "
+                + (isWarning ? writers.on(first.member(), first.reach(), false) : declare(route, chain, false));
+    }
 
-        return writers.fits(step.member())
-                ? writers.on(step.member(), step.reach(), false) + OUTSIDE_REQUESTS
-                : "add " + language.suppression(Rule.UnknownEntryPoint) + " to " + PathMessages.name(step.member())
-                        + ". " + SwitchedOff.UNKNOWN_CALLERS;
+    /** A framework may call an annotated method for its neighbour, as it calls a fallback. */
+    private boolean servesFencedJob(Member member) {
+        return Member.of(member.in()).stream().anyMatch(each -> Contexts.areFenced(contexts.of(each)));
+    }
+
+    /** Returns the jobs that a dispatcher runs on the way to the writes, unless it also writes without them. */
+    private List<Member> handlers(Route route) {
+        Set<Member> found = new LinkedHashSet<>();
+        Set<Step.Call> seen = new HashSet<>();
+        Member entry = route.first().member();
+        Deque<Step> pending = paths.steps(entry).stream()
+                .filter(step -> step.at().span().equals(route.first().at().span()))
+                .collect(Collectors.toCollection(ArrayDeque::new));
+        while (!pending.isEmpty()) {
+            Step step = pending.pop();
+            if (!(step.next() instanceof Step.Call call)) {
+                return List.of();
+            } else if (new Dispatch(graph).runsJob(entry, step.member(), step.at(), call.callee())
+                    && Components.of(graph).mayIntercept(call.callee())
+                    && new JobMethods(graph)
+                            .withoutProxy(
+                                    step.member(), graph.body(step.member()).receiver(step.at()))
+                            .isEmpty()) {
+                found.add(call.callee());
+            } else if (seen.add(call)) {
+                paths.continuing(call).forEach(pending::add);
+            }
+        }
+        return List.copyOf(found);
     }
 
     /** Many entry points share the finding, but each needs an annotation of its own. */
@@ -152,11 +195,7 @@ final class PathFixes {
         return (route.lacksLease()
                         ? "Give each of these jobs a lease: "
                         : "Give a lease to those of these methods that are jobs: ")
-                + list + ". For the first, " + uncapitalize(startJob(route))
-                + (route.lacksLease()
-                        ? ""
-                        : " If none is a job, add " + language.suppression(Rule.UnknownEntryPoint) + " to "
-                                + PathMessages.name(route.step().member()) + ". " + SwitchedOff.UNKNOWN_CALLERS);
+                + list + ". For the first, " + uncapitalize(startJob(route));
     }
 
     private String escaped(Route route, List<Step> chain) {
@@ -172,27 +211,27 @@ final class PathFixes {
         boolean certain =
                 new HandOffs(graph).isCertain(first.member(), first.at()) || messages.isAsynchronous(first.member());
         if (byJob && messages.handOff(chain).isPresent()) {
-            return callers.stream().anyMatch(each -> each.start().isBackground())
-                    ? ownLease(first)
-                    : stay(chain) + " " + "Otherwise, " + uncapitalize(ownLease(first));
+            return callers.stream().anyMatch(each -> each.start().isBackground()) ? ownLease(first) : stay(chain);
         }
-        return stay(chain) + " If no job runs this code, "
-                + (messages.isAsynchronous(first.member()) && writers.fits(first.member())
-                        ? writers.on(first.member(), first.reach(), true)
-                        : declare(route, chain, certain));
+        boolean isStoredCallback = !certain
+                && (first.member().field().isPresent()
+                        || first.member().method().name().equals(BodySyntax.CONSTRUCTOR));
+        return byJob || isStoredCallback
+                ? stay(chain)
+                : "If no job runs this code, "
+                        + (messages.isAsynchronous(first.member()) && writers.fits(first.member())
+                                ? writers.on(first.member(), first.reach(), true)
+                                : declare(route, chain, certain));
     }
 
     /** Returns how to settle a task whoever starts it. */
     private String ownLease(Step step) {
-        String harmless = HARMLESS + "annotate that method with " + writers.annotation(step.reach(), true) + " instead."
-                + WriterAdvice.effect(step.reach(), true);
-        return (messages.isAsynchronous(step.member())
-                        ? "Give the asynchronous " + PathMessages.name(step.member()) + " a lease of its own with "
-                                + jobs.annotation(step.member()) + "." + jobs.changeResult(step.member())
-                        : "Give the task a lease of its own: move its work to a method of another bean with "
-                                + jobs.forListener(step.member())
-                                + ". To run tasks in parallel, end the name with the id of their item, such as -#{#item.id}.")
-                + harmless;
+        return messages.isAsynchronous(step.member())
+                ? "Give the asynchronous " + PathMessages.name(step.member()) + " a lease of its own with "
+                        + jobs.annotation(step.member()) + "." + jobs.changeResult(step.member())
+                : "Give the task a lease of its own: move its work to a method of another bean with "
+                        + jobs.forListener(step.member())
+                        + ". To run tasks in parallel, end the name with the id of their item, such as -#{#item.id}.";
     }
 
     /** Returns how to keep a write in its job. */
@@ -211,7 +250,11 @@ final class PathFixes {
                         : "In a job, write on the job's thread, or give the asynchronous " + PathMessages.name(async)
                                 + " a lease of its own with " + jobs.annotation(async) + ".")
                 .orElse(
-                        "In a job, make the call directly. Or create the task there, pass it through CurrentJob.carry(task), and wait for it.");
+                        messages.handOff(chain)
+                                        .filter(step -> new HandOffs(graph).isCertain(step.member(), step.at()))
+                                        .isPresent()
+                                ? "Create the task in the job, pass it through CurrentJob.carry(task), and wait for it."
+                                : "In a job, make the call directly, instead of in a callback.");
     }
 
     private String startJob(Route route) {
@@ -280,19 +323,6 @@ final class PathFixes {
                         .at(graph.body(first.member()), first.at())
                         .isPresent();
         return !route.foreign() && (isCallback || first.member().method().name().equals(BodySyntax.CONSTRUCTOR));
-    }
-
-    private String optOut(Route route) {
-        Step first = route.first();
-        String annotation = writers.annotation(first.reach(), true);
-        if (route.foreign()) {
-            return "";
-        }
-        return HARMLESS
-                + (!isPart(route) && writers.fits(first.member())
-                        ? "annotate " + PathMessages.name(first.member()) + " itself with " + annotation + "."
-                        : "move the work to a method of another bean with " + annotation + ".")
-                + WriterAdvice.effect(first.reach(), true);
     }
 
     private static String capitalize(String sentence) {

@@ -17,6 +17,7 @@ import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.message.Language;
 import java.util.List;
 import java.util.Optional;
@@ -74,7 +75,7 @@ record PathMessages(CallGraph graph) {
             case ASSUMED -> "method that takes a fenced transaction";
             case UNCALLED -> "@FencedWrite method without a caller in this module";
             case NON_JOB -> "non-job writer";
-            case REQUEST -> "request handler";
+            case REQUEST -> EntryPoint.REQUEST;
             case EVENT -> "event listener";
             case SCHEDULED -> "scheduled job";
             case LISTENER -> "message listener";

@@ -24,8 +24,6 @@ import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.check.JobStatements;
 import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.rule.message.Language;
-import dev.fencing.rule.message.SwitchedOff;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.rule.result.UnprovedWrites;
@@ -156,6 +154,8 @@ record SqlCheck(
                 elsewhere
                         ? List.of()
                         : found.sites().stream()
+                                .filter(site -> found.findings().isEmpty()
+                                        || !found.findings().stream().allMatch(each -> isUnrelated(use, each)))
                                 .map(site -> withKind(site, use))
                                 .toList());
     }
@@ -282,9 +282,7 @@ record SqlCheck(
                 .saying(
                         "The fenced table " + finding.table().orElse("") + " is passed to " + call
                                 + ", which may write it in a way that cannot be checked.",
-                        "Use an explicit statement in a @FencedWrite method. If the call writes nothing, add "
-                                + Language.of(finding.path()).suppression(Rule.UnverifiableWrite) + ". "
-                                + SwitchedOff.EVERY_CALLER);
+                        "Use an explicit statement in a @FencedWrite method.");
     }
 
     private Finding generated(Finding finding, String by, WriteContext context) {

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -44,10 +45,17 @@ final class UnlockedReadCheck {
     private final EntityQueries queries;
     private final EntityLoads entities;
     private final MethodSummaries summaries;
+    private final Predicate<CallSite> isFollowed;
     private final Fixpoint<Callee, RowAccess> ofCallees = new Fixpoint<>(this::accessesIn);
     private final Fixpoint<TaintedCall, Boolean> storing = new Fixpoint<>(call -> Set.of(storesArgument(call)));
 
     UnlockedReadCheck(OrmAnalysis orm, EntityQueries queries, MethodSummaries summaries) {
+        this(orm, queries, summaries, summaries::sharesClaim);
+    }
+
+    UnlockedReadCheck(
+            OrmAnalysis orm, EntityQueries queries, MethodSummaries summaries, Predicate<CallSite> isFollowed) {
+        this.isFollowed = isFollowed;
         this.declarations = orm.declarations();
         this.queries = queries;
         this.entities = new EntityLoads(orm);
@@ -57,7 +65,12 @@ final class UnlockedReadCheck {
     List<Problem> check(MethodState body) {
         boolean writes = body.place().permission() instanceof Permission.FencedWrite
                 || body.calls().values().stream().anyMatch(summaries::sharesClaim);
-        if (!writes || body.code().isEmpty()) {
+        return writes ? writtenBack(body) : List.of();
+    }
+
+    /** Finds such updates, whether or not they are fenced. */
+    List<Problem> writtenBack(MethodState body) {
+        if (body.code().isEmpty()) {
             return List.of();
         }
         List<Problem> problems = new ArrayList<>();
@@ -163,7 +176,7 @@ final class UnlockedReadCheck {
 
     private boolean storesInCallee(MethodState body, Expression expression, Taint taint, TableName table) {
         Optional<Callee> callee = Optional.ofNullable(body.calls().get(expression))
-                .filter(summaries::sharesClaim)
+                .filter(isFollowed)
                 .flatMap(CallSite::callee);
         Optional<Method> method = callee.flatMap(body.module().methods()::declaration);
         if (method.isEmpty() || !(expression instanceof Expression.Call call)) {

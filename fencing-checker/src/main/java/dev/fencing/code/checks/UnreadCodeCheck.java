@@ -10,8 +10,6 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.Rule;
-import dev.fencing.rule.message.Language;
-import dev.fencing.rule.message.SwitchedOff;
 import java.util.Optional;
 
 /** Reports a Kotlin function of which only the calls are known, if those can reach a protected table. */
@@ -41,8 +39,7 @@ public record UnreadCodeCheck(CallGraph graph, Paths paths, Demand demand) {
                     PathMessages.name(member) + " may write " + table.orElse("a protected table")
                             + ", and cannot be checked, because its class file has "
                             + why.text().text() + ".",
-                    Optional.of("Move that construct into a function that writes nothing, or review this one and add "
-                            + Language.KOTLIN.suppression(Rule.UnverifiableWrite) + ". " + SwitchedOff.EVERY_CALLER));
+                    Optional.of("Move that construct into a function that writes nothing."));
             findings.add(findings.allowances(member), problem.in(member.in().file()));
         }
     }

@@ -62,6 +62,7 @@ final class WriterAdvice {
                 .filter(i -> chain.get(i).reach().cover() == Cover.NONE && isEntered(chain, i))
                 // Generic code below the finding serves other tables too.
                 .filter(i -> i <= reported || chain.get(i).reach().open().isEmpty())
+                .filter(i -> !isGeneric(chain.get(i)))
                 .mapToObj(i -> chain.get(i).member())
                 .filter(this::fits)
                 .toList();
@@ -80,9 +81,18 @@ final class WriterAdvice {
         boolean orClass = !reach.isCovered()
                 && !background
                 && JobCode.of(graph.module()).of(member).isEmpty()
-                && Member.of(member.in()).stream().noneMatch(new HandOffs(graph)::startsWork);
+                && graph.module()
+                        .shared(
+                                Boolean.class,
+                                "starts no work " + member.className(),
+                                () -> Member.of(member.in()).stream().noneMatch(new HandOffs(graph)::startsWork));
         return "annotate " + PathMessages.name(member) + (orClass ? " or its class" : "") + " with "
                 + annotation(reach, background) + "." + effect(reach, background);
+    }
+
+    /** Whether the table depends on a type argument, so that the method serves other tables too. */
+    static boolean isGeneric(Step step) {
+        return step.reach().open().filter(open -> !open.variable().isEmpty()).isPresent();
     }
 
     /** A call that an object makes on itself passes no proxy. */

@@ -111,7 +111,7 @@ public final class JobCode {
     }
 
     /** Returns the kind of job as which a framework calls a method, whatever else makes it job code. */
-    Optional<Kind> calledAs(Member member) {
+    public Optional<Kind> calledAs(Member member) {
         List<String> parameters =
                 module.methods().callee(member.in(), member.method()).parameterTypes();
         if (optsOut(member)) {

@@ -31,6 +31,7 @@ public final class BackgroundWork {
     private static final Set<String> JOB_METHODS = Set.of(
             "JobRequestHandler.run",
             "TimerTask.run",
+            "AbstractScheduledService.runOneIteration",
             "QuartzJobBean.executeInternal",
             "IJobHandler.execute",
             "SimpleJob.execute",
@@ -80,7 +81,25 @@ public final class BackgroundWork {
             "(?:org\\.(?:quartz|jobrunr|springframework\\.(?:boot|context|batch))|com\\.github\\.kagkarlsson)\\..*"
                     + "|io\\.quarkus\\..*|Job(?:Execution)?Context|Application(?:Arguments|ReadyEvent)");
 
+    private static final Pattern HANDLER_TYPE =
+            Pattern.compile("\\w*(?:Job|Task)(?:Handler|Processor|Executor|Runner)?");
+    private static final Pattern WORK = Pattern.compile("(?:exec|run|handle|process|perform|call|do[A-Z]|on[A-Z])\\w*");
+
     private BackgroundWork() {}
+
+    /** Whether the names suggest that an application's own type, given by its simple name, is that of its jobs. */
+    public static boolean isHandlerMethod(String type, String method) {
+        return HANDLER_TYPE.matcher(type).matches() && runsWork(method);
+    }
+
+    public static boolean runsWork(String method) {
+        return WORK.matcher(method).matches();
+    }
+
+    /** Whether an annotation or a type, given by its simple name, takes ShedLock's lock. */
+    public static boolean isShedLock(String name) {
+        return name.equals("SchedulerLock") || name.endsWith("LockingTaskExecutor");
+    }
 
     public static boolean isSchedule(String annotation) {
         return SCHEDULE.matcher(annotation).matches();

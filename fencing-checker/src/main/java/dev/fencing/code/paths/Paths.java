@@ -116,7 +116,7 @@ public final class Paths {
     }
 
     /** Returns the steps in the callee of a call with which its paths continue. */
-    Stream<Step> continuing(Step.Call call) {
+    public Stream<Step> continuing(Step.Call call) {
         return steps(call.callee()).stream()
                 .filter(each -> each.start().isEmpty() && each.reach().equals(call.reach()));
     }

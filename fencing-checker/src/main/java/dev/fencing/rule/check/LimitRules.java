@@ -7,9 +7,7 @@ import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.context.TableResolver;
 import dev.fencing.rule.context.WriteMentions;
 import dev.fencing.rule.context.WrittenTable;
-import dev.fencing.rule.message.AllowanceSyntax;
 import dev.fencing.rule.message.Diagnostic;
-import dev.fencing.rule.message.SwitchedOff;
 import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.rule.result.PendingResult;
 import dev.fencing.schema.Schema;
@@ -31,8 +29,7 @@ import java.util.function.Predicate;
  */
 final class LimitRules {
 
-    private static final String ADVICE =
-            "Split or simplify the statement, or allow it: " + AllowanceSyntax.FORM + "\n" + SwitchedOff.EVERY_CALLER;
+    private static final String ADVICE = "Split or simplify the statement.";
 
     private final DeclaredTables declaredTables;
     private final TableResolver resolver;

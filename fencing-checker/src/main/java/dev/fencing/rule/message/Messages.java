@@ -29,8 +29,7 @@ public final class Messages {
         return Diagnostic.of(
                 Rule.UnparsableSql,
                 "This " + kind + " may write " + wording.table(table) + " and cannot be parsed: " + write.why() + ".",
-                Advice.of("Correct the statement, or allow it: " + AllowanceSyntax.forTables(wording.table(table))
-                                + "\n" + SwitchedOff.EVERY_CALLER)
+                Advice.of("Correct the statement.")
                         .as(write.isIncomplete() ? FixKind.COMPLETE_STATEMENT : FixKind.OTHER));
     }
 
@@ -46,20 +45,11 @@ public final class Messages {
                 tables.stream().map(table -> origin.wording(table).table(table)).toList());
         String which =
                 tables.size() == 1 ? names : few ? "one of " + names : "any of " + tables.size() + " declared tables";
-        boolean inJava = origin instanceof SqlOrigin.Code code && code.notation() == Notation.SQL;
+
         return Diagnostic.of(
                 Rule.UnverifiableWrite,
                 "The target table of this " + kind + " is computed at run time and may be " + which + ".",
-                Advice.of("Use a constant table name"
-                                + (inJava
-                                        ? ", or declare it with @ConfiguredTable(\""
-                                                + (tables.size() == 1 ? names : "<table>") + "\")"
-                                        : "")
-                                + ". If the name can never be a protected table, add: ")
-                        .appendCode(language -> inJava
-                                ? language.suppression(Rule.UnverifiableWrite)
-                                : AllowanceSyntax.forTables(few ? names : "<table>, …"))
-                        .append("\n" + SwitchedOff.EVERY_CALLER));
+                "Use a constant table name.");
     }
 
     public static Diagnostic unknownSql() {

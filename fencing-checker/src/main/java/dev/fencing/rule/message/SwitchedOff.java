@@ -1,15 +1,11 @@
 package dev.fencing.rule.message;
 
-/** The sentences by which a fix says what it switches off, so that nobody hides a job by following it. */
+/** Says what an exemption switches off, where it is the only fix. The rules' pages describe the other exemptions. */
 public final class SwitchedOff {
 
     /** For an allowance, a suppression or a baseline entry on code that a job may reach. */
     public static final String EVERY_CALLER =
             "Accepting it switches off this check for all that runs it, even a job without a lease.";
-
-    /** For a suppression of {@code UnknownEntryPoint}. */
-    public static final String UNKNOWN_CALLERS =
-            "The suppression switches off this warning, even if an unknown scheduler runs the code later.";
 
     /** For a non-job writer with {@code background = true}. */
     public static final String LEASE =

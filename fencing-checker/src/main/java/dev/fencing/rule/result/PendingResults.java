@@ -2,7 +2,6 @@ package dev.fencing.rule.result;
 
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.message.Diagnostic;
-import dev.fencing.rule.message.SwitchedOff;
 import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
@@ -93,10 +92,6 @@ public final class PendingResults {
                 result.kind(),
                 summaries.computeIfAbsent(
                         group,
-                        key -> Optional.of(Diagnostic.summary(
-                                diagnostic.rule(),
-                                SUMMARY,
-                                "Correct the inserts, or allow the file: -- fencing:allow-file <table> because <reason>\n"
-                                        + SwitchedOff.EVERY_CALLER))));
+                        key -> Optional.of(Diagnostic.summary(diagnostic.rule(), SUMMARY, "Correct the inserts."))));
     }
 }

@@ -3,7 +3,6 @@ package dev.fencing.input.file;
 import dev.fencing.input.format.LineComments;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.rule.check.UnreadPart;
-import dev.fencing.rule.message.SwitchedOff;
 import dev.fencing.sql.SqlText;
 
 /**
@@ -53,11 +52,6 @@ public record Region(TextFile file, int start, int end, SqlText comments) {
      * included file.
      */
     public UnreadPart missing(String what) {
-        return unread(
-                UnreadPart.Kind.EXECUTED,
-                "",
-                what + " was not found.",
-                SwitchedOff.after(
-                        "Correct the reference. If its target is outside this build, review it and add the comment: fencing:allow <table> because <reason>"));
+        return unread(UnreadPart.Kind.EXECUTED, "", what + " was not found.", "Correct the reference.");
     }
 }

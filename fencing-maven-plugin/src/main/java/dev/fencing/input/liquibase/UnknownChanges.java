@@ -3,7 +3,6 @@ package dev.fencing.input.liquibase;
 import dev.fencing.input.file.Region;
 import dev.fencing.input.format.DocumentNode;
 import dev.fencing.rule.check.UnreadPart;
-import dev.fencing.rule.message.SwitchedOff;
 import dev.fencing.sql.SqlText;
 import java.util.List;
 import java.util.Locale;
@@ -34,7 +33,7 @@ final class UnknownChanges {
         String remedy = (type.isPresent()
                         ? "Add its folder to the checked files (in Maven, fencing.sources)"
                         : "Write it as SQL")
-                + SwitchedOff.after(", or review it and add the comment: fencing:allow <table> because <reason>");
+                + ".";
         Region region = set.region(change);
         UnreadPart part = region.unread(UnreadPart.Kind.EXECUTED, reason, remedy);
         List<String> tables = tables(set, change);

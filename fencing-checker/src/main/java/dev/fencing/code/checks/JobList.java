@@ -1,0 +1,166 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.Dispatch;
+import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.JobMethods;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.Placements;
+import dev.fencing.code.execution.Placements.Placement;
+import dev.fencing.code.execution.Start;
+import dev.fencing.code.library.BackgroundWork;
+import dev.fencing.code.paths.Paths;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.rule.SurveyedJob.Protection;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lists the jobs and listeners of a program, including those that write no table, with the methods that each runs. */
+final class JobList {
+
+    /**
+     * A job, or all callbacks and loops that one method starts.
+     *
+     * @param code tells which of the method's code belongs to the job
+     */
+    record Job(Member member, String kind, Protection protection, Predicate<Expression> code) {}
+
+    /**
+     * What a job runs, on any thread.
+     *
+     * @param callers for each method, the one that calls it on a shortest path
+     * @param jobs the other jobs that it calls
+     */
+    record Run(Job job, Map<Member, Member> callers, Set<Member> jobs) {}
+
+    private final CallGraph graph;
+    private final JobCode jobCode;
+    private final Map<Member, Job> jobs = new LinkedHashMap<>();
+    private final Deque<Job> pending = new ArrayDeque<>();
+
+    JobList(CallGraph graph) {
+        this.graph = graph;
+        this.jobCode = JobCode.of(graph.module());
+    }
+
+    List<Run> all(Paths paths) {
+        Set<Member> starting = graph.calling(name ->
+                        BackgroundWork.maySchedule(name) || BackgroundWork.subscribes(name) || name.endsWith("IfFree"))
+                .collect(Collectors.toSet());
+        graph.members()
+                .filter(member -> member.method().body().isPresent())
+                .forEach(member -> whole(member)
+                        .or(() -> starting.contains(member)
+                                        || paths.steps(member).stream()
+                                                .anyMatch(step -> step.start().isPresent())
+                                ? callbacks(member)
+                                : Optional.empty())
+                        .ifPresent(this::add));
+        List<Run> runs = new ArrayList<>();
+        while (!pending.isEmpty()) {
+            runs.add(follow(pending.pop()));
+        }
+        return runs;
+    }
+
+    private void add(Job job) {
+        if (jobs.putIfAbsent(job.member(), job) == null) {
+            pending.add(job);
+        }
+    }
+
+    private Optional<Job> whole(Member member) {
+        // Any method that takes a scheduler's context counts as job code, but a private one is only a helper.
+        return jobCode.calledAs(member)
+                .filter(any -> !member.method().isPrivate()
+                        || !member.method().annotations().isEmpty())
+                .map(kind -> PathMessages.kind(Start.of(kind)))
+                .or(() -> new JobMethods(graph).annotation(member).map(any -> "job"))
+                .or(() -> graph.methodAnnotations(member)
+                        .filter(each -> BackgroundWork.isSchedule(each)
+                                || BackgroundWork.isListener(each)
+                                || each.equals("FencedHandler"))
+                        .findFirst()
+                        .map(any -> "job"))
+                .map(kind -> new Job(member, kind, protection(member, Protection.NONE), code -> true));
+    }
+
+    private Optional<Job> callbacks(Member member) {
+        TypedBody body = graph.body(member);
+        return body.syntax().calls().stream()
+
+                // A call that only registers a class with a scheduler runs no code of the application.
+                .filter(call -> body.syntax().enclosingClosure(call).isPresent()
+                        || Links.of(graph).from(member).stream()
+                                .anyMatch(link -> link.call().span().equals(call.span()))
+                        || !BackgroundWork.maySchedule(call.name()))
+                .flatMap(call -> jobCode.at(body, call).stream())
+                .findFirst()
+                .map(entry -> new Job(
+                        member,
+                        entry.kind() == JobCode.Kind.SCHEDULED
+                                ? "scheduled callback"
+                                : PathMessages.kind(Start.of(entry.kind())),
+                        protection(member, Protection.NONE),
+                        code -> jobCode.at(body, code).isPresent()));
+    }
+
+    private Protection protection(Member member, Protection inherited) {
+        TypedBody body = graph.body(member);
+        if (EntryPoints.of(graph).isJob(member)
+                || body.syntax().calls().stream()
+                        .anyMatch(call -> Placements.of(graph).of(member, call).stream()
+                                .anyMatch(Set.of(Placement.FENCED, Placement.LEASED)::contains))) {
+            return Protection.FENCED;
+        }
+        return Stream.concat(
+                                graph.methodAnnotations(member),
+                                body.syntax().calls().stream().map(call -> Names.simple(body.owner(call))))
+                        .anyMatch(BackgroundWork::isShedLock)
+                ? Protection.SHEDLOCK
+                : inherited;
+    }
+
+    private Run follow(Job job) {
+        Member entry = job.member();
+        Run run = new Run(job, new LinkedHashMap<>(Map.of(entry, entry)), new LinkedHashSet<>());
+        for (Deque<Member> next = new ArrayDeque<>(List.of(entry)); !next.isEmpty(); ) {
+            Member caller = next.pop();
+            for (Links.Link link : Links.of(graph).from(caller)) {
+                Member callee = link.callee();
+                if (callee.isCompiled()
+                        || callee.equals(entry)
+                        || (caller.equals(entry) && !job.code().test(link.call()))) {
+                    continue;
+                }
+                if (new Dispatch(graph).runsJob(entry, caller, link.call(), callee)) {
+                    add(new Job(
+                            callee,
+                            "run by " + PathMessages.name(entry),
+                            protection(callee, job.protection()),
+                            code -> true));
+                    run.jobs().add(callee);
+                } else if (jobs.containsKey(callee) && whole(callee).isPresent()) {
+                    run.jobs().add(callee);
+                } else if (run.callers().putIfAbsent(callee, caller) == null) {
+                    next.add(callee);
+                }
+            }
+        }
+        return run;
+    }
+}

@@ -1,0 +1,206 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.checks.JobList.Run;
+import dev.fencing.code.entity.Change;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.models.orm.EntityQueries;
+import dev.fencing.code.paths.OpenType;
+import dev.fencing.code.paths.Paths;
+import dev.fencing.code.paths.Step;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.tree.Span;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.SurveyedJob;
+import dev.fencing.rule.SurveyedJob.Written;
+import dev.fencing.table.TableName;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads the paths, effects and findings of a finished check from the side of each job. */
+public final class JobSurvey {
+    private static final Set<Rule> UNCLEAR = Set.of(Rule.UnverifiableSql, Rule.UnverifiableWrite, Rule.UnparsableSql);
+
+    /** A step, the methods that lead to it, and whether one of them has told the class of the written object. */
+    private record Trail(Step step, List<Member> calls, boolean isTold) {}
+
+    private final OrmAnalysis orm;
+    private final CallGraph graph;
+    private final Paths paths;
+    private final MethodSummaries summaries;
+    private final UnlockedReadCheck reads;
+    private final Map<Member, Set<String>> writtenBack = new HashMap<>();
+
+    public JobSurvey(OrmAnalysis orm, Paths paths, EntityQueries queries, MethodSummaries summaries) {
+        this.orm = orm;
+        this.graph = orm.graph();
+        this.paths = paths;
+        this.summaries = summaries;
+        this.reads = new UnlockedReadCheck(orm, queries, summaries, call -> true);
+    }
+
+    public List<SurveyedJob> jobs(List<Finding> findings) {
+        Map<String, List<Finding>> unclear = findings.stream()
+                .filter(each -> UNCLEAR.contains(each.rule()) && each.paths().isEmpty())
+                .collect(Collectors.groupingBy(Finding::path));
+        return new JobList(graph)
+                .all(paths).stream()
+                        .filter(run -> orm.scopes().isChecked(run.job().member()))
+                        .map(run -> describe(run, unclear))
+                        .toList();
+    }
+
+    private SurveyedJob describe(Run run, Map<String, List<Finding>> findings) {
+        Member entry = run.job().member();
+        Set<Member> unclear = run.callers().keySet().stream()
+                .filter(member -> findings.getOrDefault(member.in().file().path(), List.of()).stream()
+                        .anyMatch(each -> member.method().span().contains(new Span(each.start(), each.start()))))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+        List<Written> tables = tables(run, unclear);
+        List<String> effects = run.callers().keySet().stream()
+                .map(graph::body)
+                .flatMap(body -> body.syntax().calls().stream()
+                        .filter(call -> EffectCalls.sends(body, call)
+                                && (!body.member().equals(entry)
+                                        || run.job().code().test(call)))
+                        .map(call -> EffectCalls.name(body.owner(call), call.name())))
+                .distinct()
+                .toList();
+        return new SurveyedJob(
+                PathMessages.name(entry),
+                run.job().kind(),
+                entry.in().file().path(),
+                entry.method().span().start(),
+                run.job().protection(),
+                tables,
+                effects,
+                names(run.jobs()),
+                names(unclear));
+    }
+
+    private List<Written> tables(Run run, Set<Member> unclear) {
+        Map<String, List<Member>> found = new TreeMap<>();
+        Set<String> back = new HashSet<>();
+        Set<List<Object>> seen = new HashSet<>();
+        for (Deque<Trail> pending = beginnings(run); !pending.isEmpty(); ) {
+            Trail trail = pending.pop();
+            Step step = trail.step();
+            String table = step.reach().table().name().toString();
+            if (!back.contains(table) && writesBack(step)) {
+                back.add(table);
+            }
+            if (!(step.next() instanceof Step.Call call)) {
+                if (trail.isTold() || isOfOneEntity(step)) {
+                    found.putIfAbsent(table, trail.calls());
+                } else {
+                    unclear.add(step.member());
+                }
+            } else if (!run.jobs().contains(call.callee()) && seen.add(List.of(call, trail.isTold()))) {
+                List<Member> calls = Stream.concat(trail.calls().stream(), Stream.of(call.callee()))
+                        .toList();
+                paths.continuing(call)
+                        .forEach(next -> pending.add(new Trail(
+                                next,
+                                calls,
+                                trail.isTold() || next.reach().open().isEmpty())));
+            }
+        }
+        return found.entrySet().stream()
+                .map(each -> new Written(each.getKey(), names(each.getValue()), back.contains(each.getKey())))
+                .toList();
+    }
+
+    /** A path also begins where the job's work leaves its thread, or calls another entry point. */
+    private Deque<Trail> beginnings(Run run) {
+        Member entry = run.job().member();
+        Deque<Trail> found = new ArrayDeque<>();
+        for (Member member : run.callers().keySet()) {
+            for (Step step : paths.steps(member)) {
+                if (member.equals(entry)
+                        ? run.job().code().test(step.at())
+                        : paths.start(step).isPresent()
+                                && JobCode.of(graph.module())
+                                        .at(graph.body(member), step.at())
+                                        .isEmpty()) {
+                    Deque<Member> calls = new ArrayDeque<>();
+                    Stream.iterate(member, each -> !each.equals(entry), run.callers()::get)
+                            .forEach(calls::push);
+                    calls.push(entry);
+                    found.add(new Trail(
+                            step, List.copyOf(calls), step.reach().open().isEmpty()));
+                }
+            }
+        }
+        return found;
+    }
+
+    /** An object that may be of several entities names no table. */
+    private boolean isOfOneEntity(Step write) {
+        return paths.steps(write.member()).stream()
+                .filter(each -> each.at().span().equals(write.at().span()))
+                .allMatch(each -> each.reach()
+                        .open()
+                        .map(OpenType::entities)
+                        .equals(write.reach().open().map(OpenType::entities)));
+    }
+
+    private boolean writesBack(Step step) {
+        return !WriterAdvice.isGeneric(step)
+                && writtenBack
+                        .computeIfAbsent(
+                                step.member(),
+                                member -> Budget.separately(() -> writtenBack(member))
+                                        .orElse(Set.of()))
+                        .contains(step.reach().table().name().toString());
+    }
+
+    /**
+     * Returns the tables of the loaded entities that a method changes or saves, and of the values that it reads and
+     * stores.
+     */
+    private Set<String> writtenBack(Member member) {
+        TypedBody body = graph.body(member);
+        Stream<Entity> changed = orm.changesIn(member).stream()
+                .filter(site -> site.origin().source() == Change.Source.MANAGED)
+                .flatMap(site -> orm.changes().affected(site.origin().change()).stream());
+        Stream<Entity> saved = body.syntax().calls().stream()
+                .filter(call -> call.arguments().size() == 1
+                        && call.name().matches("(?:save|update|merge)\\w*")
+                        && orm.changes().saves(body, call)
+                        && orm.changes().mayBeLoaded(member, orm.changes().saved(body, call)))
+                .flatMap(call ->
+                        Entities.of(graph.module())
+                                .of(body.type(call.arguments().get(0)).content().name())
+                                .stream());
+        Stream<String> stored = summaries.bodies(graph.module().methods().callee(member.in(), member.method())).stream()
+                .flatMap(each -> reads.writtenBack(each).stream())
+                .flatMap(problem -> problem.table().stream());
+        return Stream.concat(
+                        stored,
+                        Stream.concat(changed, saved)
+                                .flatMap(entity -> entity.rows().stream())
+                                .map(TableName::name))
+                .collect(Collectors.toSet());
+    }
+
+    private static List<String> names(Collection<Member> members) {
+        return members.stream().map(PathMessages::name).distinct().toList();
+    }
+}

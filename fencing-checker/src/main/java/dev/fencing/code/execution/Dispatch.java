@@ -1,0 +1,56 @@
+package dev.fencing.code.execution;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.library.BackgroundWork;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+
+/**
+ * Recognises the call by which one scheduled method runs any of the application's jobs, as in
+ * {@code handlers.get(name).execute()}. This decides only which method is named as the job, and never whether a write
+ * is reported.
+ */
+public record Dispatch(CallGraph graph) {
+
+    /** Whether a call on the way from a job's entry point runs another method that is a job of its own. */
+    public boolean runsJob(Member entry, Member caller, Expression at, Member callee) {
+        if (!(at instanceof Expression.Call call)
+                || callee.isCompiled()
+                || callee.method().body().isEmpty()
+                || isQuestion(callee)) {
+            return false;
+        }
+        TypedBody body = graph.body(caller);
+        Expression receiver = body.receiver(call);
+        String type = body.owner(call);
+        if (type.equals(callee.className())
+                || !graph.isApplication(type)
+                || graph.overridden(callee)
+                        .noneMatch(each -> each.method().body().isEmpty())) {
+            return false;
+        }
+        boolean isInEntry = caller.className().equals(entry.className());
+        if (Trees.isItself(receiver)) {
+            return isInEntry;
+        }
+        // An injected field is a collaborator, whatever its name.
+        return body.field(receiver).isEmpty()
+                && (BackgroundWork.isHandlerMethod(Names.simple(type), call.name())
+                        || (isInEntry
+                                && Components.of(graph).contains(callee.className())
+                                && body.targets(call).stream()
+                                                .filter(each ->
+                                                        each.method().body().isPresent())
+                                                .count()
+                                        > 1));
+    }
+
+    /** A dispatcher also asks each handler for its name, or whether it applies. */
+    private static boolean isQuestion(Member callee) {
+        return !callee.method().isVoid()
+                && !BackgroundWork.runsWork(callee.method().name());
+    }
+}

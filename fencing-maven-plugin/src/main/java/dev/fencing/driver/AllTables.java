@@ -1,0 +1,83 @@
+package dev.fencing.driver;
+
+import dev.fencing.migration.LeaseTable;
+import dev.fencing.sql.Chars;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
+import dev.fencing.table.TableName;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Declares every table that a program's migrations, entities, mappers and SQL name. A wrong guess does no harm, because
+ * the survey shows only the tables for which the check then finds a write.
+ */
+final class AllTables {
+    /** White space, or the end of one string literal and the start of the next. */
+    private static final String GAP = "(?:[\\s+\"]|\\\\n)++";
+
+    private static final String QUOTES = "[\\\\\"`\\[\\]]*+";
+    private static final String NAME = GAP + QUOTES + "(?:[\\w${}]++" + QUOTES + "\\." + QUOTES + ")?([a-z_]\\w*+)";
+
+    private static final Pattern NAMED = Pattern.compile(
+            "(?i)(?=[cdimrtuw])\\b(?:(?:create\\s++(?:\\w++\\s++)?table(?:\\s++if\\s++not\\s++exists)?|rename\\s++to|delete\\s++from"
+                    + "|(?:insert|ignore|merge|replace)\\s++into|truncate\\s++table|(?:withTableName\\(|table\\(|table(?:_name)?\\s*+=\\s*+)(?=\"))"
+                    + NAME
+                    + "|update" + NAME + QUOTES + GAP + "(?:\\w++" + GAP + "){0,2}(?:set|<set|<trim|join)\\b)");
+
+    /** The constants of jOOQ's generated classes, which are often not among the sources. */
+    private static final Pattern GENERATED = Pattern.compile("ables\\.(?:[A-Z]\\w*+\\.)??([A-Z][A-Z\\d_]++)\\b");
+
+    private AllTables() {}
+
+    static Declarations in(Build build, Program program) {
+        Set<String> names = new TreeSet<>();
+        build.declarations(program)
+                .fenced()
+                .forEach(table -> names.add(table.name().name()));
+        for (LoadedModule module : build.inGroup(program.tableGroup())) {
+            Stream<Chars> migrations = module.inputs().histories().stream()
+                    .flatMap(List::stream)
+                    .flatMap(step -> step.texts().stream())
+                    .map(each -> each.text().chars());
+            Stream.concat(migrations, module.inputs().texts().values().stream())
+                    .flatMap(text -> Stream.concat(
+                            NAMED.matcher(text).results(),
+                            text.indexOf("org.jooq", 0) < 0
+                                    ? Stream.empty()
+                                    : GENERATED.matcher(text).results()))
+                    .forEach(found ->
+                            names.add(found.group(found.start(1) < 0 ? 2 : 1).toLowerCase(Locale.ROOT)));
+        }
+        // Of an entity's possible names, take the one in the SQL, or else the one in snake case.
+        Set<String> known =
+                names.stream().map(name -> name.replace("_", "")).collect(Collectors.toCollection(HashSet::new));
+        program.sources()
+                .mappedTables()
+                .map(TableName::name)
+                .sorted(Comparator.comparing(String::length).reversed())
+                .filter(name -> known.add(name.replace("_", "")))
+                .forEach(names::add);
+        // Without any table, the check would not read the code, and find no job.
+        names.add(LeaseTable.DEFAULT_NAME);
+        return new Declarations(
+                names.stream()
+                        .map(name -> new FencedTable(
+                                TableName.of(name),
+                                "",
+                                FencedTable.Comparison.STRICT,
+                                Optional.empty(),
+                                Optional.empty(),
+                                FencedTable.Fence.TRANSACTION))
+                        .toList(),
+                List.of());
+    }
+}

@@ -1,0 +1,155 @@
+package dev.fencing.report;
+
+import dev.fencing.rule.SurveyedJob;
+import dev.fencing.rule.SurveyedJob.Protection;
+import dev.fencing.rule.SurveyedJob.Written;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The jobs of a build, those with the most to lose first, and the tables that they write.
+ *
+ * @param unknownEntries methods that write a table, and that an unknown framework may run as jobs
+ * @param unread the inputs that were not analysed, each with the reason
+ */
+public record Survey(List<Entry> jobs, List<Table> tables, List<String> unknownEntries, List<String> unread) {
+
+    static final String ORDER =
+            "Unfenced jobs come first, ordered by the number of tables that they write back, then that they share with other writers, then that they write.";
+
+    /** A job with its file and line. */
+    public record Job(SurveyedJob found, String place) {}
+
+    /** A table that a job writes. {@code otherWriters} counts the classes through which other code writes it. */
+    public record Table(String name, boolean isDeclared, boolean isOfRequests, int otherWriters) {
+        String declaration() {
+            return isDeclared
+                    ? "already declared"
+                    : "@FencedTable(value = \"" + name.replace("\\", "\\\\").replace("\"", "\\\"")
+                            + "\", fence = Fence.TRANSACTION)";
+        }
+    }
+
+    /** One job's writes to one table. */
+    public record Use(Written written, Table table, long otherJobs) {
+        boolean isShared() {
+            return table.isOfRequests() || otherJobs > 0;
+        }
+
+        String path() {
+            return String.join(" -> ", written.calls());
+        }
+
+        String notes() {
+            String others = Stream.of(
+                            table.isOfRequests() ? "requests" : "",
+                            otherJobs > 0 ? Counted.of(otherJobs, "other job") : "")
+                    .filter(each -> !each.isEmpty())
+                    .collect(Collectors.joining(" and "));
+            return (written.writesBack() ? "read and written back; " : "")
+                    + (isShared() ? "also written by " + others : "no request or other job found");
+        }
+    }
+
+    /** A job with what it writes, the most exposed table first. */
+    public record Entry(SurveyedJob job, String place, List<Use> uses) {
+        long writtenBack() {
+            return uses.stream().filter(use -> use.written().writesBack()).count();
+        }
+
+        long shared() {
+            return uses.stream().filter(Use::isShared).count();
+        }
+
+        boolean isFenced() {
+            return job.protection() == Protection.FENCED;
+        }
+
+        /** Returns the CSS class. */
+        String tone() {
+            return uses.isEmpty() ? "muted" : isFenced() ? "allowed" : writtenBack() > 0 ? "violating" : "unverified";
+        }
+
+        public String advice() {
+            return ofTables() + (job.effects().isEmpty() ? "" : " Give what it sends an idempotency key.");
+        }
+
+        private String ofTables() {
+            if (uses.isEmpty()) {
+                return !job.unclear().isEmpty()
+                        ? "Read the code that was not understood: it may write a table."
+                        : job.starts().isEmpty()
+                                ? "No write to a table was found, so Fencing would not help."
+                                : "See the jobs that it starts.";
+            } else if (isFenced()) {
+                return uses.stream().allMatch(use -> use.table().isDeclared())
+                        ? "Run the check, which judges each of its writes."
+                        : "Declare its tables, so that the check judges their writes.";
+            }
+            return writtenBack() > 0
+                    ? "Fence it: a stale run would overwrite newer values with those that it has read."
+                    : "Fence it, unless a late or repeated write does no harm.";
+        }
+
+        /** Returns a line for each kind of thing that it does besides writing. */
+        List<String> others(int limit) {
+            return Stream.of(
+                            Map.entry("sends, which no fence covers: ", job.effects()),
+                            Map.entry("starts: ", job.starts()),
+                            Map.entry("not understood: ", job.unclear()))
+                    .filter(each -> !each.getValue().isEmpty())
+                    .map(each -> each.getKey() + Counted.list(each.getValue(), limit))
+                    .toList();
+        }
+
+        List<String> allOthers() {
+            return others(Integer.MAX_VALUE);
+        }
+    }
+
+    public static Survey of(
+            List<Job> jobs, Function<String, Table> tables, List<String> unknownEntries, List<String> unread) {
+        Map<String, Long> writers = jobs.stream()
+                .flatMap(job -> job.found().tables().stream())
+                .collect(Collectors.groupingBy(Written::table, Collectors.counting()));
+        List<Entry> entries = jobs.stream()
+                .map(job -> new Entry(
+                        job.found(),
+                        job.place(),
+                        job.found().tables().stream()
+                                .map(each -> new Use(
+                                        each, tables.apply(each.table()), writers.getOrDefault(each.table(), 1L) - 1))
+                                .sorted(Comparator.comparing(
+                                                (Use use) -> !use.written().writesBack())
+                                        .thenComparing(
+                                                use -> use.written().calls().size()))
+                                .toList()))
+                .sorted(Comparator.comparing(Entry::isFenced)
+                        .thenComparing(Comparator.comparing(Entry::writtenBack)
+                                .thenComparing(Entry::shared)
+                                .thenComparing(each -> each.uses().size())
+                                .thenComparing(each -> each.job().effects().size())
+                                .reversed())
+                        .thenComparing(Entry::place))
+                .toList();
+        return new Survey(
+                entries,
+                entries.stream()
+                        .flatMap(each -> each.uses().stream())
+                        .map(Use::table)
+                        .distinct()
+                        .toList(),
+                unknownEntries,
+                unread);
+    }
+
+    String headline() {
+        return Counted.of(jobs.size(), "job") + " found, "
+                + jobs.stream().filter(each -> !each.uses().isEmpty()).count() + " with writes to "
+                + Counted.of(tables.size(), "table");
+    }
+}

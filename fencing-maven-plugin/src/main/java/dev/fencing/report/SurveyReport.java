@@ -1,0 +1,126 @@
+package dev.fencing.report;
+
+import io.jstach.jstache.JStache;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Shows a survey: its beginning on the console, and all of it on a page. */
+public final class SurveyReport {
+    private static final int LISTED_JOBS = 8;
+    private static final int LISTED_TABLES = 8;
+    private static final int LISTED_PARTS = 2;
+    private static final int DRAWN_JOBS = 25;
+    private static final int DRAWN_TABLES = 30;
+    private static final int ROW = 26;
+    private static final String CAVEAT =
+            "The survey does not see reflection, other services, or schedulers and clients that it does not know.";
+
+    private SurveyReport() {}
+
+    public static List<String> lines(Survey survey) {
+        List<String> lines = new ArrayList<>(List.of(survey.headline() + "."));
+        if (survey.jobs().size() > 1) {
+            lines.add(Survey.ORDER);
+        }
+        survey.jobs().stream().limit(LISTED_JOBS).forEach(entry -> {
+            lines.add("");
+            lines.add(entry.job().name() + " (" + entry.job().kind() + "), protected by "
+                    + entry.job().protection().label());
+            lines.add("  at " + entry.place());
+            entry.uses().stream()
+                    .limit(LISTED_PARTS)
+                    .forEach(use -> lines.add("  writes " + use.table().name() + " (" + use.notes() + ") in "
+                            + use.written().calls().get(use.written().calls().size() - 1)));
+            more("  ", entry.uses().size() - LISTED_PARTS, "more table").ifPresent(lines::add);
+            entry.others(LISTED_PARTS).forEach(line -> lines.add("  " + line));
+            lines.add("  advice: " + entry.advice());
+        });
+        more("", survey.jobs().size() - LISTED_JOBS, "more job").ifPresent(lines::add);
+        if (!survey.tables().isEmpty()) {
+            lines.addAll(
+                    List.of(
+                            "",
+                            "To protect a table, declare it, annotate its jobs with @FencedJob, and its other writers with @NonJobWriter:"));
+        }
+        survey.tables().stream()
+                .limit(LISTED_TABLES)
+                .forEach(table -> lines.add("  " + (table.isDeclared() ? table.name() + ", " : "") + table.declaration()
+                        + " // " + Counted.of(table.otherWriters(), "other writer")));
+        more("  ", survey.tables().size() - LISTED_TABLES, "more table").ifPresent(lines::add);
+        lines.add("");
+        if (!survey.unknownEntries().isEmpty()) {
+            lines.add("These methods write tables, and may be jobs too: "
+                    + Counted.list(survey.unknownEntries(), LISTED_PARTS));
+        }
+        survey.unread().stream().limit(LISTED_PARTS).forEach(each -> lines.add("Not read: " + each));
+        more("", survey.unread().size() - LISTED_PARTS, "more unread input").ifPresent(lines::add);
+        lines.add(CAVEAT);
+        return lines.stream()
+                .map(line -> Printable.clean(line).replace('\n', ' '))
+                .toList();
+    }
+
+    private static Optional<String> more(String indent, int count, String noun) {
+        return count > 0 ? Optional.of(indent + "and " + Counted.of(count, noun) + " in the report") : Optional.empty();
+    }
+
+    public static String html(Survey survey, String title) {
+        List<Survey.Entry> jobs = survey.jobs().stream().limit(DRAWN_JOBS).toList();
+        // Each drawn job gets its first table, before any gets a second.
+        Set<Survey.Table> chosen = IntStream.range(0, DRAWN_TABLES)
+                .boxed()
+                .flatMap(i ->
+                        jobs.stream().flatMap(job -> job.uses().stream().skip(i).limit(1)))
+                .map(Survey.Use::table)
+                .distinct()
+                .limit(DRAWN_TABLES)
+                .collect(Collectors.toSet());
+        List<Survey.Table> tables =
+                survey.tables().stream().filter(chosen::contains).toList();
+        int height = ROW * Math.max(jobs.size(), tables.size());
+        List<Node> left = IntStream.range(0, jobs.size())
+                .mapToObj(i -> new Node(
+                        jobs.get(i).job().name(),
+                        jobs.get(i).tone(),
+                        middle(i, jobs.size(), height),
+                        jobs.get(i).uses().stream()
+                                .filter(use -> chosen.contains(use.table()))
+                                .map(use -> new Line(
+                                        middle(tables.indexOf(use.table()), tables.size(), height),
+                                        jobs.get(i).isFenced()
+                                                ? "allowed"
+                                                : use.written().writesBack() ? "violating" : "unverified"))
+                                .toList()))
+                .toList();
+        List<Node> right = IntStream.range(0, tables.size())
+                .mapToObj(i -> new Node(tables.get(i).name(), "", middle(i, tables.size(), height), List.of()))
+                .toList();
+        return SurveyPageRenderer.of()
+                .execute(new SurveyPage(title, survey, Survey.ORDER, CAVEAT, height, left, right));
+    }
+
+    private static int middle(int row, int rows, int height) {
+        return (2 * row + 1) * height / (2 * rows);
+    }
+
+    record Line(int end, String tone) {}
+
+    record Node(String name, String tone, int y, List<Line> lines) {
+        String label() {
+            return Printable.shortened(name, 50);
+        }
+    }
+
+    @JStache(path = "dev/fencing/report/survey.mustache")
+    record SurveyPage(
+            String title, Survey survey, String order, String caveat, int height, List<Node> left, List<Node> right) {
+        boolean partial() {
+            return left.size() < survey.jobs().size()
+                    || right.size() < survey.tables().size();
+        }
+    }
+}
