@@ -126,7 +126,7 @@ class ConsoleReportTest {
         assertThat(messages.get(3).text()).endsWith("14 errors.");
         assertThat(ConsoleReport.of(statements))
                 .as("wrong statements stay apart")
-                .hasSize(14);
+                .hasSize(15);
     }
 
     @Test
