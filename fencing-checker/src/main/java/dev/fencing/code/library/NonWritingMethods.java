@@ -115,7 +115,13 @@ final class NonWritingMethods {
         org.springframework.data.r2dbc.core.ReactiveDeleteOperation
         count* exists* find* flush get* is* query select* set* stream*
 
-        # Panache
+        # The write is reported where its entity or table is named.
+            org.springframework.data.r2dbc.core.ReactiveInsertOperation.InsertWithTable
+            org.springframework.data.r2dbc.core.ReactiveUpdateOperation.UpdateWithTable
+            org.springframework.data.r2dbc.core.ReactiveDeleteOperation.DeleteWithTable
+            all apply using
+
+            # Panache
         io.quarkus.hibernate.orm.panache.PanacheEntity io.quarkus.hibernate.orm.panache.PanacheEntityBase
         io.quarkus.hibernate.orm.panache.PanacheRepository io.quarkus.hibernate.orm.panache.PanacheRepositoryBase
         io.quarkus.hibernate.reactive.panache.PanacheEntity io.quarkus.hibernate.reactive.panache.PanacheEntityBase
