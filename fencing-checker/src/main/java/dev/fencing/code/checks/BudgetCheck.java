@@ -46,7 +46,7 @@ public record BudgetCheck(Demand demand, FileFindings findings) {
     /**
      * Searches the member and those of its file that it names, because private helpers are checked at their callers.
      */
-    boolean mayWrite(Member member) {
+    private boolean mayWrite(Member member) {
         SourceFile file = member.in().file();
         Map<String, List<Member>> unvisited = Known.in(file).stream()
                 .flatMap(type -> Member.of(type).stream())

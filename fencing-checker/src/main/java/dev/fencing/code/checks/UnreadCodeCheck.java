@@ -1,7 +1,9 @@
 package dev.fencing.code.checks;
 
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.KotlinLibrary;
+import dev.fencing.code.library.Operation;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.state.Problem;
@@ -11,6 +13,7 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.Rule;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reports a Kotlin function of which only the calls are known, if those can reach a protected table. */
 public record UnreadCodeCheck(CallGraph graph, Paths paths, Demand demand) {
@@ -31,7 +34,7 @@ public record UnreadCodeCheck(CallGraph graph, Paths paths, Demand demand) {
         Optional<String> table = paths.steps(member).stream()
                 .map(step -> step.reach().table().name().toString())
                 .findFirst();
-        if (table.isPresent() || new BudgetCheck(demand, findings).mayWrite(member)) {
+        if (table.isPresent() || mayRunSql(graph.body(member))) {
             Problem problem = new Problem(
                     Rule.UnverifiableWrite,
                     member.method().span(),
@@ -42,5 +45,25 @@ public record UnreadCodeCheck(CallGraph graph, Paths paths, Demand demand) {
                     Optional.of("Move that construct into a function that writes nothing."));
             findings.add(findings.allowances(member), problem.in(member.in().file()));
         }
+    }
+
+    /** The paths do not show unknown SQL, nor the writes that an epoch fences. */
+    private boolean mayRunSql(TypedBody body) {
+        return graph.methodAnnotations(body.member()).anyMatch(Set.of("FencedWrite", "ClaimStatement")::contains)
+                || body.syntax()
+                        .nodes(Expression.Text.class)
+                        .filter(text -> body.syntax().initialized(text).isPresent())
+                        .anyMatch(text ->
+                                demand.isTrigger(text, body.member().in().file()))
+                || body.syntax().calls().stream()
+                        .anyMatch(call -> body.operations(call).stream().anyMatch(Operation::isSink)
+                                || body.types()
+                                        .callees()
+                                        .of(call)
+                                        .filter(callee -> callee.isFencedWrite()
+                                                || callee.answers()
+                                                || callee.signals()
+                                                || !callee.texts().isEmpty())
+                                        .isPresent());
     }
 }
