@@ -11,6 +11,7 @@ final class Kotliquery {
     static final Library LIBRARY = Library.named("kotliquery")
             .types("kotliquery.PackageKt")
             .method(new Prepares(0, new Values.InOrder(1)), "queryOf")
+            .method(new Operation.Returns("kotliquery.Session"), "sessionOf")
             .types("kotliquery.Query")
             .method(new Executes(Outcome.COUNT), "getAsUpdate")
             .method(new Executes(Outcome.FLAG), "getAsExecute")

@@ -10,7 +10,7 @@ final class NonWritingMethods {
     static final String BY_TYPE = """
         # kotliquery
         kotliquery.PackageKt
-        sessionOf using
+        using
 
         # JDBC
         java.sql.Connection
