@@ -17,8 +17,10 @@ import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.Usages;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -30,6 +32,8 @@ final class Holders {
     private final CallGraph graph;
     private final ProgramIndex module;
     private final Beans beans;
+    private final Map<String, List<Mention>> reads = new HashMap<>();
+    private final Map<String, List<Mention>> ofEnums = new HashMap<>();
 
     private Holders(CallGraph graph) {
         this.graph = graph;
@@ -43,11 +47,25 @@ final class Holders {
 
     /** An enum's constant may also come from outside the code, as a setting or a column does. */
     Stream<Mention> reads(KnownField known) {
+        return reads
+                .computeIfAbsent(known.qualifiedName(), key -> findReads(known).toList())
+                .stream();
+    }
+
+    private Stream<Mention> findReads(KnownField known) {
         String owner = known.in().type().qualifiedName();
         boolean isConstant = known.in().type().kind() == TypeDeclaration.Kind.ENUM
                 && module.qualified(known.field().type(), known.in()).equals(owner);
         return Stream.concat(
-                byName(known), isConstant ? injected(StaticType.of(owner), Optional.empty()) : Stream.empty());
+                byName(known),
+                isConstant
+                        ? ofEnums
+                                .computeIfAbsent(
+                                        owner,
+                                        key -> injected(StaticType.of(owner), Optional.empty())
+                                                .toList())
+                                .stream()
+                        : Stream.empty());
     }
 
     Stream<Mention> ofBean(Member bean) {

@@ -6,9 +6,11 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.BatchParts;
 import dev.fencing.code.execution.Components;
 import dev.fencing.code.library.BatchSteps;
+import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Conventions;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
@@ -68,6 +70,9 @@ final class Runners {
         }
     }
 
+    /** A value that spreads further is data rather than a statement. Its write stays where it is. */
+    private static final int MAX_VISITS = 1_000;
+
     private final CallGraph graph;
     private final Holders holders;
     private final DatabaseTypes databases;
@@ -77,6 +82,7 @@ final class Runners {
 
     private final List<Mention> settings = new ArrayList<>();
     private boolean stored;
+    private boolean runsInPlace;
     private boolean complete = true;
 
     /** {@code elsewhere} is whether the statement is in another file, so that the start has no write of its own. */
@@ -90,7 +96,13 @@ final class Runners {
         } else {
             pending.add(first);
         }
-        while (!pending.isEmpty()) {
+        // A statement that runs before it is stored is an ordinary write.
+        while (!pending.isEmpty() && (stored || !runsInPlace)) {
+            if (seen.size() > MAX_VISITS) {
+                calls.clear();
+                complete = false;
+                break;
+            }
             Value next = pending.pop();
             Frame frame = next.frame();
             if (seen.add(List.of(
@@ -117,6 +129,10 @@ final class Runners {
         return !complete;
     }
 
+    boolean isStored() {
+        return stored;
+    }
+
     /** Whether every pool that the statement's object is given is that of a job. */
     boolean usesJobPool() {
         return settings.stream().noneMatch(Pools.of(graph)::passesOtherPool);
@@ -130,6 +146,10 @@ final class Runners {
         Member member = value.at().member();
         Expression at = value.at().at();
         BodySyntax syntax = graph.body(member).syntax();
+        if (!(at instanceof Expression.Text)
+                && isData(graph.body(member).type(at).name())) {
+            return;
+        }
         Object parent = syntax.container(at).orElse(at);
         if (parent instanceof Expression.Call call) {
             inCall(value, call, BodySyntax.position(call.arguments(), at));
@@ -155,6 +175,11 @@ final class Runners {
         } else if (parent instanceof Expression outer && !(outer instanceof Expression.Operation)) {
             pending.add(value.to(outer));
         }
+    }
+
+    private boolean isData(String type) {
+        return (Containers.isValue(type) && !Names.isTextType(type))
+                || Entities.of(graph.module()).of(type).isPresent();
     }
 
     /** A framework injects what the annotation names, or runs it for a method without a body. */
@@ -339,7 +364,10 @@ final class Runners {
         TypedBody body = graph.body(member);
         Optional<LocalVariable> variable = body.syntax().variable(target);
         Optional<KnownField> field = body.types().field(target);
-        new Usages(graph.module()).definitions(new Mention(member, target)).forEach(settings::add);
+        if (!body.type(target).isContainer()
+                && !Names.isTextType(body.type(target).name())) {
+            new Usages(graph.module()).definitions(new Mention(member, target)).forEach(settings::add);
+        }
         if (variable.isPresent()) {
             complete &= !(variable.get().declaration() instanceof Parameter);
             uses(value, variable.get().declaration());
@@ -377,6 +405,7 @@ final class Runners {
     private void run(Value value, Expression call) {
         Frame frame = value.frame();
         Mention at = new Mention(value.at().member(), call);
+        runsInPlace |= !value.stored();
         complete &= value.stored();
         if (value.stored()) {
 

@@ -117,7 +117,7 @@ public final class StoredStatements {
                         .anyMatch(each -> allows.test(each, table, write.rule()));
         if (runners.areAll() && calls.size() == runners.calls().size() && !allowed) {
             (calls.isEmpty() ? withoutRunner : moved).add(new Key(member, write));
-        } else if (!calls.isEmpty()) {
+        } else if (!calls.isEmpty() || (runners.isStored() && runners.isLost())) {
             withoutRunner.add(new Key(member, write));
         }
         for (Mention call : calls) {
