@@ -5,6 +5,7 @@ import dev.fencing.runtime.internal.jdbc.JobSchema;
 import dev.fencing.runtime.internal.jdbc.OwnWork;
 import dev.fencing.runtime.internal.rows.NamedSql;
 import dev.fencing.runtime.internal.store.Claims;
+import dev.fencing.runtime.internal.store.ExpiredClaims;
 import dev.fencing.runtime.internal.store.Purge;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -30,14 +31,19 @@ import java.util.Optional;
 public final class EpochReset {
 
     private static final String LOCK_JOB = "SELECT {epoch} FROM {jobs} WHERE {id} = ? FOR UPDATE";
+
+    /**
+     * A pause and a failed run keep a time in the lease column. A claimed row gets the end of its run there if its due
+     * time does not show the start, as during a minimum interval or after a takeover.
+     */
     private static final String MOVE_JOBS = """
             UPDATE {jobs}
-               SET {epoch} = ?, {lease} = NULL,
+               SET {epoch} = ?,
+                   {lease} = CASE WHEN {status} <> {claimed} THEN {lease} WHEN {run_at} > {now} OR %s THEN {now} END,
                    {status} = CASE WHEN {status} = {claimed} THEN {pending} ELSE {status} END
-            """;
+            """.formatted(ExpiredClaims.HAS_RECORD);
+
     private static final String NEWEST_JOB = "SELECT MAX({epoch}) FROM {jobs}";
-    private static final String MOVE_HELD_JOBS =
-            "UPDATE {jobs} SET {epoch} = ?, {lease} = NULL, {status} = {pending} WHERE {status} = {claimed}";
 
     /**
      * How far a reset moves the epoch by default. It is far more than the claims that a lagging replica can have
@@ -116,7 +122,7 @@ public final class EpochReset {
             long counter = newest(connection, NamedSql.parse(jobs.sql(LOCK_JOB).replace("?", ":job")), Optional.of(id))
                     .orElseThrow(() -> new IllegalArgumentException("There is no job " + job + " in " + jobs + "."));
             long target = addGap(Math.max(counter, newestStored(connection, Optional.of(id))));
-            Jdbc.update(connection, jobs.sql(MOVE_JOBS + " WHERE {id} = ?"), target, id);
+            Jdbc.update(connection, moveJobs("{id} = ?"), target, id);
             moveRows(connection, Optional.of(id), target);
             return target;
         });
@@ -141,7 +147,7 @@ public final class EpochReset {
             long stored = newestStored(connection, Optional.empty());
             long target = addGap(Math.max(counter, Math.max(claimed, stored)));
             Claims.of(arbiter.dialect()).moveSharedCounter(connection, jobs, target);
-            Jdbc.update(connection, jobs.sql(MOVE_HELD_JOBS), target);
+            Jdbc.update(connection, moveJobs("{status} = {claimed}"), target);
             moveRows(connection, Optional.empty(), target);
             return target;
         });
@@ -166,9 +172,13 @@ public final class EpochReset {
             if (isLeaseTable) {
                 new Purge(arbiter.dataSource(), arbiter.dialect(), jobs).createFloor(connection);
             }
-            Jdbc.update(connection, jobs.sql(MOVE_JOBS + " WHERE {epoch} < ?"), target, target);
+            Jdbc.update(connection, moveJobs("{epoch} < ?"), target, target);
             return target;
         });
+    }
+
+    private String moveJobs(String condition) {
+        return arbiter.dialect().withClock(arbiter.schema().sql(MOVE_JOBS + " WHERE " + condition));
     }
 
     private long addGap(long epoch) {
@@ -183,8 +193,7 @@ public final class EpochReset {
         long newest = 0;
         for (FencedRows moved : rows) {
             newest = Math.max(
-                    newest,
-                    newest(connection, moved.target().lockingRead(), job).orElse(0L));
+                    newest, newest(connection, moved.target().newest(), job).orElse(0L));
         }
         return newest;
     }

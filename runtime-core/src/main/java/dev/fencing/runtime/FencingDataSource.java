@@ -2,7 +2,6 @@ package dev.fencing.runtime;
 
 import dev.fencing.runtime.internal.fence.ConnectionFence;
 import dev.fencing.runtime.internal.fence.JdbcProxy;
-import dev.fencing.runtime.internal.jdbc.PoolUse;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -85,13 +84,11 @@ public final class FencingDataSource implements DataSource {
 
     @Override
     public Connection getConnection() throws SQLException {
-        PoolUse.note();
         return JdbcProxy.of(pool.getConnection(), Optional.of(pool));
     }
 
     @Override
     public Connection getConnection(String user, String password) throws SQLException {
-        PoolUse.note();
         return JdbcProxy.of(pool.getConnection(user, password), Optional.of(pool));
     }
 

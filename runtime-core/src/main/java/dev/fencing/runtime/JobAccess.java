@@ -2,6 +2,8 @@ package dev.fencing.runtime;
 
 import dev.fencing.runtime.internal.job.JobRunner;
 import dev.fencing.runtime.internal.job.JobSpec;
+import dev.fencing.runtime.internal.renewal.Renewals;
+import dev.fencing.runtime.internal.store.NameRows;
 
 /** Lets the Spring integration reach the job core behind {@link NamedLeases}. Not part of the API. */
 public final class JobAccess {
@@ -18,5 +20,13 @@ public final class JobAccess {
 
     public static JobSpec spec(NamedLeases leases) {
         return leases.spec();
+    }
+
+    public static Renewals renewals(LeaseKeeper keeper) {
+        return keeper.renewals();
+    }
+
+    public static NameRows rows(LeaseKeeper keeper) {
+        return keeper.names().rows();
     }
 }

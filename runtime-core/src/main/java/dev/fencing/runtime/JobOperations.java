@@ -66,7 +66,7 @@ public final class JobOperations {
 
     /**
      * Keeps all calls of a name from running, as if it were taken. If a run is going on, this waits a few seconds for
-     * its end. An unfinished run is not resumed afterwards.
+     * its end. An unfinished run is not resumed afterwards, but {@link NamedLeases#runNow} continues it.
      *
      * @param until empty to pause until {@link #endPause}
      * @param stops whether to {@link #stop} a run that is going on, so that no other can begin in between

@@ -65,7 +65,8 @@ public final class LeaseKeeper implements AutoCloseable {
     }
 
     /**
-     * Returns a keeper that borrows a connection for each renewal and keeps none.
+     * Returns a keeper that borrows a connection for each renewal and keeps none. While that pool is down, or cannot
+     * write the arbiter's own table, the keeper warns and uses the arbiter's pool.
      *
      * @param renewals a small pool for the job table's database that handlers do not use; the caller closes it
      */

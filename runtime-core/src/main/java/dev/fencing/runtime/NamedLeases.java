@@ -40,7 +40,7 @@ public final class NamedLeases {
      * database sessions of expired claims, also while it runs no job. The caller closes the keeper.
      */
     public static NamedLeases of(LeaseKeeper keeper) {
-        keeper.renewals().watchNames(keeper.arbiter().dataSource() instanceof FencingDataSource);
+        keeper.renewals().watchNames();
         return new NamedLeases(keeper, JobSpec.DEFAULTS);
     }
 
@@ -151,7 +151,7 @@ public final class NamedLeases {
      */
     @CheckReturnValue
     public boolean isDone(String name) throws SQLException {
-        return arbiter.status(JobId.of(name)).filter(arbiter.schema()::isDone).isPresent();
+        return keeper.names().read(JobId.of(name)).isDone();
     }
 
     /** Returns whether this instance's keeper is running a task under this name. */

@@ -2,11 +2,13 @@ package dev.fencing.runtime.boot;
 
 import dev.fencing.runtime.Arbiter;
 import dev.fencing.runtime.FencingListener;
+import dev.fencing.runtime.JobAccess;
 import dev.fencing.runtime.JobTable;
 import dev.fencing.runtime.LeaseKeeper;
 import dev.fencing.runtime.NamedLeases;
 import dev.fencing.runtime.StartupCheck;
 import dev.fencing.runtime.StartupFinding;
+import dev.fencing.runtime.internal.renewal.SeparatePool;
 import dev.fencing.runtime.internal.startup.LeaseTableSetup;
 import dev.fencing.runtime.micrometer.FencingMetrics;
 import dev.fencing.runtime.spring.FencedJobPostProcessor;
@@ -15,6 +17,7 @@ import dev.fencing.runtime.spring.FencedTransactions;
 import dev.fencing.runtime.spring.IsolationPostProcessor;
 import dev.fencing.runtime.spring.NonJobWriterPostProcessor;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -23,14 +26,20 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.AbstractBindHandler;
+import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -94,8 +103,28 @@ public final class FencingAutoConfiguration {
     }
 
     @Bean
-    RenewalPool fencingRenewalPool(FencingProperties properties, Environment environment) {
-        return RenewalPool.of(properties, environment);
+    RenewalPool fencingRenewalPool(FencingProperties properties, ConfigurableApplicationContext context) {
+        return RenewalPool.of(properties, context);
+    }
+
+    /** Boot's own report of an unknown property shows its value, which may be a password. */
+    @Bean
+    static ConfigurationPropertiesBindHandlerAdvisor fencingUnknownProperties() {
+        return parent -> new AbstractBindHandler(parent) {
+            @Override
+            public @Nullable Object onFailure(
+                    ConfigurationPropertyName name, Bindable<?> target, BindContext context, Exception error)
+                    throws Exception {
+                if (error instanceof UnboundConfigurationPropertiesException unknown
+                        && name.toString().equals("fencing.runtime")) {
+                    throw new IllegalArgumentException("Fencing has no properties "
+                            + unknown.getUnboundProperties().stream()
+                                    .map(property -> property.getName())
+                                    .toList() + ". Correct their names.");
+                }
+                return super.onFailure(name, target, context, error);
+            }
+        };
     }
 
     @Bean
@@ -104,20 +133,29 @@ public final class FencingAutoConfiguration {
     LeaseKeeper fencingLeaseKeeper(
             @Qualifier("fencingArbiter") Arbiter arbiter,
             @Qualifier("fencingRenewals") Optional<DataSource> bean,
-            RenewalPool configured)
-            throws SQLException {
+            RenewalPool configured) {
         Optional<DataSource> renewals = configured.pool().or(() -> bean);
         if (renewals.isEmpty()) {
             return LeaseKeeper.of(arbiter);
         }
-        for (StartupFinding finding : StartupCheck.run(renewals.get(), arbiter.jobs(), List.of())) {
-            if (finding instanceof StartupFinding.MissingTable || finding instanceof StartupFinding.MissingPrivilege) {
-                throw new IllegalStateException(
-                        (configured.pool().isPresent() ? "fencing.runtime.renewal-url" : "The pool fencingRenewals")
-                                + " must lead to the lease table, but " + finding.message());
-            }
+        LeaseKeeper keeper = LeaseKeeper.of(arbiter, renewals.get());
+        if (!(JobAccess.renewals(keeper).defaultConnections() instanceof SeparatePool separate)) {
+            return keeper;
         }
-        return LeaseKeeper.of(arbiter, renewals.get());
+        Optional<String> problem = separate.compare(
+                Duration.ofSeconds(10),
+                connection -> LeaseTableSetup.checkWrites(
+                                connection, arbiter.jobs().name())
+                        .stream()
+                        .map(StartupFinding::message)
+                        .findFirst());
+        if (problem.isPresent()) {
+            keeper.close();
+            throw new IllegalStateException(
+                    (configured.pool().isPresent() ? "fencing.runtime.renewal-url" : "The pool fencingRenewals")
+                            + " must be able to write the application's lease table, but " + problem.get());
+        }
+        return keeper;
     }
 
     @Bean
@@ -187,6 +225,9 @@ public final class FencingAutoConfiguration {
                 .toList();
         LeaseTableSetup setup = new LeaseTableSetup(dataSource);
         Optional<String> found = setup.find(name, schemas);
+        found.filter(other -> !other.equals(name))
+                .ifPresent(other -> System.getLogger(StartupCheck.class.getName())
+                        .log(Level.INFO, "Using the lease table " + other + "."));
         if (found.isEmpty() && isTest) {
             setup.create(name);
             Optional<String> counter = properties.table(name).sharedCounter();

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
@@ -126,8 +127,11 @@ class FencingEndpoint {
         private static final Logger LOGGER = System.getLogger(FencingEndpoint.class.getName());
         private static final int CONFLICT = 409;
 
-        WithActions(JobOperations operations, JobRunner<?> runner) {
+        private final BooleanSupplier hasTenants;
+
+        WithActions(JobOperations operations, JobRunner<?> runner, BooleanSupplier hasTenants) {
             super(operations, runner);
+            this.hasTenants = hasTenants;
         }
 
         @WriteOperation
@@ -137,8 +141,7 @@ class FencingEndpoint {
                 String job,
                 @Nullable String reason,
                 @Nullable String until,
-                @Nullable Boolean stop)
-                throws SQLException {
+                @Nullable Boolean stop) {
             Principal principal = security.getPrincipal();
             String request = (principal == null ? "An anonymous caller" : printable(principal.getName())) + " asked to "
                     + printable(action) + " the job " + printable(job)
@@ -151,6 +154,11 @@ class FencingEndpoint {
                         : perform(action, job, Objects.requireNonNullElse(reason, ""), until, stop != null && stop);
             } catch (IllegalArgumentException | DateTimeException | SQLDataException invalid) {
                 response = answer(WebEndpointResponse.STATUS_BAD_REQUEST, String.valueOf(invalid.getMessage()));
+            } catch (SQLException failure) {
+                LOGGER.log(Level.WARNING, request + " The database did not answer, or refused.", failure);
+                response = answer(
+                        WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
+                        "The lease table could not be reached, and the action may be incomplete. Repeat it, or use the goal fencing:jobs, which needs no connection of this application.");
             }
             LOGGER.log(
                     Level.INFO,
@@ -162,6 +170,14 @@ class FencingEndpoint {
 
         private WebEndpointResponse<Map<String, Object>> perform(
                 String action, String job, String reason, @Nullable String until, boolean stops) throws SQLException {
+            if (!action.equals("pause") && (until != null || (stops && !action.equals("stop")))) {
+                throw new IllegalArgumentException("The fields until and stop belong to the action pause.");
+            }
+            if (List.of("stop", "pause", "unpause").contains(action) && hasTenants.getAsBoolean()) {
+                return answer(
+                        CONFLICT,
+                        "Nothing has been changed. This application routes its jobs to tenants, whose lease tables the endpoint does not reach. Use the goal fencing:jobs with the URL of each tenant.");
+            }
             JobOperations.Result result = switch (action) {
                 case "stop" -> operations.stop(job);
                 case "pause" ->

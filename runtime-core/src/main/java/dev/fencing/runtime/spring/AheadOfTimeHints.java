@@ -78,8 +78,14 @@ final class AheadOfTimeHints implements BeanFactoryInitializationAotProcessor {
 
     private static void registerRuntime(RuntimeHints hints, @Nullable ClassLoader loader) {
         hints.reflection().registerTypeIfPresent(loader, JobMethods.ANNOTATION, MemberCategory.INVOKE_PUBLIC_METHODS);
-        hints.reflection()
-                .registerTypeIfPresent(loader, "org.postgresql.PGConnection", MemberCategory.INVOKE_PUBLIC_METHODS);
+        Stream.of(
+                        "org.postgresql.PGConnection",
+                        "org.postgresql.util.PSQLException",
+                        "org.postgresql.util.ServerErrorMessage",
+                        "org.springframework.boot.autoconfigure.jdbc.JdbcConnectionDetails",
+                        "org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails")
+                .forEach(type ->
+                        hints.reflection().registerTypeIfPresent(loader, type, MemberCategory.INVOKE_PUBLIC_METHODS));
         OPTIONAL_TYPES.forEach(type -> hints.reflection().registerTypeIfPresent(loader, type));
         hints.reflection()
                 .registerTypeIfPresent(

@@ -63,7 +63,7 @@ final class JobInterceptor implements MethodInterceptor {
                 return call.result;
             }
             if (!job.options().skips(origin, () -> jobs.isDone(name))) {
-                throw new LeaseTakenException(name);
+                throw new LeaseTakenException(name, declared.runner().pauseReason(JobId.of(name)));
             }
             if (!(origin instanceof Origin.Resumed)) {
                 own.skip();

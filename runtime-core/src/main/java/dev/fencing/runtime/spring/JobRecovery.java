@@ -156,6 +156,16 @@ final class JobRecovery {
         }
         JobName name = job.method().name();
         Method method = job.method().method();
+        if (job.method().options().resumesAfterCrash()
+                && !scheduled.contains(job)
+                && JobOwners.timers(method).findAny().isEmpty()
+                && tasks.hasOpaqueTask()) {
+            LOGGER.log(
+                    Level.WARNING,
+                    "The job " + name.template()
+                            + " has resume = AFTER_CRASH, but no @Scheduled, and Fencing cannot see what a SchedulingConfigurer calls."
+                            + " A lost run is resumed only by an instance whose own call was skipped, and not after a restart. Put @Scheduled on the job's method.");
+        }
         // Another scheduler may call the job. A method for repairs tells its caller whether it has run.
         boolean isOnlyJob = all.stream().filter(job::sharesNameWith).count() == 1
                 && method.getReturnType() == void.class

@@ -1,6 +1,7 @@
 package dev.fencing.runtime.spring;
 
 import dev.fencing.runtime.JobId;
+import java.util.Optional;
 
 /**
  * Thrown instead of running a {@code @FencedJob} method whose name is taken, if its {@code ifTaken} asks for that.
@@ -12,10 +13,12 @@ public final class LeaseTakenException extends RuntimeException {
 
     private final String name;
 
-    LeaseTakenException(String name) {
-        super("The job " + JobId.of(name).printable()
-                + " did not run, because another run holds its name or its minimum interval has not"
-                + " passed. Try again later.");
+    LeaseTakenException(String name, Optional<String> pauseReason) {
+        super("The job " + JobId.of(name).printable() + " did not run, because "
+                + pauseReason
+                        .map(reason -> "an operator has paused it, with the reason: " + reason)
+                        .orElse("another run holds its name or its minimum interval has not passed")
+                + ". Try again later.");
         this.name = name;
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.scheduling.TaskScheduler;
@@ -46,11 +47,19 @@ final class ScheduledTasks implements SchedulingConfigurer {
 
     /** Returns none if the method has no schedule here, as with a cron of "-" or without scheduling. */
     List<ScheduledTask> of(BeanJob job) {
-        return beans.getBeansOfType(ScheduledTaskHolder.class, false, false).values().stream()
-                .flatMap(holder -> holder.getScheduledTasks().stream())
-                .filter(task -> unwrap(task.getTask().getRunnable()) instanceof ScheduledMethodRunnable call
+        return all().filter(task -> unwrap(task.getTask().getRunnable()) instanceof ScheduledMethodRunnable call
                         && job.isCalledBy(call.getTarget(), call.getMethod()))
                 .toList();
+    }
+
+    /** Whether a {@code SchedulingConfigurer} has added a task, which does not show what it calls. */
+    boolean hasOpaqueTask() {
+        return all().anyMatch(task -> !(unwrap(task.getTask().getRunnable()) instanceof ScheduledMethodRunnable));
+    }
+
+    private Stream<ScheduledTask> all() {
+        return beans.getBeansOfType(ScheduledTaskHolder.class, false, false).values().stream()
+                .flatMap(holder -> holder.getScheduledTasks().stream());
     }
 
     /** Spring does not expose a task's future. */

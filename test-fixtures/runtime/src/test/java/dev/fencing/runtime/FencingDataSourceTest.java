@@ -216,7 +216,7 @@ class FencingDataSourceTest {
     @EnumSource
     void aReadOnlyTransactionMayCallFunctionsAndAnotherDatabaseIsNotFenced(TestDatabase database) throws Exception {
         start(database);
-        JobService other = JobService.withJobAndItem(database == TestDatabase.POSTGRESQL ? TestDatabase.H2 : database);
+        JobService other = JobService.withJobAndItem(TestDatabase.H2);
         assertThatThrownBy(() -> run(() -> {
                     use(dataSource, connection -> {
                         connection.setReadOnly(true);

@@ -3,6 +3,7 @@ package dev.fencing.runtime;
 import static dev.fencing.runtime.JobService.MINUTE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fencing.runtime.JobStatus.State;
 import dev.fencing.runtime.internal.store.ClaimMark;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -202,6 +204,44 @@ class JobOperationsTest {
             assertThat(jobs.status(List.of("d", "e")))
                     .extracting(JobStatus::state)
                     .containsExactly(State.UNFINISHED, State.NEVER_RUN);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aStopAndAPauseNeedNoConnectionOfAFullPool(TestDatabase database) throws Exception {
+        try (Instance instance = new Instance(JobService.withShippedTables(database), 3)) {
+            JobOperations jobs = JobOperations.of(instance.keeper);
+            assertThatThrownBy(() -> instance.leases.runIfFree("bonus", "w", HOUR, execution -> {
+                        Connection first = instance.pool.getConnection();
+                        Connection second = instance.pool.getConnection();
+                        try (first;
+                                second) {
+                            assertThat(jobs.stop("bonus").message())
+                                    .contains("commits nothing more", "caller that retries");
+                            assertThat(jobs.pause("bonus", "full", FURTHER_NOTICE, true)
+                                            .isDone())
+                                    .isTrue();
+                        }
+                    }))
+                    .isInstanceOf(FencedOutException.class);
+            assertThat(status(jobs).state()).isEqualTo(State.PAUSED);
+            assertThat(jobs.pause("bonus-#{#region}", "all", FURTHER_NOTICE, true)
+                            .isDone())
+                    .isFalse();
+            assertThat(jobs.stop("bonus-#{#region}").message()).contains("expression");
+        }
+    }
+
+    @Test
+    void aLostRunOfRelease020IsTakenOverDuringTheIntervalThatItHadSet() throws Exception {
+        JobService service = JobService.withShippedTables(TestDatabase.POSTGRESQL);
+        service.execute(
+                "INSERT INTO fencing_lease VALUES ('bonus', 'claimed', now() + INTERVAL '1 day', 1, now(), 'old')");
+        try (Instance instance = new Instance(service, 4)) {
+            assertThat(instance.leases.isDone("bonus")).isFalse();
+            assertThat(instance.leases.withMinInterval(HOUR).runIfFree("bonus", "w", MINUTE, task))
+                    .isTrue();
         }
     }
 

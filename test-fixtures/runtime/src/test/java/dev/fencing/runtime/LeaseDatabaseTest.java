@@ -13,8 +13,10 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
@@ -75,6 +77,81 @@ class LeaseDatabaseTest {
             }
         }
         assertThat(sent).filteredOn(sql -> sql.contains("pg_is_in_recovery")).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MARIADB", "MYSQL_DRIVER"})
+    void aPoolWithAnotherDefaultDatabaseIsFenced(TestDatabase database) throws Exception {
+        JobService service = JobService.withShippedTables(database);
+        service.stock("A", 0);
+        String add = ADD.replace("UPDATE ", "UPDATE " + service.text("SELECT DATABASE()") + ".");
+        FencingDataSource other = FencingDataSource.of(database.open(TestDatabase.freshSchema(), ""));
+        try (LeaseKeeper keeper = keeper(service.dataSource)) {
+            assertThatThrownBy(() -> run(keeper, other, () -> {
+                        try (Connection connection = other.getConnection()) {
+                            Jdbc.update(connection, add);
+                            service.execute("UPDATE fencing_lease SET lease_epoch = lease_epoch + 1");
+                            Jdbc.update(connection, add);
+                        }
+                    }))
+                    .isInstanceOf(FencedOutException.class);
+        }
+        assertThat(service.quantity()).isOne();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRESQL", "MARIADB", "MYSQL_DRIVER"})
+    void aStoppedWorkerCancelsItsSlowQuery(TestDatabase database) throws Exception {
+        JobService service = JobService.withShippedTables(database);
+        boolean isMySql = database.isMariaDb();
+        service.execute("CREATE VIEW slow_report AS SELECT " + (isMySql ? "SLEEP(600)" : "CAST(pg_sleep(600) AS text)")
+                + " AS n");
+        String running = "SELECT COUNT(*) FROM "
+                + (isMySql
+                        ? "information_schema.processlist WHERE info"
+                        : "pg_stat_activity WHERE state = 'active' AND query")
+                + " = 'SELECT n FROM slow_report'";
+        try (Instance instance = new Instance(service, 4)) {
+            FencingDataSource wrapper = FencingDataSource.of(instance.pool);
+            Future<Boolean> run = instance.threads.submit(() -> instance.leases.runIfFree(
+                    "job",
+                    "w",
+                    Duration.ofSeconds(3),
+                    execution -> wrapper.runFenced(execution, () -> {
+                        try (Connection connection = wrapper.getConnection()) {
+                            Jdbc.execute(connection, "SELECT n FROM slow_report");
+                        }
+                    })));
+            Instance.await(() -> service.text(running).equals("1"));
+            assertThat(JobOperations.of(instance.keeper).stop("job").isDone()).isTrue();
+            assertThatThrownBy(run::get).hasCauseInstanceOf(ExecutionCancelledException.class);
+            Instance.await(() -> service.text(running).equals("0"));
+        }
+    }
+
+    @Test
+    void aWriteHealsItsOutdatedPlanOnceAndWithoutASubtransaction() throws Exception {
+        JobService service = JobService.withShippedTables(TestDatabase.POSTGRESQL);
+        service.execute("CREATE TABLE note (id SERIAL)");
+        try (HikariDataSource pool = service.pool(1);
+                LeaseKeeper keeper = keeper(service.dataSource)) {
+            FencingDataSource wrapper = FencingDataSource.of(pool);
+            run(keeper, wrapper, () -> {
+                try (Connection connection = wrapper.getConnection()) {
+                    for (long id = 1; id <= 12; id++) {
+                        assertThat(
+                                        Jdbc.numbers(
+                                                connection,
+                                                "INSERT INTO note DEFAULT VALUES RETURNING *, xmin::text::bigint - txid_current()"))
+                                .containsExactly(id, 0L);
+                        if (id == 8) {
+                            service.execute("ALTER TABLE note ADD COLUMN added INT");
+                        }
+                    }
+                }
+            });
+        }
+        assertThat(service.text("SELECT COUNT(*) FROM note")).isEqualTo("12");
     }
 
     private static void assertFenced(JobService service, LeaseKeeper keeper, FencingDataSource wrapper)

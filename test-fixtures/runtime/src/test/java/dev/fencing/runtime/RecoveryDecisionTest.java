@@ -98,7 +98,8 @@ class RecoveryDecisionTest {
                 Duration.ofSeconds(age),
                 Duration.ofSeconds(age),
                 Duration.ofSeconds(ended),
-                true);
+                true,
+                Optional.empty());
         JobSpec job = JobSpec.DEFAULTS
                 .declaredAs("job", JOB)
                 .by("here", Duration.ofSeconds(30))

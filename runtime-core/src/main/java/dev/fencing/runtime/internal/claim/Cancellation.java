@@ -4,10 +4,14 @@ import dev.fencing.runtime.ExecutionCancelledException;
 import dev.fencing.runtime.FencingListener;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +29,7 @@ public final class Cancellation {
     private final FencingListener listener;
     private final Thread handler;
     private final List<Runnable> cleanups = new ArrayList<>();
+    private final Map<Statement, Boolean> queries = new ConcurrentHashMap<>();
     private @Nullable ExecutionCancelledException reason;
     private boolean isHandlerRunning = true;
     private boolean hasInterrupted;
@@ -52,8 +57,11 @@ public final class Cancellation {
                 return;
             }
             reason = cause;
-            callbacks = List.copyOf(cleanups);
+            callbacks = new ArrayList<>(cleanups);
         }
+        queries.keySet()
+                .forEach(query ->
+                        callbacks.add(() -> queries.computeIfPresent(query, (running, any) -> abort(running))));
         listener.cancelled(cause);
         cleanUp(callbacks);
         synchronized (this) {
@@ -62,6 +70,15 @@ public final class Cancellation {
                 handler.interrupt();
             }
         }
+    }
+
+    /**
+     * Has a cancellation cancel this statement, until the returned step is run. That step waits for a cancel request
+     * that is on its way, which could otherwise hit the connection's next statement.
+     */
+    public Runnable cancelsMeanwhile(Statement query) {
+        queries.put(query, true);
+        return () -> queries.remove(query);
     }
 
     public void onCancel(Runnable cleanup) {
@@ -121,5 +138,14 @@ public final class Cancellation {
         } catch (RuntimeException | Error e) {
             LOGGER.log(Level.WARNING, "The cleanup of a cancelled execution failed.", e);
         }
+    }
+
+    private static boolean abort(Statement query) {
+        try {
+            query.cancel();
+        } catch (SQLException e) {
+            LOGGER.log(Level.WARNING, "The query of a cancelled execution could not be cancelled.", e);
+        }
+        return true;
     }
 }

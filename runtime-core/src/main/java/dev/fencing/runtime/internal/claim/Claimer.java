@@ -17,6 +17,7 @@ import dev.fencing.runtime.internal.store.JobFilter;
 import dev.fencing.runtime.internal.takeover.Takeover;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,6 +64,21 @@ public record Claimer(
     /** Claims one job only if a single attempt can, without waiting or creating its row. */
     public Optional<Lease> claimAtOnce(ClaimRequest request, Duration lease) throws SQLException {
         return claim(request, lease).stream().findFirst();
+    }
+
+    /** Takes a name over for an operator, who runs nothing under the claim and may get no connection from the pool. */
+    public Optional<FencingToken> takeOverOn(Connection held, ClaimRequest request, Duration lease)
+            throws SQLException {
+        Claims claims = Claims.of(dialect);
+        Jdbc.Work<Optional<FencingToken>> work = connection -> {
+            List<ClaimedJob> rows = claims.claim(connection, epochs.jobs(), request);
+            return !rows.isEmpty() && takeover.endReplacedClaim(connection, request, rows.get(0))
+                    ? Optional.of(epochs.token(rows.get(0).job(), rows.get(0).epoch()))
+                    : Optional.empty();
+        };
+        return claims.claimsInOneStatement(epochs.jobs(), request)
+                ? work.run(held)
+                : OwnWork.inShortTransaction(held, dialect, lease, work);
     }
 
     /** Claims a name whose row does not exist yet. */

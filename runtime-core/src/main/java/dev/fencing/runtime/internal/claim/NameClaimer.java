@@ -3,6 +3,7 @@ package dev.fencing.runtime.internal.claim;
 import dev.fencing.runtime.FencingListener;
 import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.internal.jdbc.Failures;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.JobSchema;
 import dev.fencing.runtime.internal.jdbc.NetworkTimeout;
 import dev.fencing.runtime.internal.jdbc.OwnWork;
@@ -10,15 +11,16 @@ import dev.fencing.runtime.internal.jdbc.Route;
 import dev.fencing.runtime.internal.store.ClaimRequest;
 import dev.fencing.runtime.internal.store.LeaseRow;
 import dev.fencing.runtime.internal.store.NameRows;
-import dev.fencing.runtime.internal.store.OperatorStatements;
 import dev.fencing.runtime.internal.store.WorkerColumn;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.sql.Connection;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -88,14 +90,13 @@ public final class NameClaimer {
     }
 
     public LeaseRow read(JobId name) throws SQLException {
-        return OwnWork.inOwnStatement(claimer.dataSource(), connection -> rows.read(connection, name));
+        return use(connection -> rows.read(connection, name));
     }
 
     /** Returns the text that a claim stores in the worker column. */
     public String fit(WorkerColumn worker) throws SQLException {
         if (workerWidth == 0) {
-            workerWidth = OwnWork.inOwnStatement(
-                    claimer.dataSource(), connection -> rows.width(connection, jobs.workerColumn()));
+            workerWidth = use(connection -> rows.width(connection, jobs.workerColumn()));
         }
         return worker.text(workerWidth);
     }
@@ -107,19 +108,22 @@ public final class NameClaimer {
     public boolean markReported(JobId name, LeaseRow row) {
         try {
             String text = fit(row.worker().marked(WorkerColumn.Mark.REPORTED));
-            return OwnWork.inOwnStatement(
-                    claimer.dataSource(), connection -> rows.setWorker(connection, name, row.epoch(), text, 1));
+            return use(connection -> rows.setWorker(connection, name, row.epoch(), text, 1));
         } catch (SQLException e) {
             LOGGER.log(Level.DEBUG, "Marking an unfinished run as reported failed.", e);
             return true;
         }
     }
 
-    /** Lets a free name be claimed now, and returns false if its row has changed. */
-    public boolean endInterval(JobId name, LeaseRow row) throws SQLException {
-        return OwnWork.inOwnStatement(
-                claimer.dataSource(),
-                connection -> new OperatorStatements(claimer.dialect(), jobs).endInterval(connection, name, row));
+    /** Runs work on a connection of the pool, in auto-commit mode. */
+    public <T> T use(Jdbc.Work<T> work) throws SQLException {
+        return OwnWork.inOwnStatement(claimer.dataSource(), work);
+    }
+
+    /** Reads the widths of the columns, so that {@link #fit} and {@link #requireValid} need not wait for the pool. */
+    public void measure(Connection connection) throws SQLException {
+        workerWidth = rows.width(connection, jobs.workerColumn());
+        maxLength = rows.width(connection, jobs.idColumn());
     }
 
     public FencingListener listener() {
@@ -138,8 +142,10 @@ public final class NameClaimer {
     private Attempt readThenClaim(ClaimRequest wanted, Duration lease) throws SQLException {
         JobId name = wanted.job().orElseThrow();
         LeaseRow row = read(name);
-        boolean isFree = row.state() == LeaseRow.State.ABSENT || row.state() == LeaseRow.State.SUCCEEDED;
-        if (!row.isUnfinished() && (!isFree || wanted.isResuming())) {
+        boolean isFree = !row.isUnfinished() && row.state() != LeaseRow.State.HELD;
+        boolean isDue = (row.state() != LeaseRow.State.POSTPONED && !row.isInInterval())
+                || wanted.earlyAt().equals(OptionalLong.of(row.epoch()));
+        if (row.isPaused() || !isDue || (!row.isUnfinished() && (!isFree || wanted.isResuming()))) {
             return new Attempt(Optional.empty(), Optional.of(row));
         }
         if (isFree) {
@@ -175,10 +181,7 @@ public final class NameClaimer {
                 : Optional.empty();
         if (claim.isPresent() && keepsWorker) {
             long epoch = claim.get().token().epoch();
-            OwnWork.inOwnStatement(
-                    claimer.dataSource(),
-                    connection ->
-                            rows.setWorker(connection, name, epoch, request.worker(), NetworkTimeout.seconds(lease)));
+            use(connection -> rows.setWorker(connection, name, epoch, request.worker(), NetworkTimeout.seconds(lease)));
         }
         return claim;
     }
@@ -188,7 +191,7 @@ public final class NameClaimer {
             return claimer.create(request, lease);
         }
         JobId name = request.job().orElseThrow();
-        OwnWork.inOwnStatement(claimer.dataSource(), connection -> {
+        use(connection -> {
             if (!rows.exists(connection, name)) {
                 claimer.acknowledger().statements().addName(connection, name);
             }
@@ -206,8 +209,7 @@ public final class NameClaimer {
         }
         int length = name.codePointCount(0, name.length());
         if (length > maxLength) {
-            maxLength =
-                    OwnWork.inOwnStatement(claimer.dataSource(), connection -> rows.width(connection, jobs.idColumn()));
+            maxLength = use(connection -> rows.width(connection, jobs.idColumn()));
         }
         if (length > maxLength) {
             throw new SQLDataException(

@@ -48,7 +48,11 @@ public final class SkipLog {
     private static String reason(LeaseRow row) {
         String worker = row.worker().printableName();
         if (row.isPaused()) {
-            return "an operator has paused it, with the reason: " + worker;
+            return "an operator has paused it, with the reason: "
+                    + row.pause().orElseThrow().reason();
+        }
+        if (row.isInInterval() && row.state() != LeaseRow.State.IN_INTERVAL) {
+            return "its minimum interval ends in " + readable(row.sinceDue().negated());
         }
         return switch (row.state()) {
             case HELD, EXPIRED -> worker + " holds its lease, for a run that began " + readable(row.age()) + " ago";

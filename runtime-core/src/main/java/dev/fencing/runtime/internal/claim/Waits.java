@@ -32,7 +32,7 @@ public final class Waits {
         for (int round = 0; !end.hasPassed() && pause(round); round++) {
             NameClaimer.Attempt attempt = names.acquireAgain(request, lease);
             if (attempt.claim().isPresent()
-                    || (attempt.isRefusedAs(LeaseRow.State.IN_INTERVAL) && request.hasInterval())) {
+                    || (attempt.row().filter(LeaseRow::isDone).isPresent() && request.hasInterval())) {
                 return attempt.claim();
             }
         }

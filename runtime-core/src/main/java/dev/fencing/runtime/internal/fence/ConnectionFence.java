@@ -51,7 +51,9 @@ public final class ConnectionFence implements OwnConnection.Bypassable, JobSessi
             if (kept.isPresent()) {
                 connection.close();
             }
-            return kept.orElseGet(() -> new ConnectionFence(connection, source));
+            ConnectionFence fence = kept.orElseGet(() -> new ConnectionFence(connection, source));
+            job.ifPresent(running -> LeaseDatabase.noteHeld(running.token(), fence.session));
+            return fence;
         } catch (SQLException e) {
             throw new IllegalStateException("The job's open transaction cannot be continued.", e);
         }
@@ -92,6 +94,7 @@ public final class ConnectionFence implements OwnConnection.Bypassable, JobSessi
     /** Lets the open transaction mark and check with a fence that a framework has begun. */
     public void adopt(CommitFence fence) {
         jobWrites.transaction().adopt(fence);
+        LeaseDatabase.noteHeld(fence.token(), session);
     }
 
     public boolean isFenced() {

@@ -213,7 +213,7 @@ public final class JdbcProxy {
                 case "execute", "executeQuery", "executeUpdate", "executeLargeUpdate" -> {
                     StatementCall call = statement.call(
                             arguments == null ? null : (String) arguments[0],
-                            () -> Proxies.call(target, method, arguments));
+                            () -> Proxies.call(statement.receiver(), method, arguments));
                     return wrap(proxy, method.getReturnType(), fence.execute(call));
                 }
                 case "executeBatch", "executeLargeBatch" -> {

@@ -8,6 +8,9 @@ import dev.fencing.runtime.internal.renewal.KeptClaim;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -201,7 +204,21 @@ final class JobWrites {
         }
         return callsWritingFunction(current, sql)
                 ? write(current, sql, StatementKind.QUERY, call)
-                : transaction.execute(call);
+                : cancellable(current, call);
+    }
+
+    /** A plain read does not mark its session, so no other worker can end it. It may still hold a table's lock. */
+    private @Nullable Object cancellable(RunningJob job, StatementCall call) throws SQLException {
+        Statement query = Objects.requireNonNull(call.statement()).receiver();
+        List<Runnable> ends = job.withEnclosing().stream()
+                .map(each ->
+                        each.claim().execution().orElseThrow().cancellation().cancelsMeanwhile(query))
+                .toList();
+        try {
+            return transaction.execute(call);
+        } finally {
+            ends.forEach(Runnable::run);
+        }
     }
 
     private boolean callsWritingFunction(RunningJob job, SqlShape sql) throws SQLException {

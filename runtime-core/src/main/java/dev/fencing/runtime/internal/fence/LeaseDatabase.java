@@ -1,13 +1,16 @@
 package dev.fencing.runtime.internal.fence;
 
+import dev.fencing.runtime.FencingToken;
+import dev.fencing.runtime.internal.claim.ClaimState;
 import dev.fencing.runtime.internal.jdbc.Dialect;
 import dev.fencing.runtime.internal.jdbc.Failures;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
-import dev.fencing.runtime.internal.jdbc.OwnConnection;
+import dev.fencing.runtime.internal.jdbc.Pools;
 import dev.fencing.runtime.internal.jdbc.Route;
 import dev.fencing.runtime.internal.jdbc.Server;
 import dev.fencing.runtime.internal.jdbc.TableHome;
 import dev.fencing.runtime.internal.renewal.KeptClaim;
+import java.lang.ref.WeakReference;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
@@ -16,8 +19,10 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,11 +36,18 @@ final class LeaseDatabase {
     /** The first attempt may meet a connection to the primary that has failed. */
     private static final int ATTEMPTS = 3;
 
-    /** What a connection said of itself, and what its server answered then. */
-    private record Answer(@Nullable String url, @Nullable String catalog, Server server) {}
+    /** What a connection said of itself, and what its server answered then, unless it refused. */
+    private record Answer(@Nullable String url, @Nullable String catalog, Optional<Server> server) {}
 
     /** The answers by the driver's connection, so that each connection of a pool is asked once. */
     private static final Map<Connection, Answer> ANSWERS = Collections.synchronizedMap(new WeakHashMap<>());
+
+    /** For each connection whose server has refused to answer, whether it may have a lease table. */
+    private static final Map<Connection, Map<TableHome, Boolean>> ANONYMOUS =
+            Collections.synchronizedMap(new WeakHashMap<>());
+
+    /** The connection of a lease's pool that this thread's job has got last. */
+    private static final ThreadLocal<@Nullable WeakReference<Session>> HELD = new ThreadLocal<>();
 
     private final Dialect dialect;
     private final Route route;
@@ -52,6 +64,13 @@ final class LeaseDatabase {
         this.claim = claim;
     }
 
+    /** Notes a connection that this thread holds for a job. */
+    static void noteHeld(FencingToken job, Session session) {
+        if (ClaimState.of(job).route().flatMap(Route::pool).equals(session.source())) {
+            HELD.set(new WeakReference<>(session));
+        }
+    }
+
     /** @throws SQLException if that cannot be decided */
     boolean isReachedBy(Session session) throws SQLException {
         Connection connection = session.connection();
@@ -63,7 +82,7 @@ final class LeaseDatabase {
         }
         boolean isSameWay = Objects.equals(url, route.url())
                 || (route.pool().isPresent() && route.pool().equals(session.source()));
-        if (!isSameWay && !hasSameAddress(url) && !isConfirmedByServer(session, url)) {
+        if (!isSameWay && !isConfirmedByServer(session, url)) {
             return false;
         }
         // A qualified table is found from any catalog or schema. Otherwise the URL's options may select another schema.
@@ -72,23 +91,22 @@ final class LeaseDatabase {
                         && (isSameWay || Objects.equals(route.schema(), connection.getSchema())));
     }
 
-    private boolean hasSameAddress(@Nullable String url) {
-        String own = route.url();
-        return url != null && own != null && url.split("[?;]", 2)[0].equals(own.split("[?;]", 2)[0]);
-    }
-
     private boolean isConfirmedByServer(Session session, @Nullable String url) throws SQLException {
         if (!session.isSupported() || session.dialect().getClass() != dialect.getClass()) {
             return false;
         }
-        Connection connection = session.connection();
-        Answer known = ANSWERS.get(driverOf(connection));
+        Answer known = ANSWERS.get(session.driver());
         boolean isKnown = known != null
                 && Objects.equals(known.url(), url)
-                && Objects.equals(known.catalog(), connection.getCatalog());
-        Server server = known != null && isKnown ? known.server() : ask(session, url);
+                && (known.server().isEmpty()
+                        || Objects.equals(known.catalog(), session.connection().getCatalog()));
+        Optional<Server> answer = known != null && isKnown ? known.server() : ask(session, url);
+        if (answer.isEmpty()) {
+            return mayHaveLeaseTable(session);
+        }
+        Server server = answer.get();
         Server claimedAt = home.server().orElseThrow();
-        if (!server.database().isEmpty() && !server.database().equals(claimedAt.database())) {
+        if (!home.isInReachOf(server.database(), dialect)) {
             return false;
         }
         if (server.instance().equals(claimedAt.instance())) {
@@ -97,7 +115,7 @@ final class LeaseDatabase {
         // After a restart or a failover, both earlier answers may be outdated.
         Boolean verdict = verdicts.get(server);
         if (verdict == null) {
-            Server current = isKnown ? ask(session, url) : server;
+            Server current = isKnown ? ask(session, url).orElse(server) : server;
             verdict = !current.isReadOnly() && isCurrentServer(current);
             verdicts.put(current, verdict);
         }
@@ -108,7 +126,7 @@ final class LeaseDatabase {
         SQLException failure = null;
         for (int attempt = 0; attempt < ATTEMPTS && (failure == null || isBrokenConnection(failure)); attempt++) {
             try {
-                Server leases = claim.onOtherConnection(TIMEOUT, dialect::server);
+                Server leases = askLeasePool();
                 // If the lease's pool still leads to a primary that was replaced, this server may be its successor.
                 return server.instance().equals(leases.instance()) || leases.isReadOnly();
             } catch (SQLException e) {
@@ -125,17 +143,51 @@ final class LeaseDatabase {
         return failure.getSQLState() != null && Failures.mayHaveTakenEffect(failure);
     }
 
-    private Server ask(Session session, @Nullable String url) throws SQLException {
+    /** A pool that is too small for a reserved connection may have none but the one that this thread holds. */
+    private Server askLeasePool() throws SQLException {
+        Session held = Optional.ofNullable(HELD.get()).map(WeakReference::get).orElse(null);
+        boolean isNeeded = held != null
+                && route.pool().isPresent()
+                && route.pool().equals(held.source())
+                && !held.connection().isClosed()
+                && Pools.size(route.pool().get(), held.connection()).orElse(Integer.MAX_VALUE) <= 2;
+        return held != null && isNeeded
+                ? held.change(dialect::server)
+                : claim.onOtherConnection(TIMEOUT, dialect::server);
+    }
+
+    private Optional<Server> ask(Session session, @Nullable String url) throws SQLException {
         // PostgreSQL's driver sends a query for the catalog too, which must not begin the application's transaction.
-        Answer answer = session.change(own -> new Answer(url, own.getCatalog(), dialect.server(own)));
-        ANSWERS.put(driverOf(session.connection()), answer);
+        Answer answer = session.ask(own -> new Answer(url, own.getCatalog(), Optional.of(dialect.server(own))))
+                .orElse(new Answer(url, null, Optional.empty()));
+        ANSWERS.put(session.driver(), answer);
         return answer.server();
     }
 
-    private static Connection driverOf(Connection connection) throws SQLException {
-        // Asking a wrapper for the driver's connection would tell it to expect unseen writes.
-        return Jdbc.unwrap(connection, OwnConnection.Bypassable.class).isPresent()
-                ? connection
-                : Jdbc.unwrap(connection, Connection.class).orElse(connection);
+    /**
+     * A server that does not say who it is may be another engine, or the lease's own under a user with fewer rights. It
+     * is another one if its database has another name, or no lease table.
+     */
+    private boolean mayHaveLeaseTable(Session session) throws SQLException {
+        Map<TableHome, Boolean> known = ANONYMOUS.computeIfAbsent(session.driver(), any -> new ConcurrentHashMap<>());
+        Boolean mayHave = known.get(home);
+        if (mayHave == null) {
+            AtomicBoolean isPresent = new AtomicBoolean();
+            if (session.ask(own -> home.isInReachOf(dialect.database(own), dialect))
+                    .orElse(true)) {
+                session.ask(own -> {
+                    try {
+                        isPresent.set(!Jdbc.exists(own, home.jobs().sql("SELECT 1 FROM {jobs} WHERE 1 = 0")));
+                        return true;
+                    } catch (SQLException e) {
+                        isPresent.set(Failures.isDenied(e) || Failures.isOutOfReach(e) || Failures.isLockTimeout(e));
+                        throw e;
+                    }
+                });
+            }
+            mayHave = isPresent.get();
+            known.put(home, mayHave);
+        }
+        return mayHave;
     }
 }

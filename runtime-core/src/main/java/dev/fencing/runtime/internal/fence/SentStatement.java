@@ -17,6 +17,7 @@ final class SentStatement {
     private @Nullable SqlShape preparedShape;
     private List<String> batchSql = List.of();
     private int batchSize;
+    private Statement receiver;
 
     /** Whether the warnings were read before the wrapper's own statements could replace them. */
     private boolean hasReadWarnings;
@@ -26,6 +27,7 @@ final class SentStatement {
     /** @param preparedSql null for a plain statement, and for a prepared one that the driver has made itself */
     SentStatement(Statement target, @Nullable String preparedSql) {
         this.target = target;
+        this.receiver = target;
         this.preparedSql = preparedSql;
     }
 
@@ -69,6 +71,24 @@ final class SentStatement {
     @Nullable
     SQLWarning warnings() throws SQLException {
         return hasReadWarnings && !target.isClosed() ? warnings : target.getWarnings();
+    }
+
+    /** The statement on which a call is executed. */
+    Statement receiver() {
+        return receiver;
+    }
+
+    /** Hides a failure from HikariCP, which would close a connection on which it sees an outdated plan. */
+    @Nullable
+    Object belowPool(JdbcCall call) throws SQLException {
+        if (target instanceof PreparedStatement && target.getClass().getName().startsWith("com.zaxxer.hikari.")) {
+            receiver = target.unwrap(Statement.class);
+        }
+        try {
+            return call.proceed();
+        } finally {
+            receiver = target;
+        }
     }
 
     boolean mayStream() throws SQLException {

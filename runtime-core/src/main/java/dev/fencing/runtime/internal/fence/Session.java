@@ -4,7 +4,9 @@ import dev.fencing.runtime.internal.jdbc.Dialect;
 import dev.fencing.runtime.internal.jdbc.Dialect.CommitMode;
 import dev.fencing.runtime.internal.jdbc.Failures;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.jdbc.OwnConnection;
 import dev.fencing.runtime.internal.jdbc.Pools;
+import dev.fencing.runtime.internal.jdbc.PostgreSqlDriver;
 import dev.fencing.runtime.internal.jdbc.Resets;
 import dev.fencing.runtime.internal.jdbc.Trait;
 import java.lang.System.Logger;
@@ -149,10 +151,40 @@ final class Session {
         return result;
     }
 
+    /**
+     * As {@link #change}, for a question that another engine with the same protocol may refuse. Returns empty if the
+     * server has refused it and the session is unharmed. The pool is bypassed, since it may discard the connection for
+     * that.
+     */
+    <T> Optional<T> ask(Jdbc.Work<T> question) throws SQLException {
+        boolean failureAborts = has(Trait.TRANSACTIONAL_SETTINGS) && isInTransaction();
+        boolean hasBegun = failureAborts && hasBegun();
+        try {
+            return Optional.of(change(own -> question.run(driver())));
+        } catch (SQLException e) {
+            if (hasBegun || Failures.mayHaveTakenEffect(e)) {
+                throw e;
+            }
+            if (failureAborts) {
+                connection.rollback();
+            }
+            change(own -> Jdbc.exists(own, "SELECT 1")); // A session that answers nothing has refused nothing.
+            return Optional.empty();
+        }
+    }
+
+    Connection driver() throws SQLException {
+        // Asking a wrapper for the driver's connection would tell it to expect unseen writes.
+        return Jdbc.unwrap(connection, OwnConnection.Bypassable.class).isPresent()
+                ? connection
+                : Jdbc.unwrap(connection, Connection.class).orElse(connection);
+    }
+
     /** Runs a statement of auto-commit mode in a transaction, which {@code commit} ends. */
     @Nullable
     Object inOwnTransaction(Jdbc.Cleanup prepare, StatementCall call, Jdbc.Cleanup commit, Jdbc.Cleanup rollback)
             throws SQLException {
+        SentStatement healed = healsInAutoCommit(call) ? call.statement() : null;
         connection.setAutoCommit(false);
         Jdbc.Cleanup restore = () -> reset(() -> setAutoCommit(true));
         try (restore) {
@@ -161,9 +193,23 @@ final class Session {
             try {
                 prepare.close();
                 try {
-                    result = healing(call);
+                    result = healed == null ? call.proceed() : healed.belowPool(call);
                 } catch (SQLException e) {
                     failure = e;
+                }
+                if (healed != null
+                        && failure != null
+                        && PostgreSqlDriver.isOutdatedPlan(failure)
+                        && !connection.isClosed()) {
+                    // The server has refused the statement without running it, and the transaction has no other.
+                    rollback.close();
+                    prepare.close();
+                    try {
+                        result = call.proceed();
+                        failure = null;
+                    } catch (SQLException e) {
+                        failure = e;
+                    }
                 }
             } catch (SQLException | RuntimeException | Error e) {
                 reset(rollback);
@@ -187,13 +233,9 @@ final class Session {
     }
 
     /** Outside a transaction, the driver prepares a single statement again if DDL has changed its result type. */
-    private @Nullable Object healing(StatementCall call) throws SQLException {
+    private boolean healsInAutoCommit(StatementCall call) throws SQLException {
         StatementKind kind = call.shape(dialect()).kind();
-        boolean isSingle = !call.isBatch() && (kind.isPlain() || kind == StatementKind.READ);
-        Jdbc.Cleanup restore = isSingle ? dialect().healOutdatedPlans(connection) : () -> {};
-        try (restore) {
-            return call.proceed();
-        }
+        return has(Trait.REFUSES_OUTDATED_PLANS) && !call.isBatch() && (kind.isPlain() || kind == StatementKind.READ);
     }
 
     /** Whether the failure may mean that the session is gone. For a batch, MySQL's driver then says only S1009. */

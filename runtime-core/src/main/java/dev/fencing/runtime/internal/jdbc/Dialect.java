@@ -77,6 +77,11 @@ public sealed interface Dialect permits PostgreSql, MariaDb, H2 {
      */
     String schemaAndRole();
 
+    /** Returns the name by which the server knows the session's database. */
+    default String database(Connection connection) throws SQLException {
+        return String.valueOf(connection.getCatalog());
+    }
+
     /** Asks the server who it is. It needs no privilege. */
     Server server(Connection connection) throws SQLException;
 
@@ -128,14 +133,6 @@ public sealed interface Dialect permits PostgreSql, MariaDb, H2 {
     /** Returns the session's mode as the server has it, which SQL may have changed behind the driver's back. */
     default CommitMode commitMode(Connection connection) throws SQLException {
         return connection.getAutoCommit() ? CommitMode.AUTO_COMMIT : CommitMode.MANUAL;
-    }
-
-    /**
-     * Makes the driver treat an outdated prepared statement in a transaction as it does in auto-commit mode, and
-     * returns the step that undoes this.
-     */
-    default Jdbc.Cleanup healOutdatedPlans(Connection connection) throws SQLException {
-        return () -> {};
     }
 
     /** Whether a transaction has begun and not ended, even one that has only read. */

@@ -22,6 +22,7 @@ public final class MariaDb implements Dialect {
 
     private static final Set<Trait> TRAITS = EnumSet.of(
             Trait.IMPLICIT_COMMITS,
+            Trait.WRITES_ACROSS_DATABASES,
             Trait.STREAMS_IN_AUTO_COMMIT,
             Trait.SETS_SEVERAL_VARIABLES,
             Trait.SET_EVALUATES,

@@ -1,5 +1,6 @@
 package dev.fencing.runtime.internal.jdbc;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.function.Predicate;
@@ -51,6 +52,24 @@ public final class OwnWork {
             return result;
         } catch (SQLException e) {
             throw RetryableFailure.of(e);
+        }
+    }
+
+    /** The same on a connection in auto-commit mode that the runtime already holds. */
+    public static <T> T inShortTransaction(
+            Connection connection, Dialect dialect, Duration idleLimit, Jdbc.Work<T> work) throws SQLException {
+        connection.setAutoCommit(false);
+        Jdbc.Cleanup restore = () -> Resets.orDiscard(connection, () -> {
+            connection.rollback();
+            connection.setAutoCommit(true);
+        });
+        try (restore) {
+            Jdbc.Cleanup limit = dialect.limitIdleTime(connection, NetworkTimeout.seconds(idleLimit));
+            try (limit) {
+                T result = work.run(connection);
+                connection.commit();
+                return result;
+            }
         }
     }
 }

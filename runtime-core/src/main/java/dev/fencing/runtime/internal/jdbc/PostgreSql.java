@@ -26,6 +26,7 @@ public final class PostgreSql implements Dialect {
             Trait.REPORTS_WRITES,
             Trait.SNAPSHOT_AT_FIRST_QUERY,
             Trait.PIPELINES,
+            Trait.REFUSES_OUTDATED_PLANS,
             Trait.READ_ONLY_FLAG_NEEDS_TRANSACTION,
             Trait.TRANSACTIONAL_TABLE_LOCKS,
             Trait.MAINTENANCE_OUTSIDE_TRANSACTIONS,
@@ -75,6 +76,12 @@ public final class PostgreSql implements Dialect {
         return new Server(row.get(0), row.get(1), row.get(2).equals("1"));
     }
 
+    /** An older driver reports the name in the URL, which may be a pooler's alias. */
+    @Override
+    public String database(Connection connection) throws SQLException {
+        return Jdbc.texts(connection, "SELECT current_database()").get(0);
+    }
+
     /** A pooler gives the driver a process id of its own. */
     @Override
     public boolean isBehindPooler(Connection connection) throws SQLException {
@@ -103,12 +110,6 @@ public final class PostgreSql implements Dialect {
             return CommitMode.MANUAL;
         }
         return hasBegun(connection) ? CommitMode.BEGUN_BY_SQL : CommitMode.AUTO_COMMIT;
-    }
-
-    /** Retrying above the pool would be too late: HikariCP closes a connection on which it sees this error. */
-    @Override
-    public Jdbc.Cleanup healOutdatedPlans(Connection connection) throws SQLException {
-        return PostgreSqlDriver.saveAlways(connection);
     }
 
     /**

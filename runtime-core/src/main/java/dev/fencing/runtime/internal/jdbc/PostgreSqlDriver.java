@@ -11,8 +11,8 @@ public final class PostgreSqlDriver {
 
     private static final String CONNECTION = "org.postgresql.PGConnection";
 
-    /** The methods of the driver's connection, and the value "always" of its option {@code autosave}. */
-    private record Api(Method processId, Method getAutosave, Method setAutosave, Object always) {
+    /** The methods of the driver's connection. */
+    private record Api(Method processId) {
         Optional<?> driverOf(Connection connection) throws SQLException {
             return Jdbc.unwrap(connection, processId.getDeclaringClass());
         }
@@ -23,13 +23,7 @@ public final class PostgreSqlDriver {
         protected Optional<Api> computeValue(Class<?> type) {
             try {
                 Class<?> driver = Class.forName(CONNECTION, false, type.getClassLoader());
-                Method getAutosave = driver.getMethod("getAutosave");
-                Class<?> modes = getAutosave.getReturnType();
-                return Optional.of(new Api(
-                        driver.getMethod("getBackendPID"),
-                        getAutosave,
-                        driver.getMethod("setAutosave", modes),
-                        modes.getField("ALWAYS").get(null)));
+                return Optional.of(new Api(driver.getMethod("getBackendPID")));
             } catch (ReflectiveOperationException otherDriver) {
                 return Optional.empty();
             }
@@ -48,18 +42,24 @@ public final class PostgreSqlDriver {
     }
 
     /**
-     * Makes the driver send a savepoint with each statement, until the returned step is run. If the server refuses the
-     * statement's outdated plan, the driver then prepares it again.
+     * Whether the driver would prepare the statement again in auto-commit mode. The failure of a batch has no such
+     * details, and a batch is gone once it has been sent. A failure with a context comes from a function that has begun
+     * to run.
      */
-    static Jdbc.Cleanup saveAlways(Connection connection) throws SQLException {
-        Api api = api(connection).orElse(null);
-        Object driver = api == null ? null : api.driverOf(connection).orElse(null);
-        if (api == null || driver == null) {
-            return () -> {};
+    public static boolean isOutdatedPlan(SQLException failure) {
+        try {
+            Object details =
+                    failure.getClass().getMethod("getServerErrorMessage").invoke(failure);
+            return details != null
+                    && details.getClass().getMethod("getWhere").invoke(details) == null
+                    && ("26000".equals(failure.getSQLState())
+                            || "RevalidateCachedQuery"
+                                    .equals(details.getClass()
+                                            .getMethod("getRoutine")
+                                            .invoke(details)));
+        } catch (ReflectiveOperationException noDetails) {
+            return false;
         }
-        Object original = call(api.getAutosave(), driver);
-        call(api.setAutosave(), driver, api.always());
-        return () -> call(api.setAutosave(), driver, original);
     }
 
     /**

@@ -27,6 +27,19 @@ public record TableHome(JobSchema jobs, Optional<String> role, Optional<Server> 
         }
     }
 
+    /** Whether two connections have found the very same table, and not one of the same name on a copy of the server. */
+    public boolean isSameTable(TableHome other, Dialect dialect) {
+        return jobs.name().equals(other.jobs.name())
+                && server.map(Server::instance).equals(other.server.map(Server::instance))
+                && isInReachOf(other.server.orElseThrow().database(), dialect);
+    }
+
+    /** Whether a session in this database can write the table, provided that it is on the table's server. */
+    public boolean isInReachOf(String database, Dialect dialect) {
+        return (dialect.has(Trait.WRITES_ACROSS_DATABASES) && jobs.name().contains("."))
+                || database.equals(server.orElseThrow().database());
+    }
+
     /** A schema with an unusual name is left out, because names are put into SQL literals too. */
     private static JobSchema qualified(JobSchema jobs, String schema) {
         if (jobs.name().contains(".") || !Identifier.isSchema(schema)) {

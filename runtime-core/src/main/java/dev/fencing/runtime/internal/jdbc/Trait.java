@@ -20,6 +20,13 @@ public enum Trait {
     STREAMS_IN_AUTO_COMMIT,
     /** The driver applies JDBC's read-only flag to transactions, and not to statements in auto-commit mode. */
     READ_ONLY_FLAG_NEEDS_TRANSACTION,
+    /** A session can write the tables of every database on its server. */
+    WRITES_ACROSS_DATABASES,
+    /**
+     * A prepared statement fails once after DDL has changed its result. Only in auto-commit mode does the driver hide
+     * that.
+     */
+    REFUSES_OUTDATED_PLANS,
     /** One SET can assign several variables. */
     SETS_SEVERAL_VARIABLES,
     /** SET evaluates expressions, which may call functions that write. */

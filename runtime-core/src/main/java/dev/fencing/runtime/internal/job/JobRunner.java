@@ -17,6 +17,9 @@ import dev.fencing.runtime.internal.renewal.Renewals;
 import dev.fencing.runtime.internal.store.ClaimRequest;
 import dev.fencing.runtime.internal.store.JobStatements;
 import dev.fencing.runtime.internal.store.LeaseRow;
+import dev.fencing.runtime.internal.store.OperatorStatements;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,6 +43,7 @@ public final class JobRunner<E> {
         void run(Lease claim, Optional<Duration> maxRunTime, Body<E> body) throws Exception;
     }
 
+    private static final Logger LOGGER = System.getLogger("dev.fencing.runtime.NamedLeases");
     private static final Duration START_WAIT = Duration.ofSeconds(5);
 
     private final NameClaimer names;
@@ -126,6 +130,14 @@ public final class JobRunner<E> {
             return new Operator.Answer(false, job + (row.isPaused() ? " is paused." : " is already running."));
         }
         Resumption call = Resumption.byOperator(name, row);
+        String continues = row.worker()
+                .run()
+                .filter(run -> row.isUnfinished()
+                        && row.worker().isBegunBy(chosen.get(0).spec().owner()))
+                .map(run -> " It continues the unfinished run of " + run.firstStart()
+                        + ". A firing during that run is lost, so send run again if one falls due.")
+                .orElse("");
+        names.use(connection -> new OperatorStatements(names.rows()).request(connection, name));
         chosen.get(0).timer().callAgain(call);
         Deadline end = Deadline.after(START_WAIT);
         int round = 0;
@@ -135,19 +147,33 @@ public final class JobRunner<E> {
         if (call.hasReachedName()) {
             return new Operator.Answer(
                     call.hasClaimed(),
-                    job + (call.hasClaimed() ? " has started." : " has been started or paused by someone else."));
+                    job
+                            + (call.hasClaimed()
+                                    ? " has started." + continues
+                                    : " has been started, stopped or paused by someone else."));
         }
         return new Operator.Answer(
                 !call.hasEnded(),
                 job
                         + (call.hasEnded()
                                 ? " has been called, but has not reached its lease so far. An aspect may have stopped or queued the call."
-                                : " has been handed to the scheduler, which is busy. It runs once when the scheduler is free, unless it has run by then or is paused."));
+                                : " has been handed to the scheduler, which is busy. It runs once when the scheduler is free, unless it has run by then, or is stopped or paused."
+                                        + continues));
     }
 
     /** Whether an operator has stopped or paused the name since its last claim. */
     public boolean wasStopped(JobId name) throws SQLException {
-        return names.read(name).worker().isOperators();
+        return names.read(name).isLeftToOperator();
+    }
+
+    /** Returns the operator's reason if the name is paused. It serves a message, so a failure gives none. */
+    public Optional<String> pauseReason(JobId name) {
+        try {
+            LeaseRow row = names.read(name);
+            return row.pause().filter(pause -> row.isPaused()).map(LeaseRow.Pause::reason);
+        } catch (SQLException e) {
+            return Optional.empty();
+        }
     }
 
     public Standbys standbys() {
@@ -216,7 +242,17 @@ public final class JobRunner<E> {
         // Pools lend no connection to an interrupted thread.
         boolean wasInterrupted = Thread.interrupted();
         try {
-            acknowledger.send(statement, token);
+            if (!acknowledger.send(statement, token).isAccepted()
+                    && failure instanceof ExecutionCancelledException
+                    && wasStopped(token.jobId())) {
+                LOGGER.log(
+                        Level.WARNING,
+                        "An operator has stopped " + token
+                                + pauseReason(token.jobId())
+                                        .map(reason -> ", and paused the job with the reason: " + reason)
+                                        .orElse("")
+                                + ".");
+            }
         } catch (SQLException | RuntimeException e) {
             failure.addSuppressed(e);
         } finally {

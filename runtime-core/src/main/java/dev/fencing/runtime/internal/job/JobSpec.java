@@ -102,7 +102,7 @@ public record JobSpec(
                 name,
                 workerColumn,
                 ClaimRequest.micros(lease),
-                Optional.of(new ClaimRequest.NameTerms(minInterval, standsBy(), resumes, false)));
+                Optional.of(new ClaimRequest.NameTerms(minInterval, standsBy(), resumes, false, OptionalLong.empty())));
     }
 
     public static Duration requireNotNegative(String what, Duration duration) {

@@ -50,10 +50,7 @@ public record JobStates(NameRows rows, RenewalConnections connections) {
     Set<Long> staleSessions(Connection connection, JobId name, LeaseRow row) throws SQLException {
         Sessions sessions = Sessions.of(rows.dialect());
         boolean isHeld = row.state() == LeaseRow.State.HELD;
-        if (!sessions.canEnd()
-                || !(isHeld
-                        || row.state() == LeaseRow.State.EXPIRED
-                        || row.worker().isOperators())) {
+        if (!sessions.canEnd() || !(isHeld || row.state() == LeaseRow.State.EXPIRED || row.isLeftToOperator())) {
             return Set.of();
         }
         ClaimMark claim = new ClaimMark(rows.jobs(), name, row.epoch());
@@ -85,21 +82,32 @@ public record JobStates(NameRows rows, RenewalConnections connections) {
         if (!stale.isEmpty()) {
             return new JobStatus(name, State.BLOCKED, "Blocked by " + sessions(stale) + " of an earlier run.");
         }
-        if (row.isPaused()) {
-            boolean isOpenEnded = Instant.now().minus(row.sinceDue()).isAfter(Operator.LAST_TIME);
-            return new JobStatus(
-                    name, State.PAUSED, "Paused until " + (isOpenEnded ? "further notice" : due) + ": " + who);
+        if (row.pause().isPresent() && (row.isPaused() || row.showsNoRun())) {
+            LeaseRow.Pause pause = row.pause().get();
+            String end = Instant.now().minus(pause.sinceEnd()).isAfter(Operator.LAST_TIME)
+                    ? "further notice"
+                    : ago(pause.sinceEnd());
+            return row.isPaused()
+                    ? new JobStatus(name, State.PAUSED, "Paused until " + end + ": " + pause.reason())
+                    : new JobStatus(name, State.IDLE, "Its pause ended at " + end + ", and it has not run since.");
         }
-        if (row.isUnfinished() && worker.isOperators()) {
-            return worker.mark() == Mark.STOPPED
-                    ? new JobStatus(
-                            name, State.STOPPED, "The run on " + who + " was stopped at " + ago(row.sinceEnd()) + ".")
-                    : new JobStatus(name, State.IDLE, "Its pause ended at " + due + ", and it has not run since.");
+        String ending = (row.hasEnd() ? " at " + ago(row.sinceEnd()) : "") + attempt + "."
+                + (row.isInInterval() ? " Its minimum interval ends at " + due + "." : "")
+                + (row.isLeftToOperator() ? unfinished(row) : "");
+        if (row.isUnfinished() && worker.mark() == Mark.STOPPED) {
+            return new JobStatus(name, State.STOPPED, "The run on " + who + " was stopped" + ending);
         }
         return switch (row.state()) {
             case ABSENT -> new JobStatus(name, State.NEVER_RUN, "It has never run.");
             case HELD -> new JobStatus(name, State.RUNNING, "Running on " + who + since(row) + attempt + ".");
-            case SUCCEEDED -> new JobStatus(name, State.SUCCEEDED, "The last run succeeded on " + who + attempt + ".");
+            case SUCCEEDED ->
+                new JobStatus(
+                        name,
+                        State.SUCCEEDED,
+                        "The last run succeeded on " + who + attempt + "."
+                                + (row.hasDueTime()
+                                        ? " It began, or its minimum interval ended, at " + due + "."
+                                        : ""));
             case IN_INTERVAL ->
                 new JobStatus(
                         name,
@@ -111,9 +119,19 @@ public record JobStates(NameRows rows, RenewalConnections connections) {
                         name,
                         worker.isReported() ? State.GIVEN_UP : State.UNFINISHED,
                         (worker.isReported() ? "Given up. " : "") + "The last run on " + who
-                                + (row.isLost() ? " was lost" : " failed")
-                                + (row.hasEnd() ? " at " + ago(row.sinceEnd()) : "") + attempt + ".");
+                                + (row.isLost() ? " was lost" : " failed") + ending);
         };
+    }
+
+    /** Says how to continue a run that recovery leaves to the operator, if the row has one. */
+    static String unfinished(LeaseRow row) {
+        return row.worker()
+                .run()
+                .filter(run -> row.isUnfinished())
+                .map(
+                        run -> " Its run of " + run.firstStart()
+                                + " is unfinished, and is not resumed by itself. To continue it, send run before the job next starts.")
+                .orElse("");
     }
 
     static String sessions(Set<Long> ids) {

@@ -1,11 +1,12 @@
 package dev.fencing.runtime.internal.job;
 
+import dev.fencing.runtime.FencingToken;
 import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.internal.claim.Claimer;
-import dev.fencing.runtime.internal.claim.Lease;
 import dev.fencing.runtime.internal.claim.NameClaimer;
 import dev.fencing.runtime.internal.jdbc.Deadline;
 import dev.fencing.runtime.internal.store.ClaimMark;
+import dev.fencing.runtime.internal.store.ClaimRequest;
 import dev.fencing.runtime.internal.store.JobStatements;
 import dev.fencing.runtime.internal.store.LeaseRow;
 import dev.fencing.runtime.internal.store.OperatorStatements;
@@ -25,10 +26,18 @@ import java.util.concurrent.locks.LockSupport;
  */
 public record Operator(Claimer claimer, NameClaimer names, JobStates states) {
 
-    public record Answer(boolean isDone, String message) {}
+    public record Answer(boolean isDone, String message) {
+
+        Answer and(String more) {
+            return new Answer(isDone, message + more);
+        }
+    }
 
     /** MySQL's timestamps end a little later. A pause until further notice lasts one day longer. */
     static final Instant LAST_TIME = Instant.parse("2038-01-01T00:00:00Z");
+
+    private static final String TEMPLATE = "has an expression in its name, and an action applies to one name only."
+            + " Nothing has been changed. List the job's names, and repeat the action for each.";
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration END_TIMEOUT = Duration.ofSeconds(5);
@@ -40,7 +49,11 @@ public record Operator(Claimer claimer, NameClaimer names, JobStates states) {
             .with(new JobSpec.IfHeld(JobSpec.Mode.RESUME_LOST, STOP_TIMEOUT));
 
     public Answer stop(JobId name) throws SQLException {
-        return stop(name, Optional.empty());
+        if (isTemplate(name, measureAndRead(name))) {
+            return refuse(name, TEMPLATE);
+        }
+        String withdrawn = withdrawRequest(name);
+        return stop(name, Optional.empty()).and(withdrawn);
     }
 
     public Answer pause(JobId name, String reason, Optional<Instant> until, boolean stops) throws SQLException {
@@ -48,6 +61,9 @@ public record Operator(Claimer claimer, NameClaimer names, JobStates states) {
                 .isPresent()) {
             throw new IllegalArgumentException(
                     "A pause must end between now and 2038. Leave the time out to pause until further notice.");
+        }
+        if (isTemplate(name, measureAndRead(name))) {
+            return refuse(name, TEMPLATE);
         }
         WorkerColumn longest = new WorkerColumn(reason, Optional.empty(), Mark.PAUSED_AFTER_SUCCESS, 1);
         if (reason.isBlank() || !names.fit(longest).equals(longest.text(Integer.MAX_VALUE))) {
@@ -59,13 +75,14 @@ public record Operator(Claimer claimer, NameClaimer names, JobStates states) {
         }
         names.requireValid(name);
         Pause pause = new Pause(reason, until.orElse(LAST_TIME.plus(Duration.ofDays(1))));
+        String withdrawn = stops ? withdrawRequest(name) : "";
         for (Deadline end = Deadline.after(END_TIMEOUT); !end.hasPassed(); rest()) {
             LeaseRow row = read(name);
             if (row.state() == LeaseRow.State.EXPIRED || (row.state() == LeaseRow.State.HELD && stops)) {
-                return stop(name, Optional.of(pause));
+                return stop(name, Optional.of(pause)).and(withdrawn);
             }
             if (row.state() != LeaseRow.State.HELD && write(name, row, pause)) {
-                return paused(name, row);
+                return paused(name, row).and(withdrawn);
             }
         }
         return refuse(name, "is running, and has not been paused. Try again later, or pause it with the option stop.");
@@ -76,8 +93,11 @@ public record Operator(Claimer claimer, NameClaimer names, JobStates states) {
         if (!row.isPaused()) {
             return confirm(name, "is not paused.");
         }
-        return states.use(connection -> statements().endPause(connection, name, row))
-                ? confirm(name, "is no longer paused. It runs when it is next called.")
+        return states.use(connection -> statements().endPause(connection, name))
+                ? confirm(
+                        name,
+                        "is no longer paused. It runs when it is next called, or now if a call is waiting."
+                                + JobStates.unfinished(row))
                 : refuse(name, "has changed meanwhile, or its row is locked. Try again.");
     }
 
@@ -89,7 +109,7 @@ public record Operator(Claimer claimer, NameClaimer names, JobStates states) {
         for (Deadline end = Deadline.after(STOP_TIMEOUT); !end.hasPassed(); rest()) {
             LeaseRow row = read(name);
             if (row.state() != LeaseRow.State.HELD
-                    && (!row.isUnfinished() || row.worker().isPaused())) {
+                    && (!row.isUnfinished() || row.pause().isPresent())) {
                 if (pause.isPresent() && !write(name, row, pause.get())) {
                     continue;
                 }
@@ -106,10 +126,12 @@ public record Operator(Claimer claimer, NameClaimer names, JobStates states) {
                                 + " End that session or its worker, and repeat this action.");
             }
             stopped = Optional.of(row);
-            Optional<Lease> claim = takeOver(name, row);
+            Optional<FencingToken> claim = takeOver(name, row);
             if (claim.isPresent()) {
                 if (pause.isEmpty() || !write(name, read(name), pause.get())) {
-                    claimer.acknowledger().send(JobStatements.FAIL, claim.get().token());
+                    states.use(connection -> claimer.acknowledger()
+                            .statements()
+                            .acknowledge(connection, JobStatements.FAIL_NOW, claim.get()));
                 }
                 return unlessBlocked(name, afterTakeover(name, row, pause.isPresent()));
             }
@@ -122,17 +144,25 @@ public record Operator(Claimer claimer, NameClaimer names, JobStates states) {
 
     private Answer afterTakeover(JobId name, LeaseRow row, boolean pauses) throws SQLException {
         String run = "has been stopped on " + row.worker().printableName() + ". That run commits nothing more.";
-        if (pauses && !read(name).isPaused()) {
+        LeaseRow after = read(name);
+        if (pauses && !after.isPaused()) {
             return refuse(name, run + " It has not been paused. Try again.");
         }
-        return confirm(name, run + (pauses ? " The job is paused." : " The job runs again when it is next called."));
+        return confirm(
+                name,
+                run
+                        + (pauses
+                                ? " The job is paused."
+                                : " The job runs again when it is next called. A waiting call, a caller that retries or a restarted"
+                                        + " process may do that at once. To prevent it, pause the job with the option stop.")
+                        + JobStates.unfinished(after));
     }
 
     /**
-     * First lets the lease expire and marks the run, so that nobody resumes it. The sessions are ended before the
-     * claim, which needs a connection of the pool. If the run has locked its row, that also frees the row.
+     * First lets the lease expire and marks the run, so that nobody resumes it. If the run has locked its row, ending
+     * its sessions frees the row.
      */
-    private Optional<Lease> takeOver(JobId name, LeaseRow row) throws SQLException {
+    private Optional<FencingToken> takeOver(JobId name, LeaseRow row) throws SQLException {
         String worker = names.fit(row.worker().marked(Mark.STOPPED));
         ClaimMark run = new ClaimMark(names.rows().jobs(), name, row.epoch());
         boolean isExpired = states.use(connection -> {
@@ -140,11 +170,11 @@ public record Operator(Claimer claimer, NameClaimer names, JobStates states) {
             claimer.takeover().sessions().endWhileLeased(connection, run);
             return isMarked || statements().expire(connection, name, row, worker);
         });
+        ClaimRequest request = TAKEOVER.request(name, worker, OptionalLong.of(row.epoch()))
+                .forOperator(row)
+                .takingOver();
         return isExpired
-                ? claimer.claimAtOnce(
-                        TAKEOVER.request(name, worker, OptionalLong.of(row.epoch()))
-                                .takingOver(),
-                        TAKEOVER.lease())
+                ? states.use(connection -> claimer.takeOverOn(connection, request, TAKEOVER.lease()))
                 : Optional.empty();
     }
 
@@ -166,17 +196,33 @@ public record Operator(Claimer claimer, NameClaimer names, JobStates states) {
     }
 
     private boolean write(JobId name, LeaseRow row, Pause pause) throws SQLException {
-        Mark mark = row.hasSucceeded() ? Mark.PAUSED_AFTER_SUCCESS : Mark.PAUSED;
-        String worker = names.fit(new WorkerColumn(pause.reason(), Optional.empty(), mark, 1));
-        return states.use(connection -> statements().pause(connection, name, row, worker, pause.until()));
+
+        return states.use(connection -> statements().pause(connection, name, row, pause.reason(), pause.until()));
     }
 
     private static Answer paused(JobId name, LeaseRow row) {
         if (row.state() == LeaseRow.State.ABSENT) {
             return confirm(name, "is paused. It has never run, so check its name.");
         }
-        boolean dropsRun = row.isUnfinished() && row.worker().mark() == Mark.NONE;
-        return confirm(name, "is paused." + (dropsRun ? " Its last run is unfinished, and will not be resumed." : ""));
+        return confirm(name, "is paused." + JobStates.unfinished(row));
+    }
+
+    private String withdrawRequest(JobId name) throws SQLException {
+        return states.use(connection -> statements().takeRequest(connection, name))
+                ? " Any run that was waiting for its scheduler has been withdrawn."
+                : "";
+    }
+
+    /** A name under which a job has really run may contain any text. */
+    private static boolean isTemplate(JobId name, LeaseRow row) {
+        return row.showsNoRun() && name.toString().matches("(?s).*[#$]\\{.*");
+    }
+
+    private LeaseRow measureAndRead(JobId name) throws SQLException {
+        return states.use(connection -> {
+            names.measure(connection);
+            return names.rows().read(connection, name);
+        });
     }
 
     private LeaseRow read(JobId name) throws SQLException {
@@ -184,7 +230,7 @@ public record Operator(Claimer claimer, NameClaimer names, JobStates states) {
     }
 
     private OperatorStatements statements() {
-        return new OperatorStatements(names.rows().dialect(), names.rows().jobs());
+        return new OperatorStatements(names.rows());
     }
 
     private static Answer confirm(JobId name, String text) {

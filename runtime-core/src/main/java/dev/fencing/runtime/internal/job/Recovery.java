@@ -37,7 +37,7 @@ public final class Recovery {
     private Recovery() {}
 
     public static Decision decide(LeaseRow row, JobSpec job, Here here) {
-        if (!row.isUnfinished() || row.worker().isOperators()) {
+        if (!row.isUnfinished() || row.isLeftToOperator()) {
             return row.state() == LeaseRow.State.HELD ? Decision.WAIT : Decision.NOTHING;
         }
         int attempt = row.worker().attempt();
@@ -45,7 +45,9 @@ public final class Recovery {
         Duration pause = pauseAfter(attempt, job.lease());
         // By then, any instance that may resume the run has done so.
         Duration patience = pause.plus(unit.multipliedBy(2));
-        boolean hasCall = here.hasCall() && here.timer() != Timer.State.CANCELLED;
+        boolean hasCall = here.hasCall()
+                && (!row.isInInterval() || row.worker().isBegunBy(job.owner()))
+                && here.timer() != Timer.State.CANCELLED;
         if (!hasCall && !row.worker().isBegunBy(job.owner())) {
             return after(patience, row, Decision.NOT_ITS_RUN);
         }

@@ -4,6 +4,7 @@ import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.internal.claim.NameClaimer;
 import dev.fencing.runtime.internal.jdbc.Deadline;
 import dev.fencing.runtime.internal.store.LeaseRow;
+import dev.fencing.runtime.internal.store.OperatorStatements;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
@@ -120,21 +121,23 @@ public final class Resumption {
     /** The run continues an unfinished one of the job, and leaves the end of a minimum interval where it was. */
     private Optional<Run.Claimed> acquireForOperator(NameClaimer names, JobSpec job, JobId wanted, LeaseRow row)
             throws SQLException {
-        Duration rest = row.sinceDue().isNegative() ? row.sinceDue().negated() : Duration.ZERO;
+        OperatorStatements statements = new OperatorStatements(names.rows());
+        boolean isWanted = requestedAt.isEmpty()
+                || (row.epoch() == requestedAt.getAsLong()
+                        && names.use(connection -> statements.takeRequest(connection, name)));
         Run next = row.isUnfinished() && row.worker().isBegunBy(job.owner())
                 ? Run.following(row, job, Instant.now())
                 : new Run(Instant.now(), 1);
         Run run = new Run(next.firstStart(), next.attempt(), true);
-        Optional<Run.Claimed> claimed = row.isPaused()
-                        || row.epoch() != requestedAt.orElse(row.epoch())
-                        || (!rest.isZero() && !names.endInterval(wanted, row))
-                ? Optional.empty()
-                : run.claimed(run.acquire(names, job.withMinInterval(rest), wanted));
+        boolean mayRun = isWanted
+                && !row.isPaused()
+                && (row.pause().isEmpty() || names.use(connection -> statements.forgetPause(connection, wanted)));
+        Optional<Run.Claimed> claimed = mayRun ? run.acquireNow(names, job, wanted, row) : Optional.empty();
         if (claimed.isEmpty()) {
             LOGGER.log(
                     Level.INFO,
                     "Not running the job " + wanted.printable()
-                            + " now, because it is paused, or has started since the request.");
+                            + " now, because it has been paused, stopped or started since the request.");
         }
         return claimed;
     }

@@ -3,6 +3,7 @@ package dev.fencing.runtime.internal.job;
 import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.internal.claim.Lease;
 import dev.fencing.runtime.internal.claim.NameClaimer;
+import dev.fencing.runtime.internal.store.ClaimRequest;
 import dev.fencing.runtime.internal.store.LeaseRow;
 import dev.fencing.runtime.internal.store.WorkerColumn;
 import java.sql.SQLException;
@@ -32,7 +33,7 @@ public record Run(Instant firstStart, int attempt, boolean isByOperator) {
         return last.run()
                 .filter(run -> last.isBegunBy(job.owner()))
                 .map(run -> new Run(run.firstStart(), last.attempt() + 1, run.isByOperator()))
-                .orElse(new Run(call, last.attempt() + 1));
+                .orElse(new Run(call, Math.max(1, last.attempt()) + 1));
     }
 
     /** Claims a name for this attempt, and records that the job may resume it. */
@@ -43,8 +44,15 @@ public record Run(Instant firstStart, int attempt, boolean isByOperator) {
     /** As {@link #acquire}, but only if the row still shows this unfinished run. */
     Optional<Claimed> resume(NameClaimer names, JobSpec job, JobId name, LeaseRow row) throws SQLException {
         JobSpec terms = isByOperator ? job.withMinInterval(Duration.ZERO) : job;
-        return claimed(
-                names.acquireAgain(terms.request(name, worker(names, job), OptionalLong.of(row.epoch())), job.lease()));
+        ClaimRequest request = terms.request(name, worker(names, job), OptionalLong.of(row.epoch()));
+        return claimed(names.acquireAgain(isByOperator ? request.forOperator(row) : request, job.lease()));
+    }
+
+    /** As {@link #acquire}, even before the row is due. A postponement, unlike an interval, outlasts only a success. */
+    Optional<Claimed> acquireNow(NameClaimer names, JobSpec job, JobId name, LeaseRow row) throws SQLException {
+        Duration rest = row.state() == LeaseRow.State.POSTPONED ? row.sinceDue().negated() : Duration.ZERO;
+        ClaimRequest request = job.withMinInterval(rest).request(name, worker(names, job), OptionalLong.empty());
+        return claimed(names.acquire(request.forOperator(row), job.lease()));
     }
 
     Optional<Claimed> claimed(NameClaimer.Attempt answer) {
@@ -53,8 +61,12 @@ public record Run(Instant firstStart, int attempt, boolean isByOperator) {
 
     private String worker(NameClaimer names, JobSpec job) throws SQLException {
         WorkerColumn.Run run = new WorkerColumn.Run(job.owner(), job.repeatsFailures(), isByOperator, firstStart, 0);
-        return job.standsBy()
-                ? names.fit(new WorkerColumn(job.worker(), Optional.of(run), WorkerColumn.Mark.NONE, attempt))
+        if (job.standsBy()) {
+            return names.fit(new WorkerColumn(job.worker(), Optional.of(run), WorkerColumn.Mark.NONE, attempt));
+        }
+        return isByOperator
+                ? names.fit(new WorkerColumn(
+                        job.worker(), Optional.empty(), WorkerColumn.Mark.NONE, WorkerColumn.EXTRA_ATTEMPT))
                 : job.worker();
     }
 }

@@ -28,6 +28,9 @@ record Standby(JobSpec spec, Timer timer, Optional<Call> call) {
         /** Whether a missed call would run now, and no run has begun since it was made. */
         private boolean isOwed(LeaseRow row) {
             return isMissed
+                    && row.pause()
+                            .filter(pause -> pause.sinceEnd().compareTo(age()) < 0)
+                            .isEmpty()
                     && (row.state() == LeaseRow.State.ABSENT
                             || ((row.isUnfinished() || row.state() == LeaseRow.State.SUCCEEDED)
                                     && row.sinceDue().compareTo(age()) > 0

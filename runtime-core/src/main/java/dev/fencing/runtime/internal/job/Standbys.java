@@ -3,6 +3,7 @@ package dev.fencing.runtime.internal.job;
 import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.internal.claim.NameClaimer;
 import dev.fencing.runtime.internal.claim.Waits;
+import dev.fencing.runtime.internal.events.LogLimit;
 import dev.fencing.runtime.internal.jdbc.Deadline;
 import dev.fencing.runtime.internal.jdbc.Route;
 import dev.fencing.runtime.internal.renewal.Renewals;
@@ -51,6 +52,7 @@ public final class Standbys {
     private final NameClaimer names;
     private final Waits waits;
     private final Renewals renewals;
+    private final LogLimit lostFirings = new LogLimit();
     private final AtomicBoolean isLooking = new AtomicBoolean();
     private volatile DeclaredJobs declared = DeclaredJobs.NONE;
     private volatile Deadline nextLook = Deadline.after(Duration.ZERO);
@@ -125,7 +127,7 @@ public final class Standbys {
         Optional<Run.Claimed> next = Optional.empty();
         for (int round = 0; next.isEmpty() && !end.hasPassed() && waits.pause(round); round++) {
             LeaseRow row = names.read(name);
-            if (row.isUnfinished() && !row.worker().isOperators() && Recovery.mayRepeat(row, job)) {
+            if (row.isUnfinished() && !row.isLeftToOperator() && Recovery.mayRepeat(row, job)) {
                 next = Run.following(row, job, time).resume(names, job, name, row);
             } else if (row.state() != LeaseRow.State.HELD) {
                 break;
@@ -140,6 +142,7 @@ public final class Standbys {
         try {
             NameClaimer.Attempt attempt = first.acquire(names, job, name);
             if (attempt.isRefusedAs(LeaseRow.State.HELD)) {
+                attempt.row().ifPresent(row -> warnIfBehindOlderRun(job, name, row, call.time()));
                 Route route = names.route();
                 if (renewals.routes().isDefaultRoute(route)) {
                     remember(name, standby(job, call, made, attempt.row().map(LeaseRow::worker), false));
@@ -160,6 +163,21 @@ public final class Standbys {
                                 + " database answers, unless another instance has run it by then.");
             }
             throw e;
+        }
+    }
+
+    /** A call within a lease of the run's first start is probably the same firing on another instance. */
+    private void warnIfBehindOlderRun(JobSpec job, JobId name, LeaseRow row, Instant call) {
+        Run held = Run.following(row, job, call);
+        if (row.worker().attempt() > 1 && held.firstStart().plus(job.lease()).isBefore(call)) {
+            lostFirings
+                    .admit(name.toString())
+                    .ifPresent(others -> LOGGER.log(
+                            Level.WARNING,
+                            "The firing of the job " + name.printable() + " at " + call
+                                    + " is lost, because its unfinished run of " + held.firstStart()
+                                    + " is being continued. If each firing has its own work, run the job again when that run has ended."
+                                    + others));
         }
     }
 

@@ -164,7 +164,7 @@ final class WatchedName {
             case TOO_OLD -> "it began longer ago than the job's maxWait";
             case THREW -> "it has failed, and is resumed only after a crash";
             case NOT_SCHEDULED ->
-                "no instance has resumed it, and this one does not schedule the job. One that does can still resume it";
+                "no instance has resumed it, and this one does not schedule the job with @Scheduled on its method. One that does can still resume it";
             case NOT_ITS_RUN ->
                 isForeign
                         ? "another application has begun it, and has not resumed it so far"

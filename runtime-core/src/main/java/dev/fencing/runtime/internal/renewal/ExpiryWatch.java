@@ -43,9 +43,6 @@ final class ExpiryWatch {
     /** How long a claim without sessions, such as that of a dead worker, is left alone unless it is renewed. */
     private static final Duration ABANDONED_FOR = Duration.ofMinutes(1);
 
-    /** A claim that begins during this time still has nearly all of a usual lease. */
-    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(2);
-
     /** How many claims one round examines. The latest come first, so old ones only take further rounds. */
     private static final int BATCH = 100;
 
@@ -62,7 +59,6 @@ final class ExpiryWatch {
 
     private final AtomicBoolean isReserving = new AtomicBoolean();
     private volatile boolean isStopped;
-    private volatile Deadline restUntil = Deadline.after(Duration.ZERO);
 
     ExpiryWatch(Takeover takeover, Sessions sessions, RenewalConnections connections) {
         this.takeover = takeover;
@@ -91,11 +87,6 @@ final class ExpiryWatch {
         }
     }
 
-    /** Whether the last look was recent and found no claim. An instance that serves requests must look all the same. */
-    boolean mayRest() {
-        return !restUntil.hasPassed();
-    }
-
     void stop() {
         isStopped = true;
         reserve(false);
@@ -118,7 +109,6 @@ final class ExpiryWatch {
 
         // Requests that wait for a paused worker's locks fill the pool, so the connection must be reserved beforehand.
         reserve(isLeaseTable && !others.isEmpty());
-        restUntil = Deadline.after(others.isEmpty() ? IDLE_INTERVAL : Duration.ZERO);
 
         Set<ClaimMark> seenBefore = lastSuspects;
         List<ClaimMark> suspects = expired.isEmpty()
@@ -164,7 +154,7 @@ final class ExpiryWatch {
     }
 
     private void reserve(boolean isWanted) {
-        if (isWanted && connections instanceof ReservedConnection && !isReserving.getAndSet(true)) {
+        if (isWanted && !(connections instanceof TenantConnection) && !isReserving.getAndSet(true)) {
             connections.prepare();
         }
         if ((!isWanted || isStopped) && isReserving.getAndSet(false)) {

@@ -7,7 +7,6 @@ import dev.fencing.runtime.internal.claim.ClaimState;
 import dev.fencing.runtime.internal.claim.Lease;
 import dev.fencing.runtime.internal.jdbc.Dialect;
 import dev.fencing.runtime.internal.jdbc.OwnWork;
-import dev.fencing.runtime.internal.jdbc.PoolUse;
 import dev.fencing.runtime.internal.store.SideRenewals;
 import dev.fencing.runtime.internal.takeover.Sessions;
 import dev.fencing.runtime.internal.takeover.Takeover;
@@ -41,7 +40,7 @@ public final class Renewals {
     /** What the claims of one database share. */
     private record Shared(Signals signals, ExpiryWatch watch, Set<Renewal> running) {}
 
-    private final ExecutorService workers = Executors.newCachedThreadPool(daemons(PoolUse.KEEPER_THREAD));
+    private final ExecutorService workers = Executors.newCachedThreadPool(daemons("fencing-renewal"));
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, daemons("fencing-watch"));
     private final Map<RenewalConnections, Shared> databases = new ConcurrentHashMap<>();
     private final Dialect dialect;
@@ -52,7 +51,6 @@ public final class Renewals {
     private final BooleanSupplier isClosed;
     private final List<ScheduledFuture<?>> housekeeping;
     private volatile boolean isLeaseTable;
-    private volatile boolean seesPoolUse;
 
     /** @param pool a pool for renewals; without it, a connection of the acknowledger's pool is reserved */
     public Renewals(Acknowledger acknowledger, Takeover takeover, Optional<DataSource> pool, BooleanSupplier isClosed) {
@@ -60,9 +58,10 @@ public final class Renewals {
         this.acknowledger = acknowledger;
         this.takeover = takeover;
         this.isClosed = isClosed;
-        this.defaultConnections = pool.isPresent()
-                ? new RenewalConnections.Dedicated(pool.get())
-                : new ReservedConnection(acknowledger.dataSource(), workers);
+        this.defaultConnections = pool.<RenewalConnections>map(given -> given.equals(acknowledger.dataSource())
+                        ? new RenewalConnections.Dedicated(given)
+                        : new SeparatePool(given, acknowledger, workers, isClosed))
+                .orElseGet(() -> new ReservedConnection(acknowledger.dataSource(), workers));
         this.routes = new Routes(acknowledger.dataSource(), workers, defaultConnections);
         if (pool.isEmpty()) {
             workers.execute(this::warnOfPooler);
@@ -76,13 +75,8 @@ public final class Renewals {
                 timer.scheduleWithFixedDelay(this::watch, interval, interval, TimeUnit.MILLISECONDS));
     }
 
-    /**
-     * Watches the table from now on, even while no job is running here.
-     *
-     * @param seesPoolUse whether {@link PoolUse} learns of the application's requests
-     */
-    public void watchNames(boolean seesPoolUse) {
-        this.seesPoolUse = seesPoolUse;
+    /** Watches the table from now on, even while no job is running here. */
+    public void watchNames() {
         isLeaseTable = true;
     }
 
@@ -177,10 +171,7 @@ public final class Renewals {
     private void watch() {
         databases.forEach((connections, shared) -> {
             boolean isWanted = !shared.running().isEmpty() || (isLeaseTable && connections.equals(defaultConnections));
-            boolean isIdle = seesPoolUse && shared.running().isEmpty() && !PoolUse.isRecent();
-            if (isWanted
-                    && !(isIdle && shared.watch().mayRest())
-                    && Sessions.of(dialect).canEnd()) {
+            if (isWanted && Sessions.of(dialect).canEnd()) {
                 workers.execute(() -> shared.watch().look(() -> List.copyOf(shared.running()), isLeaseTable));
             }
         });

@@ -56,6 +56,11 @@ public record TargetRows(
                 + enclosedCondition() + " FOR UPDATE");
     }
 
+    /** Returns the query that locks the rows and finds their greatest epoch. A driver would hold all rows in memory. */
+    public NamedSql newest() {
+        return NamedSql.parse("SELECT MAX(" + epochColumn + ") FROM (" + read() + " FOR UPDATE) AS locked_rows");
+    }
+
     /** Returns the UPDATE that stores the token's epoch in rows with an older one, and sets their sequence to 0. */
     public NamedSql stamp() {
         return advance(sequenceColumn.isEmpty() ? "" : ", " + sequenceColumn + " = 0");

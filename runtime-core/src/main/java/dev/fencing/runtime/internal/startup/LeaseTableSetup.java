@@ -56,37 +56,36 @@ public record LeaseTableSetup(DataSource dataSource) {
             }
             String quote = connection.getMetaData().getIdentifierQuoteString();
             boolean foldsToUpper = connection.getMetaData().storesUpperCaseIdentifiers();
-            Optional<String> found = schemas.stream()
+            return schemas.stream()
                     .findFirst()
                     .map(schema ->
                             (foldsToUpper ? quote + schema + quote : Identifier.schema(schema, quote)) + "." + table);
-            found.ifPresent(name -> LOGGER.log(Level.INFO, "Using the lease table " + name + "."));
-            return found;
         });
     }
 
     /** Returns a finding for each kind of write that the database user may not make. No row is changed. */
     public List<StartupFinding> checkWrites(String table) throws SQLException {
+        return OwnWork.inOwnStatement(dataSource, connection -> checkWrites(connection, table));
+    }
+
+    public static List<StartupFinding> checkWrites(Connection connection, String table) {
         Map<String, String> probes = new TreeMap<>(Map.of(
                 "INSERT",
                         "INSERT INTO " + table + " (id, status, run_at) SELECT id, status, run_at FROM " + table
                                 + " WHERE 1 = 0",
                 "UPDATE", "UPDATE " + table + " SET worker = worker WHERE 1 = 0"));
-        return OwnWork.inOwnStatement(dataSource, connection -> {
-            List<StartupFinding> findings = new ArrayList<>();
-            probes.forEach((privilege, probe) -> {
-                try {
-                    Jdbc.execute(connection, probe);
-                } catch (SQLException e) {
-                    // The other checks report a missing table or column, and a read-only server may become the primary.
-                    if (Failures.isDenied(e)) {
-                        findings.add(
-                                new StartupFinding.MissingPrivilege(table, privilege, String.valueOf(e.getMessage())));
-                    }
+        List<StartupFinding> findings = new ArrayList<>();
+        probes.forEach((privilege, probe) -> {
+            try {
+                Jdbc.execute(connection, probe);
+            } catch (SQLException e) {
+                // The other checks report a missing table or column, and a read-only server may become the primary.
+                if (Failures.isDenied(e)) {
+                    findings.add(new StartupFinding.MissingPrivilege(table, privilege, String.valueOf(e.getMessage())));
                 }
-            });
-            return findings;
+            }
         });
+        return findings;
     }
 
     /** Creates the table from the DDL in the runtime's jar. */

@@ -38,8 +38,10 @@ public record ClaimRequest(
      * @param resumes the epoch of the unfinished run that this claim continues; no other row is claimed then
      * @param hasReadRow if false, the claim leaves an unfinished run alone that was to be resumed, so that its record
      *     is not replaced unread
+     * @param earlyAt the epoch at which the name is claimed even before it is due, unless it is paused
      */
-    public record NameTerms(Duration minInterval, boolean recordsEnd, OptionalLong resumes, boolean hasReadRow) {}
+    public record NameTerms(
+            Duration minInterval, boolean recordsEnd, OptionalLong resumes, boolean hasReadRow, OptionalLong earlyAt) {}
 
     public static ClaimRequest ofJob(JobId job, String worker, long leaseMicros, Optional<NameTerms> name) {
         return new ClaimRequest(
@@ -89,7 +91,20 @@ public record ClaimRequest(
                 job.orElseThrow(),
                 column,
                 leaseMicros,
-                Optional.of(new NameTerms(terms.minInterval(), terms.recordsEnd(), terms.resumes(), true)));
+                Optional.of(new NameTerms(
+                        terms.minInterval(), terms.recordsEnd(), terms.resumes(), true, terms.earlyAt())));
+    }
+
+    /** Returns a copy of this request for a name, which need not wait until the row that has been read is due. */
+    public ClaimRequest forOperator(LeaseRow row) {
+        NameTerms terms = name.orElseThrow();
+        NameTerms early = new NameTerms(
+                terms.minInterval(), true, terms.resumes(), terms.hasReadRow(), OptionalLong.of(row.epoch()));
+        return row.sinceDue().isNegative() ? ofJob(job.orElseThrow(), worker, leaseMicros, Optional.of(early)) : this;
+    }
+
+    public OptionalLong earlyAt() {
+        return name.map(NameTerms::earlyAt).orElse(OptionalLong.empty());
     }
 
     public boolean isResuming() {
@@ -106,12 +121,17 @@ public record ClaimRequest(
     }
 
     /**
-     * Fills in a statement that claims by id: {@code {unclaimed}} tests the status, {@code {if resumed}} continues the
-     * condition, and {@code {start}} the assignments. A name, unlike a job, can be claimed again after it has ended.
+     * Fills in a statement that claims by id: {@code {unclaimed}} tests the status, {@code {or early}} follows the test
+     * of the due time, {@code {if resumed}} continues the condition, and {@code {start}} the assignments. A name,
+     * unlike a job, can be claimed again after it has ended.
      */
     public String applyTo(String statement) {
         String unclaimed = isResuming() ? "IN ({pending}, {failed})" : "IN ({pending}, {done}, {failed})";
+        String early = earlyAt().isEmpty()
+                ? ""
+                : " OR {epoch} = " + earlyAt().getAsLong() + " AND NOT " + WorkerColumn.HAS_PAUSE;
         return statement
+                .replace(" {or early}", early)
                 .replace("{unclaimed}", isNamedLease() ? unclaimed : "= {pending}")
                 .replace(" {if resumed}", name.map(ClaimRequest::condition).orElse(""))
                 .replace("{start}", isNamedLease() ? ", {run_at} = " + start() : "");
@@ -129,6 +149,9 @@ public record ClaimRequest(
      * record is kept for as long as possible, because the old holder may stay paused for several runs.
      */
     private String start() {
+        if (earlyAt().isPresent() && !hasInterval()) {
+            return "{run_at}"; // The end of the interval stays in the row, however the operator's run ends.
+        }
         return "CASE WHEN %s THEN %s ELSE %s END"
                 .formatted(
                         ExpiredClaims.HAS_RECORD,

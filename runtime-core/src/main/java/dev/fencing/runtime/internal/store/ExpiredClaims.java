@@ -39,7 +39,7 @@ public record ExpiredClaims(Dialect dialect, JobSchema jobs) {
             """;
 
     /** Whether the due time is the record of a takeover, all of which lie before this date. */
-    static final String HAS_RECORD = "{run_at} < TIMESTAMP '2020-01-01 00:00:00'";
+    public static final String HAS_RECORD = "{run_at} < TIMESTAMP '2020-01-01 00:00:00'";
 
     static final Instant RECORD_END = Instant.parse("2020-01-01T00:00:00Z");
 

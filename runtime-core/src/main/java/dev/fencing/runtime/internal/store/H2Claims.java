@@ -25,7 +25,7 @@ record H2Claims(Dialect dialect) implements Claims {
                 UPDATE {jobs}
                    SET {status} = {claimed}, {worker} = ?, {epoch} = {epoch} + 1,
                        {lease} = DATEADD(MICROSECOND, ?, CURRENT_TIMESTAMP){start}
-                 WHERE {id} = ? AND {status} {unclaimed} AND {run_at} <= CURRENT_TIMESTAMP {if resumed})
+                 WHERE {id} = ? AND {status} {unclaimed} AND ({run_at} <= CURRENT_TIMESTAMP {or early}) {if resumed})
             """;
 
     private static final String CREATE = """

@@ -1,15 +1,20 @@
 package dev.fencing.runtime.internal.store;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
 
 /**
- * What the row of a name says about its last run. The times are by the database's clock.
+ * What the row of a name says about three independent facts: its last run, its minimum interval and its pause.
+ * {@link StoredLease} encodes them. The times are by the database's clock.
  *
- * @param sinceDue the time since run_at: the start of the run, plus the minimum interval if the run has succeeded
+ * @param sinceDue the time since run_at: the start of the run, plus the minimum interval if the run has succeeded. An
+ *     operator's run leaves the end of an interval there.
  * @param age the time since the first attempt began; if the row does not show that, the same as {@code sinceEnd}
  * @param sinceEnd the time since the last attempt failed or its lease expired; the same as {@code sinceDue} if the row
  *     does not show that
  * @param hasEnd whether the row shows it, as it does for every run that was to be resumed
+ * @param pause the pause since the last claim, which may be over
  */
 public record LeaseRow(
         State state,
@@ -18,7 +23,11 @@ public record LeaseRow(
         Duration sinceDue,
         Duration age,
         Duration sinceEnd,
-        boolean hasEnd) {
+        boolean hasEnd,
+        Optional<Pause> pause) {
+
+    /** An operator's pause. The time since its end is negative while it lasts. */
+    public record Pause(String reason, Duration sinceEnd) {}
 
     public enum State {
         /** The name has no row: it has never been used, or has been purged. */
@@ -37,8 +46,15 @@ public record LeaseRow(
         FAILED
     }
 
-    static final LeaseRow NONE =
-            new LeaseRow(State.ABSENT, 0, WorkerColumn.parse(""), Duration.ZERO, Duration.ZERO, Duration.ZERO, false);
+    static final LeaseRow NONE = new LeaseRow(
+            State.ABSENT,
+            0,
+            WorkerColumn.parse(""),
+            Duration.ZERO,
+            Duration.ZERO,
+            Duration.ZERO,
+            false,
+            Optional.empty());
 
     /** Whether the run has begun, has not succeeded, and is no longer going on. */
     public boolean isUnfinished() {
@@ -46,14 +62,39 @@ public record LeaseRow(
     }
 
     public boolean isPaused() {
-        return state == State.POSTPONED && worker.isPaused();
+        return pause.filter(last -> last.sinceEnd().isNegative()).isPresent();
     }
 
-    /** Whether the last run has succeeded, which a pause does not change. */
-    public boolean hasSucceeded() {
-        return state == State.SUCCEEDED
-                || state == State.IN_INTERVAL
-                || worker.mark() == WorkerColumn.Mark.PAUSED_AFTER_SUCCESS;
+    /**
+     * Whether an operator has stopped or paused the name since its last claim. Only an operator continues such a run.
+     */
+    public boolean isLeftToOperator() {
+        return pause.isPresent() || worker.isOperators();
+    }
+
+    /** Whether no run is known. The name may have been paused before its first run, or by release 0.5.0. */
+    public boolean showsNoRun() {
+        return state == State.ABSENT || (state == State.RELEASED && pause.isPresent() && worker.equals(NONE.worker));
+    }
+
+    /** Whether the minimum interval of a success has not passed, whatever has become of an operator's run since. */
+    public boolean isInInterval() {
+        return sinceDue.isNegative()
+                && (state == State.IN_INTERVAL || (state != State.POSTPONED && worker.keepsInterval()));
+    }
+
+    /** Whether a call that was refused has no work left to do. */
+    public boolean isDone() {
+        return !isPaused() && state != State.HELD && (state == State.SUCCEEDED || isInInterval());
+    }
+
+    /** Whether the due time is a real one, and not the record of a takeover. */
+    public boolean hasDueTime() {
+        return Instant.now().minus(sinceDue).isAfter(ExpiredClaims.RECORD_END);
+    }
+
+    LeaseRow held() {
+        return new LeaseRow(State.HELD, epoch, worker, sinceDue, age, sinceEnd, hasEnd, pause);
     }
 
     /** Whether the run is unfinished, and has certainly not ended with an exception of its own. */

@@ -20,7 +20,7 @@ final class LockThenClaim {
             SELECT {id}, {epoch}, CASE WHEN {status} = {claimed} THEN {epoch} END
               FROM {jobs}
              WHERE {id} = ? {if resumed}
-               AND ({status} {unclaimed} AND {run_at} <= {now} OR {status} = {claimed} AND {lease} < {now})
+               AND ({status} {unclaimed} AND ({run_at} <= {now} {or early}) OR {status} = {claimed} AND {lease} < {now})
                FOR UPDATE SKIP LOCKED
             """;
 

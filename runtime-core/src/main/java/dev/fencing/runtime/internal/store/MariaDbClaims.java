@@ -32,7 +32,7 @@ record MariaDbClaims(Dialect dialect) implements Claims {
               STRAIGHT_JOIN {jobs} AS j ON j.{id} = free.job
                SET j.{status} = {claimed}, j.{worker} = ?, j.{epoch} = LAST_INSERT_ID(j.{epoch} + 1),
                    j.{lease} = {later}{start}
-             WHERE j.{status} {unclaimed} AND j.{run_at} <= {now} {if resumed}
+             WHERE j.{status} {unclaimed} AND (j.{run_at} <= {now} {or early}) {if resumed}
             """;
 
     private static final String CREATE = """

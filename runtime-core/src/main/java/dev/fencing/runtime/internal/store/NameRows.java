@@ -5,23 +5,26 @@ import dev.fencing.runtime.internal.jdbc.Dialect;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.JobSchema;
 import dev.fencing.runtime.internal.store.LeaseRow.State;
+import dev.fencing.runtime.internal.store.StoredLease.Columns;
+import dev.fencing.runtime.internal.store.StoredLease.Status;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Calendar;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TimeZone;
 import org.jspecify.annotations.Nullable;
 
@@ -31,9 +34,11 @@ public record NameRows(Dialect dialect, JobSchema jobs) {
     /** The prefix of the rows that the runtime keeps for itself. It sorts before the names that people choose. */
     public static final String RESERVED = "!fencing:";
 
+    static final String PAUSE = "pause";
+
+    /** COALESCE gives the times the type of the clock, so that they can be compared even if a column has no zone. */
     private static final String READ = """
-            SELECT {status}, CASE WHEN {run_at} <= {now} THEN 1 ELSE 0 END, CASE WHEN {lease} < {now} THEN 1 ELSE 0 END,
-                   {id}, {epoch}, {worker}, {run_at}, {lease}, {now}
+            SELECT {status}, {id}, {epoch}, {worker}, COALESCE({run_at}, {now}), COALESCE({lease}, {now}), {now}, {lease}
               FROM {jobs} WHERE {id} IN ({names})
             """;
 
@@ -77,7 +82,10 @@ public record NameRows(Dialect dialect, JobSchema jobs) {
     public List<String> openNames(Connection connection, int limit) throws SQLException {
         List<String> names = new ArrayList<>();
         for (String status : List.of("{claimed}", "{pending}", "{failed}")) {
-            names.addAll(ids(connection, "{status} = " + status + " ORDER BY {lease}", limit));
+            names.addAll(ids(
+                    connection,
+                    "{status} = " + status + " AND {id} NOT LIKE '" + RESERVED + "%' ORDER BY {lease}",
+                    limit));
         }
         return names;
     }
@@ -110,61 +118,72 @@ public record NameRows(Dialect dialect, JobSchema jobs) {
         }
     }
 
+    /** Returns the id of the reserved row that holds one fact about a name. */
+    JobId reserved(String fact, JobId name) {
+        return JobId.of(RESERVED + fact + ":" + HexFormat.of().toHexDigits(new ClaimMark(jobs, name, 0).key(fact)));
+    }
+
+    Optional<StoredLease> stored(Connection connection, JobId name) throws SQLException {
+        return stored(connection, List.of(name)).values().stream().findFirst();
+    }
+
+    private Map<JobId, StoredLease> stored(Connection connection, Collection<JobId> names) throws SQLException {
+        Map<JobId, StoredLease> found = query(connection, names);
+        List<JobId> pauses = found.entrySet().stream()
+                .filter(row -> row.getValue().hasPause())
+                .map(row -> reserved(PAUSE, row.getKey()))
+                .toList();
+        if (!pauses.isEmpty()) {
+            Map<JobId, StoredLease> kept = query(connection, pauses);
+            found.replaceAll((name, row) -> row.with(
+                    Optional.ofNullable(kept.get(reserved(PAUSE, name))).map(StoredLease::own)));
+        }
+        return found;
+    }
+
     private Map<JobId, LeaseRow> select(Connection connection, Collection<JobId> names) throws SQLException {
         Map<JobId, LeaseRow> found = new HashMap<>();
+        for (Map.Entry<JobId, StoredLease> entry : stored(connection, names).entrySet()) {
+            LeaseRow row = entry.getValue().decode();
+            boolean isRenewedAside = row.state() == State.EXPIRED
+                    && new SideRenewals(dialect).isValid(connection, new ClaimMark(jobs, entry.getKey(), row.epoch()));
+            found.put(entry.getKey(), isRenewedAside ? row.held() : row);
+        }
+        return found;
+    }
+
+    private Map<JobId, StoredLease> query(Connection connection, Collection<JobId> names) throws SQLException {
+        Map<JobId, StoredLease> found = new HashMap<>();
         String sql = READ.replace("{names}", String.join(", ", Collections.nCopies(names.size(), "?")));
         try (PreparedStatement statement = connection.prepareStatement(dialect.withClock(jobs.sql(sql)))) {
             Jdbc.bind(statement, names.stream().map(JobId::value).toArray());
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    JobId name = JobId.of(rows.getString(4));
-                    found.put(name, decode(connection, name, rows));
+            try (ResultSet row = statement.executeQuery()) {
+                while (row.next()) {
+                    Columns own = new Columns(
+                            status(row.getString(1)),
+                            Objects.requireNonNullElse(row.getString(4), ""),
+                            time(row, 5),
+                            row.getString(8) == null ? Optional.empty() : Optional.of(time(row, 6)));
+                    found.put(
+                            JobId.of(row.getString(2)),
+                            new StoredLease(own, Optional.empty(), row.getLong(3), time(row, 7)));
                 }
             }
         }
         return found;
     }
 
-    private State state(ResultSet row) throws SQLException {
-        String status = row.getString(1);
-        boolean isDue = row.getInt(2) == 1;
-        if (status.equals(jobs.claimedStatus())) {
-            return row.getInt(3) == 1 ? State.EXPIRED : State.HELD;
+    private Status status(String text) {
+        if (jobs.isEnded(text)) {
+            return jobs.isDone(text) ? Status.DONE : Status.FAILED;
         }
-        if (jobs.isDone(status)) {
-            return isDue ? State.SUCCEEDED : State.IN_INTERVAL;
-        }
-        if (!isDue) {
-            return State.POSTPONED;
-        }
-        return jobs.isEnded(status) ? State.FAILED : State.RELEASED;
+        return text.equals(jobs.claimedStatus()) ? Status.CLAIMED : Status.PENDING;
     }
 
-    private LeaseRow decode(Connection connection, JobId name, ResultSet row) throws SQLException {
-        State state = state(row);
-        long epoch = row.getLong(5);
-        WorkerColumn worker = worker(row.getString(6));
-        // Only differences are used. In a zone with summer time, a driver would distort them.
+    /** Only differences are used. In a zone with summer time, a driver would distort them. */
+    private static Instant time(ResultSet row, int column) throws SQLException {
         Calendar utc = Calendar.getInstance(TimeZone.getTimeZone("UTC"), Locale.ROOT);
-        Instant due = row.getTimestamp(7, utc).toInstant();
-        boolean hasEnd = row.getTimestamp(8, utc) != null;
-        Instant end = hasEnd ? row.getTimestamp(8, utc).toInstant() : due;
-        Instant now = row.getTimestamp(9, utc).toInstant();
-        Duration age = !due.isBefore(ExpiredClaims.RECORD_END)
-                ? Duration.between(due, now)
-                : worker.run()
-                        .map(run -> Duration.between(run.firstStart(), Instant.now()))
-                        .orElse(Duration.between(end, now));
-        boolean isRenewedAside = state == State.EXPIRED
-                && new SideRenewals(dialect).isValid(connection, new ClaimMark(jobs, name, epoch));
-        return new LeaseRow(
-                isRenewedAside ? State.HELD : state,
-                epoch,
-                worker,
-                Duration.between(due, now),
-                age,
-                Duration.between(end, now),
-                hasEnd);
+        return row.getTimestamp(column, utc).toInstant();
     }
 
     private static WorkerColumn worker(@Nullable String text) {

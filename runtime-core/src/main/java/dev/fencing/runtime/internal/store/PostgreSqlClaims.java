@@ -28,7 +28,7 @@ record PostgreSqlClaims(Dialect dialect) implements Claims {
                 SELECT {id} AS job, CASE WHEN {status} = {claimed} THEN {epoch} END AS replaced
                   FROM {jobs}
                  WHERE {id} = ? {if resumed}
-                   AND (CONCAT({status}, '') {unclaimed} AND {run_at} <= clock_timestamp()
+                   AND (CONCAT({status}, '') {unclaimed} AND ({run_at} <= clock_timestamp() {or early})
                         OR CONCAT({status}, '') = {claimed} AND {lease} < clock_timestamp() AND {may take over})
                    FOR NO KEY UPDATE SKIP LOCKED
             )

@@ -38,9 +38,11 @@ public record Purge(DataSource dataSource, Dialect dialect, JobSchema jobs) {
     /** How long to leave the statements that began before there was a floor to lock. */
     private static final Duration FIRST_FLOOR_DELAY = Duration.ofSeconds(1);
 
-    /** Its parameter is the negative age. The only unclaimed rows with a valid lease are {@link SideRenewals}. */
+    /**
+     * Its parameter is the negative age. The lease is the end of a run, or that of a {@linkplain SideRenewals renewal}.
+     */
     private static final String UNUSED = """
-            CONCAT({status}, '') <> {claimed} AND {run_at} <= {later} AND ({lease} IS NULL OR {lease} < {now})""";
+            CONCAT({status}, '') <> {claimed} AND GREATEST({run_at}, COALESCE({lease}, {run_at})) <= {later}""";
 
     private static final String NEXT = "SELECT {id}, {epoch} FROM {jobs} WHERE %s {id} <> " + FLOOR + " AND " + UNUSED
             + " ORDER BY {id} LIMIT {limit}";

@@ -88,8 +88,14 @@ public record WorkerColumn(String name, Optional<Run> run, Mark mark, int attemp
     /** The width of the column in the shipped tables. */
     public static final int USUAL_WIDTH = 100;
 
+    /** The attempt of an operator's run that has no {@link Run} to show who began it. */
+    public static final int EXTRA_ATTEMPT = 0;
+
     /** The SQL condition that the column has a {@link Run}. */
     static final String HAS_RUN = "COALESCE({worker}, '') LIKE '% [run:%'";
+
+    /** The SQL condition that the column has the reason for a pause. */
+    static final String HAS_PAUSE = "COALESCE({worker}, '') LIKE '% (paused%) (attempt 5)'";
 
     private static final Pattern FORMAT = Pattern.compile(
             "(.*?)(?: #([0-9a-f]{8}) \\[run:([cf]o?):([0-9a-z]*):([0-9a-z]*):([0-9a-z]{1,12}):(\\d{1,9})])?"
@@ -121,17 +127,29 @@ public record WorkerColumn(String name, Optional<Run> run, Mark mark, int attemp
                 : column.marked(mark);
     }
 
+    /** Returns the whole text for a pause. */
+    public static String ofPause(String reason, Mark mark) {
+        return new WorkerColumn(reason, Optional.empty(), mark, 1).text(Integer.MAX_VALUE);
+    }
+
     /** Whether nobody needs to be told of the run any longer. */
     public boolean isReported() {
         return mark != Mark.NONE;
     }
 
-    public boolean isPaused() {
+    boolean isPaused() {
         return mark == Mark.PAUSED || mark == Mark.PAUSED_AFTER_SUCCESS;
     }
 
-    public boolean isOperators() {
+    boolean isOperators() {
         return mark == Mark.STOPPED || isPaused();
+    }
+
+    /** Whether a due time in the future stems from an earlier success. Release 0.2.0 set one as soon as a run began. */
+    boolean keepsInterval() {
+        return attempt == EXTRA_ATTEMPT
+                || mark == Mark.STOPPED
+                || run.filter(Run::isByOperator).isPresent();
     }
 
     public boolean isBegunBy(Owner job) {

@@ -89,9 +89,10 @@ public final class Takeover {
         }
         ClaimMark stale =
                 new ClaimMark(jobs, claimed.job(), claimed.replacedEpoch().getAsLong());
-        // The record would replace the start of the run, from which a minimum interval counts.
+        // The record would replace the start of the run, from which a minimum interval counts, or the interval's end.
         if (request.isNamedLease()
                 && !request.hasInterval()
+                && request.earlyAt().isEmpty()
                 && !Sessions.of(dialect).recordsOutcomes()) {
             expired.recordTakeover(connection, stale);
         }

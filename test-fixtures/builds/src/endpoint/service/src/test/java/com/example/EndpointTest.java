@@ -21,6 +21,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.http.HttpMethod;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -73,6 +74,9 @@ class EndpointTest {
             assertThat(post("operator", "{\"action\":\"drop\",\"job\":\"daily-bonus\"}")).startsWith("400");
             assertThat(post("operator", "{\"action\":\"pause\",\"job\":\"daily-bonus\"}")).startsWith("400");
             assertThat(post("operator", "{\"action\":\"stop\"}")).startsWith("400");
+            assertThat(post("operator", RUN.replace("}", ",\"dryRun\":true}"))).startsWith("400").contains("unknown field");
+            assertThat(post("operator", RUN.replace("}", ",\"stop\":true}"))).startsWith("400");
+            assertThat(post("operator", STOP.replace("daily-bonus", "refund-#{#id}"))).startsWith("409");
             assertThat(EVENTS).isEmpty();
 
             assertThat(post("operator", RUN)).startsWith("200").contains("has started");
@@ -110,8 +114,39 @@ class EndpointTest {
         }
     }
 
+    @Test
+    void itCanBeSwitchedOff() throws Exception {
+        for (String off : List.of("endpoint.fencing.enabled", "endpoints.enabled-by-default")) {
+            try (var application = start(EXPOSED, "management." + off + "=false")) {
+                assertThat(get("operator", "/fencing")).startsWith("404");
+            }
+        }
+    }
+
+    @Test
+    void theManualsSecurityOpensOnlyThisEndpointAndOnlyForJson() throws Exception {
+        String user = "spring.security.user.";
+        try (var application = start(
+                Documented.class, EXPOSED, GRANTED, user + "name=operator", user + "password=secret", user + "roles=OPERATOR")) {
+            assertThat(post("operator", STOP)).startsWith("200");
+            assertThat(post("", STOP)).startsWith("401");
+            assertThat(get("", "/configprops")).matches("(?s)(401|302).*");
+            HttpRequest.Builder withoutJson = HttpRequest.newBuilder(URI.create(root + "/fencing?action=stop&job=daily-bonus"))
+                    .POST(HttpRequest.BodyPublishers.noBody());
+            assertThat(send("operator", withoutJson)).matches("(?s)(40[13]|302).*");
+        }
+    }
+
+    @EnableAutoConfiguration
+    @Import(OperatorSecurity.class)
+    static class Documented {}
+
     private ConfigurableApplicationContext start(String... properties) {
-        ConfigurableApplicationContext application = new SpringApplicationBuilder(Application.class, Jobs.class)
+        return start(Application.class, properties);
+    }
+
+    private ConfigurableApplicationContext start(Class<?> configuration, String... properties) {
+        ConfigurableApplicationContext application = new SpringApplicationBuilder(configuration, Jobs.class)
                 .properties("server.port=0", "server.address=127.0.0.1", "fencing.test.allow-fixtures=true")
                 .properties(properties)
                 .run();
