@@ -16,6 +16,30 @@
 
     <!-- The database is made anew from schema.sql. It has no guards: H2 compiles them, and finds itself on no class path of Maven's. -->
     <profiles>
+        <!-- The driver is a dependency of the plugin, except for the goal jobs, which finds the project's own. -->
+        <profile>
+            <id>plugin-driver</id>
+            <activation>
+                <property>
+                    <name>!fencing.action</name>
+                </property>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>dev.fencing</groupId>
+                        <artifactId>fencing-maven-plugin</artifactId>
+                        <dependencies>
+                            <dependency>
+                                <groupId>com.h2database</groupId>
+                                <artifactId>h2</artifactId>
+                                <version>@h2.version@</version>
+                            </dependency>
+                        </dependencies>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
         <profile>
             <id>bare</id>
             <properties>
@@ -24,6 +48,13 @@
         </profile>
         <profile>
             <id>leases</id>
+            <dependencies>
+                <dependency>
+                    <groupId>com.h2database</groupId>
+                    <artifactId>h2</artifactId>
+                    <version>@h2.version@</version>
+                </dependency>
+            </dependencies>
             <properties>
                 <fencing.url>jdbc:h2:mem:leases;DB_CLOSE_DELAY=-1;INIT=CREATE TABLE IF NOT EXISTS fencing_lease (id VARCHAR(200) PRIMARY KEY, status VARCHAR(16), run_at TIMESTAMP WITH TIME ZONE, lease_epoch BIGINT, lease_expires_at TIMESTAMP WITH TIME ZONE, worker VARCHAR(100))</fencing.url>
             </properties>
@@ -47,13 +78,6 @@
                 <configuration>
                     <tables>inventory:writer_epoch,app.report_line:writer_epoch:REENTRANT</tables>
                 </configuration>
-                <dependencies>
-                    <dependency>
-                        <groupId>com.h2database</groupId>
-                        <artifactId>h2</artifactId>
-                        <version>@h2.version@</version>
-                    </dependency>
-                </dependencies>
             </plugin>
         </plugins>
     </build>

@@ -1,12 +1,19 @@
 package dev.fencing.maven;
 
 import dev.fencing.driver.ConfigurationException;
+import java.io.UncheckedIOException;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import javax.inject.Inject;
 import org.apache.maven.model.Plugin;
 import org.apache.maven.plugin.BuildPluginManager;
@@ -16,6 +23,7 @@ import org.apache.maven.plugin.PluginManagerException;
 import org.apache.maven.plugin.PluginNotFoundException;
 import org.apache.maven.plugin.PluginResolutionException;
 import org.apache.maven.plugins.annotations.Parameter;
+import org.apache.maven.project.ProjectDependenciesResolver;
 import org.apache.maven.settings.Server;
 import org.apache.maven.settings.Settings;
 import org.apache.maven.settings.building.SettingsProblem;
@@ -24,7 +32,7 @@ import org.apache.maven.settings.crypto.SettingsDecrypter;
 import org.apache.maven.settings.crypto.SettingsDecryptionResult;
 import org.jspecify.annotations.Nullable;
 
-/** A goal that connects to a live database, with a JDBC driver from the dependencies of the plugin. */
+/** A goal that connects to a live database, with a JDBC driver from the dependencies of the plugin or the project. */
 @SuppressWarnings("NullAway.Init") // Maven fills the fields before it runs the goal.
 abstract class AbstractDatabaseMojo extends AbstractFencingMojo {
 
@@ -54,6 +62,9 @@ abstract class AbstractDatabaseMojo extends AbstractFencingMojo {
 
     @Inject
     private SettingsDecrypter decrypter;
+
+    @Inject
+    private ProjectDependenciesResolver libraries;
 
     /** Groups the goals that have a URL by their database and user. There is at least one group. */
     static Map<List<String>, List<AbstractFencingMojo>> byDatabase(List<AbstractFencingMojo> goals) {
@@ -87,8 +98,26 @@ abstract class AbstractDatabaseMojo extends AbstractFencingMojo {
         return Optional.ofNullable(serverId).map(this::server);
     }
 
-    /** Returns the class loader with the plugin's dependencies, which only one of the modules may declare. */
+    /**
+     * A driver among the plugin's dependencies comes first. The loader stays open, since a driver may leave threads.
+     */
     final ClassLoader drivers(List<AbstractFencingMojo> modules) {
+        Set<Path> jars = new LinkedHashSet<>();
+        modules.forEach(
+                module -> jars.addAll(new DeclaringPlaces(module.project(), session(), libraries).jars(reactor())));
+        List<URL> urls = new ArrayList<>();
+        for (Path jar : jars) {
+            try {
+                urls.add(jar.toUri().toURL());
+            } catch (MalformedURLException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return new URLClassLoader(urls.toArray(URL[]::new), pluginRealm(modules));
+    }
+
+    /** Returns the class loader with the plugin's dependencies, which only one of the modules may declare. */
+    private ClassLoader pluginRealm(List<AbstractFencingMojo> modules) {
         for (AbstractFencingMojo module : modules) {
             Optional<Plugin> declared = new ModulePom(module.project())
                     .plugin()

@@ -4,6 +4,7 @@ import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.TableIndexes;
 import dev.fencing.guard.run.Dependencies;
 import dev.fencing.table.Declarations;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -84,6 +85,17 @@ final class DeclaringPlaces {
                         each.getArtifact().getArtifactId(),
                         each.getScope().equals("test")))
                 .toList();
+    }
+
+    /** Returns those of the project's libraries that can be resolved. */
+    List<Path> jars(Reactor reactor) {
+        Set<String> modules = reactor.modules().stream().map(Reactor::name).collect(Collectors.toSet());
+        return project.getFile() == null
+                ? List.of()
+                : resolve(project, modules).getResolvedDependencies().stream()
+                        .flatMap(each -> Stream.ofNullable(each.getArtifact().getFile()))
+                        .map(File::toPath)
+                        .toList();
     }
 
     private static boolean isTransitive(Dependency dependency) {

@@ -10,7 +10,7 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.jspecify.annotations.Nullable;
 
-/** Lists, stops or pauses the jobs of a live database. Add the JDBC driver to the dependencies of the plugin. */
+/** Lists, stops or pauses the jobs of a live database. */
 @Mojo(name = "jobs", threadSafe = true, requiresProject = false)
 @SuppressWarnings("NullAway.Init") // Maven fills the fields before it runs the goal.
 final class JobsMojo extends AbstractOperatorMojo {

@@ -13,7 +13,6 @@ import org.apache.maven.plugins.annotations.Parameter;
 /**
  * Checks a live database without writing to it: epoch columns, guards, and the foreign keys, triggers, rules and
  * routines that write fenced tables. It shows the mode of each table's guards, and what observing guards have recorded.
- * Add the JDBC driver to the dependencies of the plugin.
  */
 @Mojo(name = "verify-database", threadSafe = true, requiresProject = false)
 @SuppressWarnings("NullAway.Init") // Maven fills the fields before it runs the goal.

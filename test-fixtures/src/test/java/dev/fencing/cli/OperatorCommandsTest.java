@@ -61,13 +61,26 @@ final class OperatorCommandsTest {
                         "INSERT INTO leases SELECT 'refund-' || n, 'done', now(), 1 FROM generate_series(1000, 1149) n");
 
                 assertThat(run(server, "jobs", "src").lines())
-                        .hasSize(102)
-                        .anyMatch(line -> line.startsWith("0 tidy  RUNNING  Running on web-1 since"))
+                        .hasSize(103)
+                        .startsWith("0 JOB          STATE       DESCRIPTION")
+                        .anyMatch(line -> line.startsWith("tidy         RUNNING     Running on web-1 since"))
                         .last()
                         .asString()
                         .contains("51 more names", "refund-1099");
                 assertThat(run(server, "jobs", "--after", "refund-1099", "src").lines())
-                        .hasSize(51);
+                        .hasSize(52);
+                assertThat(run(server, "jobs", "--job", "tidy", "--stop", "src"))
+                        .startsWith("2 ")
+                        .contains("belong to the action pause");
+                jdbc.execute(
+                        "CREATE SCHEMA shop; CREATE SCHEMA other; CREATE TABLE other.leases (LIKE leases); ALTER TABLE leases SET SCHEMA shop");
+                assertThat(run(server, "jobs", "src")).startsWith("2 ").contains("Several schemas");
+                Files.writeString(resources.resolve("application.yml"), "spring.flyway.default-schema: shop");
+                assertThat(run(server, "jobs", "--job", "tidy", "src")).contains("RUNNING");
+                assertThat(run(server, "reset-epochs", "src"))
+                        .startsWith("0 ")
+                        .contains("shop.leases", "an unfinished run: tidy.");
+                jdbc.execute("ALTER TABLE shop.leases SET SCHEMA public");
                 assertThat(run(server, "jobs", "--action", "stop", "--job", "tidi", "src"))
                         .startsWith("1 The lease table has no such name");
                 assertThat(run(server, "jobs", "--action", "pause", "--job", "tidi", "--reason", "x", "--stop", "src"))
@@ -81,7 +94,7 @@ final class OperatorCommandsTest {
                 assertThat(run(server, "jobs", "--action", "pause", "--job", "tidy", "--reason", "it's\nlate", "src"))
                         .startsWith("0 ");
                 assertThat(run(server, "jobs", "--job", "tidy", "src"))
-                        .isEqualToIgnoringNewLines("0 tidy  PAUSED  Paused until further notice: it's\\" + "u000alate");
+                        .contains("tidy  PAUSED      Paused until further notice: it's\\" + "u000alate");
                 assertThat(leases.tryAcquire("tidy", "web-1", HOUR)).isEmpty();
                 assertThat(run(server, "jobs", "--action", "unpause", "--job", "tidy", "src"))
                         .startsWith("0 ");

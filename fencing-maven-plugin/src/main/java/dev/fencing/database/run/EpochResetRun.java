@@ -6,7 +6,11 @@ import dev.fencing.driver.ModuleConfig;
 import dev.fencing.runtime.Arbiter;
 import dev.fencing.runtime.EpochReset;
 import dev.fencing.runtime.FencedRows;
+import dev.fencing.runtime.JobId;
+import dev.fencing.runtime.JobOperations;
+import dev.fencing.runtime.JobStatus;
 import dev.fencing.runtime.JobTable;
+import dev.fencing.runtime.LeaseKeeper;
 import dev.fencing.runtime.UnsupportedDatabaseException;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
@@ -18,6 +22,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -29,14 +34,20 @@ public final class EpochResetRun {
     /** A table that the user may not read is not a missing one, although its SQLSTATE has the same class. */
     private static final Set<Integer> MYSQL_DENIED = Set.of(1044, 1142, 1143);
 
+    private static final int MAX_NAMES = 100;
+    private static final Set<JobStatus.State> MAY_RESUME =
+            Set.of(JobStatus.State.RUNNING, JobStatus.State.UNFINISHED, JobStatus.State.BLOCKED);
+
     private final LiveDatabase database;
+    private final ConfiguredTables tables;
     private final List<String> lines = new ArrayList<>();
     private final List<JobTable> jobTables = new ArrayList<>();
     private final List<FencedRows> rows = new ArrayList<>();
     private boolean isComplete = true;
 
-    private EpochResetRun(LiveDatabase database) {
-        this.database = database;
+    private EpochResetRun(ConfiguredTables tables) {
+        this.database = tables.database();
+        this.tables = tables;
     }
 
     /**
@@ -51,10 +62,10 @@ public final class EpochResetRun {
             LeaseSettings settings,
             Optional<String> gap,
             boolean applies) {
-        EpochResetRun run = new EpochResetRun(database);
+        EpochResetRun run = new EpochResetRun(ConfiguredTables.of(modules, database));
         try (Build build = Build.complete(modules)) {
             long distance = gap.map(Long::valueOf).orElse(GAP);
-            JobTable leases = settings.leaseTable(modules);
+            JobTable leases = settings.leaseTable(run.tables);
             run.plan(DatabaseRun.declarations(build), leases, settings);
             if (applies) {
                 run.apply(leases, distance);
@@ -70,12 +81,14 @@ public final class EpochResetRun {
 
     private void plan(Declarations declared, JobTable leases, LeaseSettings settings) throws SQLException {
         List<ClaimTable> claims = declared.claims().stream()
-                .filter(table -> !table.name().toString().equalsIgnoreCase(leases.name()))
+                .filter(table -> !isNamed(leases, table.name().toString()))
                 .toList();
         if (!add(leases, "lease_epoch", "status", "lease_expires_at")) {
             // A queue alone needs no lease table.
             isComplete = !claims.isEmpty() && settings.table().isEmpty();
             lines.add("There is no lease table " + leases + " with the runtime's columns and statuses.");
+        } else {
+            listUnfinished(leases);
         }
         for (ClaimTable table : claims) {
             if (!table.claimedStatuses().equals(List.of("claimed"))
@@ -90,9 +103,10 @@ public final class EpochResetRun {
         }
         for (FencedTable table : declared.fenced()) {
             if (!table.epochColumn().isEmpty()) {
-                Optional<List<Long>> newest = query("SELECT MAX(" + table.epochColumn() + ") FROM " + table.name());
+                String name = tables.find(table.name().toString());
+                Optional<List<Long>> newest = query("SELECT MAX(" + table.epochColumn() + ") FROM " + name);
                 if (newest.isPresent()) {
-                    rows.add(FencedRows.of(table.name().toString()).epochColumn(table.epochColumn()));
+                    rows.add(FencedRows.of(name).epochColumn(table.epochColumn()));
                     lines.add("The table " + table.name() + " has epochs up to "
                             + newest.get().get(0) + ". Its rows are changed only with a shared counter.");
                 } else {
@@ -102,7 +116,9 @@ public final class EpochResetRun {
         }
         Optional<String> unused = settings.entries()
                 .filter(entry -> entry.contains(":"))
-                .filter(entry -> jobTables.stream().noneMatch(table -> entry.startsWith(table.name() + ":")))
+                .filter(entry -> jobTables.stream()
+                        .noneMatch(table -> table.sharedCounter().isPresent()
+                                && isNamed(table, entry.substring(0, entry.indexOf(':')))))
                 .findFirst();
         if (unused.isPresent()) {
             throw new ConfigurationException("The shared counter " + unused.get() + " names no job table that can be"
@@ -110,14 +126,35 @@ public final class EpochResetRun {
         }
     }
 
-    private static JobTable jobTable(ClaimTable table, LeaseSettings settings) {
-        JobTable.Builder builder = JobTable.newBuilder(table.name().toString())
+    /** A backup knows nothing of a later stop or pause, so a run that did damage may start again. */
+    private void listUnfinished(JobTable leases) throws SQLException {
+        try (LeaseKeeper keeper = LeaseKeeper.of(Arbiter.of(database, leases))) {
+            JobOperations jobs = JobOperations.of(keeper);
+            List<String> open = jobs.openNames(MAX_NAMES);
+            List<String> unfinished = jobs.status(open).stream()
+                    .filter(job -> MAY_RESUME.contains(job.state()))
+                    .map(job -> JobId.of(job.name()).printable())
+                    .toList();
+            if (!unfinished.isEmpty()) {
+                lines.add(
+                        "These jobs have an unfinished run: " + String.join(", ", unfinished)
+                                + (open.size() < MAX_NAMES ? "." : ", and perhaps more.")
+                                + " With resume or STAND_BY, it can start again as soon as the workers are back. To prevent that, pause the job with the option stop after the reset.");
+            }
+        }
+    }
+
+    /** The table may have been found in another schema. */
+    private static boolean isNamed(JobTable table, String name) {
+        return ("." + table.name()).toLowerCase(Locale.ROOT).endsWith("." + name.toLowerCase(Locale.ROOT));
+    }
+
+    private JobTable jobTable(ClaimTable table, LeaseSettings settings) throws SQLException {
+        String name = table.name().toString();
+        return LeaseSettings.located(name, settings.counterOf(name), tables)
                 .epochColumn(table.epochColumn())
                 .statusColumn(table.statusColumn())
-                .leaseColumn(table.leaseColumn());
-        return settings.counterOf(table.name().toString())
-                .map(builder::sharedCounter)
-                .orElse(builder)
+                .leaseColumn(table.leaseColumn())
                 .build();
     }
 

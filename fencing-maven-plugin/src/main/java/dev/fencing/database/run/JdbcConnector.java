@@ -58,7 +58,7 @@ final class JdbcConnector {
         throw new ConfigurationException(frontEnd -> "No JDBC driver accepts " + frontEnd.name(FrontEnd.Option.URL)
                 + ": add the database's driver to "
                 + frontEnd.choose(
-                        "the <dependencies> of fencing-maven-plugin in the project's pom.xml.",
+                        "the <dependencies> of fencing-maven-plugin in the project's pom.xml, or to those of the project.",
                         "the runtimeOnly dependencies of a project.",
                         "--class-path."));
     }

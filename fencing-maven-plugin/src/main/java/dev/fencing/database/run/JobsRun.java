@@ -43,7 +43,12 @@ public record JobsRun(
      * @throws ConfigurationException if an option is invalid, or the database refuses a statement
      */
     public Result on(List<ModuleConfig> modules, LiveDatabase database, LeaseSettings settings) {
-        try (LeaseKeeper keeper = LeaseKeeper.of(Arbiter.of(database, settings.leaseTable(modules)))) {
+        if (!action.equals("pause") && (until.isPresent() || (stops && !action.equals("stop")))) {
+            throw new ConfigurationException(
+                    "The options stop and until belong to the action pause: set the action to pause, or to stop if you only want to stop the current run.");
+        }
+        try (LeaseKeeper keeper =
+                LeaseKeeper.of(Arbiter.of(database, settings.leaseTable(ConfiguredTables.of(modules, database))))) {
             JobOperations jobs = JobOperations.of(keeper);
             if (action.equals("list")) {
                 return new Result(true, list(jobs));
@@ -84,15 +89,20 @@ public record JobsRun(
         }
         following.stream().limit(PAGE).forEach(names::add);
         List<String> lines = new ArrayList<>();
+        int width = names.stream()
+                .mapToInt(name -> JobId.of(name).printable().length())
+                .reduce("JOB".length(), Math::max);
+        String columns = "%-" + width + "s  %-10s  %s";
+        lines.add(columns.formatted("JOB", "STATE", "DESCRIPTION"));
         for (JobStatus status : jobs.status(names)) {
-            lines.add(JobId.of(status.name()).printable() + "  " + status.state() + "  " + status.description());
+            lines.add(columns.formatted(JobId.of(status.name()).printable(), status.state(), status.description()));
         }
         if (following.size() > PAGE) {
             int rest = following.size() - PAGE;
             lines.add((rest == MAX_COUNT ? "At least " : "") + rest + " more names follow. To see them, set the option"
                     + " after to " + JobId.of(following.get(PAGE - 1)).printable() + ", or name one job.");
         }
-        return lines.isEmpty() ? List.of("The lease table has no names.") : lines;
+        return names.isEmpty() ? List.of("The lease table has no names.") : lines;
     }
 
     private String name() {

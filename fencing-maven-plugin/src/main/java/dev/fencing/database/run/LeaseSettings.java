@@ -1,12 +1,12 @@
 package dev.fencing.database.run;
 
 import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.LoadedModule;
-import dev.fencing.driver.ModuleConfig;
+import dev.fencing.input.Inputs;
 import dev.fencing.input.MigrationTools;
 import dev.fencing.input.config.Setting;
 import dev.fencing.migration.LeaseTable;
 import dev.fencing.runtime.JobTable;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -20,18 +20,24 @@ import java.util.stream.Stream;
  */
 public record LeaseSettings(Optional<String> table, Optional<String> counters) {
 
-    JobTable leaseTable(List<ModuleConfig> modules) {
-        List<MigrationTools> tools = modules.stream()
-                .filter(ModuleConfig::checked)
-                .map(module -> LoadedModule.read(module.config()).tools())
-                .toList();
+    JobTable leaseTable(ConfiguredTables tables) throws SQLException {
+        List<MigrationTools> tools =
+                tables.modules().stream().map(Inputs::tools).toList();
         String name = table.or(() -> configured(tools, "lease-table", MigrationTools::leaseTable))
                 .orElse(LeaseTable.DEFAULT_NAME);
         Optional<String> counter = counterOf(name)
                 .or(() -> entries().filter(entry -> !entry.contains(":")).findFirst())
                 .or(() -> configured(tools, "shared-counter", MigrationTools::sharedCounter));
-        JobTable.Builder builder = JobTable.newBuilder(name);
-        return counter.map(builder::sharedCounter).orElse(builder).build();
+        return located(name, counter, tables).build();
+    }
+
+    static JobTable.Builder located(String name, Optional<String> counter, ConfiguredTables tables)
+            throws SQLException {
+        // Validate the names before they are used in SQL.
+        JobTable.Builder named = JobTable.newBuilder(name);
+        JobTable.Builder found = JobTable.newBuilder(tables.find(
+                counter.map(named::sharedCounter).orElse(named).build().name()));
+        return counter.isPresent() ? found.sharedCounter(tables.find(counter.get())) : found;
     }
 
     Optional<String> counterOf(String jobTable) {
