@@ -82,6 +82,21 @@ public record Changes(
                 dialect, lease, counters, tables.toString(), List.copyOf(altered), guards, List.copyOf(summary));
     }
 
+    /** Drops all guards, and leaves everything that an instance with Fencing still needs. */
+    public static Changes removal(String dialect, List<List<Step>> histories) {
+        List<List<Step>> own =
+                histories.stream().map(history -> Step.on(dialect, history)).toList();
+        GuardChanges guards = GuardChanges.of(dialect, List.of(), ModeChoice.NONE, own);
+        return new Changes(
+                dialect,
+                new LeaseChanges("", "", List.of()),
+                CounterChanges.of(dialect, List.of(), List.of(), own),
+                "",
+                List.of(),
+                guards,
+                guards.summary());
+    }
+
     /** Returns the statements that add a table's epoch columns, for a user who has to run them. */
     public static List<String> addEpochColumns(String dialect, GuardedTable table) {
         return epochColumns(table).entrySet().stream()

@@ -8,12 +8,14 @@ import dev.fencing.guard.GuardedTable;
 import dev.fencing.guard.ModeTable;
 import dev.fencing.guard.ScriptedGuard;
 import dev.fencing.input.file.Step;
+import dev.fencing.table.TableOptions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -23,7 +25,7 @@ import java.util.stream.Collectors;
  * @param sql the statements, each ending with the dialect's delimiter
  * @param switches the statements that switch modes, each ending with a semicolon, if nothing else changes
  * @param transitions an entry for each declared table, even if its guards stay as they are
- * @param locked the tables whose triggers are created
+ * @param locked the tables whose triggers are created, or from which the last guards are dropped
  * @param exclusive whether existing triggers may be dropped
  * @param requested the mode that the user asked for
  * @param summary a phrase for each change
@@ -36,6 +38,8 @@ public record GuardChanges(
         boolean exclusive,
         Optional<GuardMode> requested,
         List<String> summary) {
+
+    private static final Pattern DROPPED_FROM = Pattern.compile(" ON (?:(.+)\\.)?(?:\"([^\"]+)\"|\\w+)$");
 
     /** The mode of a table's guards before the new migration, if it has any, and after it. */
     public record Transition(GuardedTable table, Optional<GuardMode> before, GuardMode after) {
@@ -103,6 +107,13 @@ public record GuardChanges(
                         ? "drops outdated guards of " + table
                         : "REMOVES the guards of " + table + ", which is no longer declared")
                 .forEach(summary::add);
+        if (declared.isEmpty()) {
+            // Dropping the triggers of one table after another could deadlock with the application's transactions.
+            obsolete.stream()
+                    .flatMap(guard -> tableOf(guard).stream())
+                    .distinct()
+                    .forEach(locked::add);
+        }
         // They are dropped first, because one on a renamed table may have the name of a new guard.
         String drops = obsolete.stream()
                 .map(guard -> "\n" + guard.drop() + generator.delimiter() + "\n")
@@ -121,10 +132,22 @@ public record GuardChanges(
                 List.copyOf(locked),
                 // A plain script has no history, and may run on a database that has guards.
                 histories.isEmpty()
+                        || declared.isEmpty()
                         || transitions.stream()
                                 .anyMatch(each -> each.before().isPresent() && locked.contains(each.table())),
                 modes.mode(),
                 List.copyOf(summary));
+    }
+
+    /** Returns the table as PostgreSQL's {@code DROP TRIGGER} names it. Only that name is used, for a lock. */
+    private static List<GuardedTable> tableOf(ScriptedGuard guard) {
+        return DROPPED_FROM
+                .matcher(guard.drop())
+                .results()
+                .flatMap(name -> GuardedTable.of(TableOptions.parse("t:-:TRANSACTION", "")).stream()
+                        .map(table -> table.named(guard.table().name())
+                                .at(Optional.ofNullable(name.group(1)), Optional.ofNullable(name.group(2)))))
+                .toList();
     }
 
     /** Guards that name no schema may be on a namesake of a table whose {@code CREATE TABLE} names one. */

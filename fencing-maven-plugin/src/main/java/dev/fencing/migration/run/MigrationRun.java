@@ -2,6 +2,7 @@ package dev.fencing.migration.run;
 
 import dev.fencing.driver.Build;
 import dev.fencing.driver.ConfigurationException;
+import dev.fencing.driver.DeclaredNames;
 import dev.fencing.driver.ForeignDeclarations;
 import dev.fencing.driver.FrontEnd;
 import dev.fencing.driver.LoadedModule;
@@ -94,8 +95,9 @@ public final class MigrationRun {
      * Adds a migration wherever the existing ones create a declared table. No file is changed.
      *
      * @param now the time for version numbers that are timestamps
-     * @throws ConfigurationException if no table is declared, the database is unknown, the location is ambiguous, or a
-     *     declared table is not exactly one of those that the migrations create
+     * @throws ConfigurationException if no table is declared or guarded, guards may belong to an unread declaration,
+     *     the database is unknown, the location is ambiguous, or a declared table is not exactly one of those that the
+     *     migrations create
      */
     public static Result of(List<BuildModule> modules, LocalDateTime now) {
         return of(modules, MigrationOptions.NONE, now);
@@ -105,10 +107,12 @@ public final class MigrationRun {
     public static Result of(List<BuildModule> modules, MigrationOptions options, LocalDateTime now) {
         MigrationRun run;
         List<String> effects;
+        UnreadDeclarations unread;
         try (Build build =
                 Build.complete(modules.stream().map(BuildModule::module).toList())) {
             run = new MigrationRun(load(modules, build), options);
             effects = UnfencedEffects.in(build);
+            unread = new UnreadDeclarations(build);
             for (LoadedModule module : build.modules()) {
                 run.countersByGroup.computeIfAbsent(
                         module.module().tableGroup(), group -> NamedCounters.in(build, group));
@@ -118,13 +122,25 @@ public final class MigrationRun {
         run.modules.forEach(MigrationRun::requireReadableMigrations);
         run.modules.forEach(run::noteUnreadDeclarations);
         List<Candidate> targets = MigrationTargets.in(run.modules);
+        List<Candidate> abandoned = MigrationTargets.abandoned(run.modules, targets);
+        // Whoever asks for a mode expects to keep the guards.
+        if (targets.isEmpty() && (abandoned.isEmpty() || options.modes().mode().isPresent())) {
+            throw new ConfigurationException(frontEnd -> DeclaredNames.nothingDeclared(frontEnd) + ".");
+        }
+        if (!abandoned.isEmpty() || targets.stream().anyMatch(MigrationRun::hasUndeclaredGuards)) {
+            unread.requireNoneInInputs();
+        }
+        if (targets.isEmpty()) {
+            unread.requireNoneElsewhere();
+        }
         options.requireDeclared(
                 run.modules.stream().flatMap(each -> each.declared().stream()).toList());
         targets.forEach(target -> run.plan(target, targets, now));
+        abandoned.forEach(target -> run.planRemoval(target, now));
         run.files.forEach(MigrationRun::create);
         run.messages.addAll(effects);
         run.brokenFiles.forEach(each -> run.steps.addAll(each.get()));
-        if (!run.files.isEmpty()) {
+        if (!run.files.isEmpty() && !targets.isEmpty()) {
             run.steps.addAll(
                     IndirectWriters.in(modules.stream().map(BuildModule::module).toList(), run.modules));
         }
@@ -229,13 +245,7 @@ public final class MigrationRun {
                         counters(module).on(dialect),
                         target.target().histories()))
                 .toList();
-        MigrationTarget.Plan plan = target.target().plan(changes, now);
-        plan.files().keySet().forEach(file -> messages.add("Wrote " + target.shown(file)));
-        changes.forEach(each -> messages.add(
-                each.isEmpty()
-                        ? "The migrations for " + each.dialect() + " in "
-                                + target.shown(target.target().path()) + " are up to date."
-                        : "On " + each.dialect() + " it " + String.join("; ", each.summary()) + "."));
+        MigrationTarget.Plan plan = describe(target, changes, now);
         if (changes.stream()
                 .anyMatch(each ->
                         each.dialect().equals("mysql") && !each.guards().sql().isEmpty())) {
@@ -261,6 +271,39 @@ public final class MigrationRun {
         files.putAll(plan.files());
         steps.addAll(plan.steps());
         deployment.addAll(RolloutSteps.after(changes, module.config().frontEnd()));
+    }
+
+    private static boolean hasUndeclaredGuards(Candidate target) {
+        List<GuardedTable> declared = target.in().declared();
+        return MigrationTargets.guarded(target.target().histories()).stream()
+                .anyMatch(
+                        table -> declared.stream().noneMatch(each -> each.name().matches(table)));
+    }
+
+    private void planRemoval(Candidate target, LocalDateTime now) {
+        Loaded module = target.in();
+        List<Changes> changes = module
+                .dependencies()
+                .get()
+                .dialects(module.config().dialect())
+                .stream()
+                .map(dialect -> Changes.removal(dialect, target.applied(dialect)))
+                .toList();
+        MigrationTarget.Plan plan = describe(target, changes, now);
+        files.putAll(plan.files());
+        steps.addAll(plan.steps());
+        deployment.addAll(RolloutSteps.afterRemoval(changes, module.config().frontEnd()));
+    }
+
+    private MigrationTarget.Plan describe(Candidate target, List<Changes> changes, LocalDateTime now) {
+        MigrationTarget.Plan plan = target.target().plan(changes, now);
+        plan.files().keySet().forEach(file -> messages.add("Wrote " + target.shown(file)));
+        changes.forEach(each -> messages.add(
+                each.isEmpty()
+                        ? "The migrations for " + each.dialect() + " in "
+                                + target.shown(target.target().path()) + " are up to date."
+                        : "On " + each.dialect() + " it " + String.join("; ", each.summary()) + "."));
+        return plan;
     }
 
     private NamedCounters counters(Loaded module) {

@@ -2,10 +2,11 @@ package dev.fencing.migration.run;
 
 import dev.fencing.driver.CheckConfig;
 import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.DeclaredNames;
 import dev.fencing.driver.FrontEnd;
 import dev.fencing.driver.LoadedModule;
+import dev.fencing.guard.GuardState;
 import dev.fencing.guard.GuardedTable;
+import dev.fencing.guard.ScriptedGuard;
 import dev.fencing.guard.run.Dependencies;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.MigrationTools;
@@ -59,6 +60,15 @@ final class MigrationTargets {
     /** @param created the declared tables that the target's migrations or scripts create */
     record Candidate(Loaded in, MigrationTarget target, List<GuardedTable> created) {
 
+        /** Returns what may have been applied. Nothing records that for plain scripts, so each of them counts. */
+        List<List<Step>> applied(String dialect) {
+            return target instanceof PlainScriptTarget
+                    ? RealNames.asHistories(in.inputs().scripts().stream()
+                            .filter(script -> script.path().startsWith(shown(target.path()) + "/" + dialect))
+                            .toList())
+                    : target.histories();
+        }
+
         String shown(Path path) {
             return ReportPath.of(in.config().root(), path);
         }
@@ -69,13 +79,13 @@ final class MigrationTargets {
     /**
      * Returns the places whose migrations create a declared table, or else the only place that there is.
      *
-     * @throws ConfigurationException if no table is declared, or the place is ambiguous
+     * @throws ConfigurationException if the place is ambiguous
      */
     static List<Candidate> in(List<Loaded> modules) {
         List<Loaded> declaring =
                 modules.stream().filter(module -> !module.declared().isEmpty()).toList();
         if (declaring.isEmpty()) {
-            throw new ConfigurationException(frontEnd -> DeclaredNames.nothingDeclared(frontEnd) + ".");
+            return List.of();
         }
         List<Candidate> found = declaring.stream()
                 .flatMap(module -> candidates(module, false).stream())
@@ -116,6 +126,46 @@ final class MigrationTargets {
         return targets;
     }
 
+    /** Returns the places beside the targets that have guards, none of which is on a declared table any longer. */
+    static List<Candidate> abandoned(List<Loaded> modules, List<Candidate> targets) {
+        Map<Path, Candidate> byPath = new LinkedHashMap<>();
+        for (Loaded module : modules) {
+            if (targets.stream().anyMatch(target -> target.in().module().equals(module.module()))) {
+                continue;
+            }
+            List<Candidate> found = candidates(module, false);
+            PlainScriptTarget plain = PlainScriptTarget.in(
+                    module.config().project(), module.config().folder());
+            for (Candidate each : found.isEmpty() ? List.of(new Candidate(module, plain, List.of())) : found) {
+                List<TableName> guarded = guarded(each.applied(""));
+                if (!guarded.isEmpty()
+                        && module.declared().stream()
+                                .noneMatch(table -> guarded.stream().anyMatch(table.name()::matches))) {
+                    byPath.merge(
+                            each.target().path(),
+                            each,
+                            (one, other) -> one.target().isConfigured() ? one : other);
+                }
+            }
+        }
+        targets.forEach(target -> byPath.remove(target.target().path()));
+        return List.copyOf(byPath.values());
+    }
+
+    static List<TableName> guarded(List<List<Step>> histories) {
+        return histories.stream()
+                .flatMap(history ->
+                        GuardState.after(history.stream()
+                                        .flatMap(step -> step.texts().stream())
+                                        .toList())
+                                .guards()
+                                .stream())
+                .filter(ScriptedGuard::exists)
+                .map(ScriptedGuard::table)
+                .distinct()
+                .toList();
+    }
+
     /** A build without any schema gets one script for all its tables, in the last module with sources. */
     private static Candidate plainScript(List<Loaded> declaring) {
         List<Loaded> withSources =
@@ -150,8 +200,9 @@ final class MigrationTargets {
 
     private static List<Candidate> candidates(Loaded module, boolean usesFlyway) {
         CheckConfig config = module.config();
-        List<TableName> names =
-                module.declared().stream().map(GuardedTable::name).toList();
+        List<TableName> names = module.declared().isEmpty()
+                ? guarded(module.inputs().histories())
+                : module.declared().stream().map(GuardedTable::name).toList();
         List<Candidate> all = Stream.concat(
                         FlywayTarget.find(module.tools().flyway(), config.project(), config.root(), names, usesFlyway)
                                 .stream(),

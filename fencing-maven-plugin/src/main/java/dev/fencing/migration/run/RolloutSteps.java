@@ -66,6 +66,18 @@ final class RolloutSteps {
         return steps;
     }
 
+    static List<String> afterRemoval(List<Changes> changes, FrontEnd frontEnd) {
+        List<String> steps = new ArrayList<>(List.of(
+                "This drops the last guards. If you have only left out the option or the library that declares their tables, delete the new files."
+                        + " Otherwise apply it before an instance without Fencing starts, unless the guards observe. Keep the lease table until no instance uses Fencing. See "
+                        + frontEnd.explainCommand("rolling-out")));
+        if (changes.stream().anyMatch(each -> List.of("mysql", "mariadb").contains(each.dialect()))) {
+            steps.add(
+                    "On MySQL and MariaDB, dropping triggers can fail concurrent transactions with a deadlock, so apply this when traffic is low.");
+        }
+        return steps;
+    }
+
     private static Optional<String> tables(List<Changes> changes, Predicate<Transition> selected) {
         return Optional.of(changes.stream()
                         .flatMap(each -> each.guards().transitions().stream())

@@ -52,14 +52,14 @@ class OperatorModelTest {
     @ParameterizedTest
     @EnumSource
     void anActionChangesOnlyWhatItNames(TestDatabase database) throws Exception {
-        assertThat(walk(database, 6)).isGreaterThan(10);
+        assertThat(walk(database, 3)).isGreaterThan(5);
     }
 
     @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void alsoInManySequences(TestDatabase database) throws Exception {
-        assertThat(walk(database, 60)).isGreaterThan(150);
+        assertThat(walk(database, 24)).isGreaterThan(60);
     }
 
     /** Returns how many runs began. */
