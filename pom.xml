@@ -184,6 +184,8 @@
         <test.outside-ci>long,team-repository,browser,clusters,brokers,audits,corpus,chaos,bench,pg-parser,jazzer</test.outside-ci>
         <test.groups/>
         <test.excludedGroups>slow,${test.optional}</test.excludedGroups>
+        <!-- Many tests provoke failures, so their logs go to surefire-reports/*-output.txt. -->
+        <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 
         <skipTests>false</skipTests>
         <invoker.skip>${skipTests}</invoker.skip>
@@ -919,6 +921,7 @@
             </activation>
             <properties>
                 <test.excludedGroups>${test.optional}</test.excludedGroups>
+                <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
             </properties>
         </profile>
         <profile>
@@ -935,6 +938,7 @@
             <properties>
                 <test.groups>long</test.groups>
                 <test.excludedGroups/>
+                <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
             </properties>
         </profile>
         <profile>
@@ -959,6 +963,7 @@
             <properties>
                 <test.groups>chaos</test.groups>
                 <test.excludedGroups/>
+                <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
             </properties>
         </profile>
         <profile>
