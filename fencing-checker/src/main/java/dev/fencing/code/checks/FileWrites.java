@@ -15,6 +15,7 @@ import dev.fencing.table.FencedTable;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ public final class FileWrites {
     private final CallGraph graph;
     private final NavigableMap<Integer, Member> members = new TreeMap<>();
     private final Map<Span, Optional<Mention>> places = new HashMap<>();
+    private final IdentityHashMap<Expression, Reach> reaches = new IdentityHashMap<>();
     private final Set<Member> indexed = new HashSet<>();
     private final Map<Span, Expression> expressions = new HashMap<>();
     private final Map<Member, Map<Key, Write>> writes = new HashMap<>();
@@ -60,6 +62,11 @@ public final class FileWrites {
 
     /** Returns how the member of a write sees it. */
     Reach reach(Mention write, FencedTable table) {
+        Reach any = reaches.computeIfAbsent(write.at(), at -> find(write, table));
+        return new Reach(table, any.onJobConnection(), any.managed());
+    }
+
+    private Reach find(Mention write, FencedTable table) {
         Member member = write.member();
         boolean managed = member.method().body().isEmpty()
                 ? orm.isRepository(member.className())

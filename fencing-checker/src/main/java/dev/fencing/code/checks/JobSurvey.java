@@ -15,6 +15,7 @@ import dev.fencing.code.paths.Paths;
 import dev.fencing.code.paths.Step;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
@@ -184,6 +185,7 @@ public final class JobSurvey {
                 .filter(call -> call.arguments().size() == 1
                         && call.name().matches("(?:save|update|merge)\\w*")
                         && orm.changes().saves(body, call)
+                        && !isBuilt(body, call.arguments().get(0))
                         && orm.changes().mayBeLoaded(member, orm.changes().saved(body, call)))
                 .flatMap(call ->
                         Entities.of(graph.module())
@@ -198,6 +200,14 @@ public final class JobSurvey {
                                 .flatMap(entity -> entity.rows().stream())
                                 .map(TableName::name))
                 .collect(Collectors.toSet());
+    }
+
+    /** Generated setters, builders and converters have no source from which to tell that their result is new. */
+    private static boolean isBuilt(TypedBody body, Expression object) {
+        return body.syntax()
+                .chain(object)
+                .anyMatch(each -> each instanceof Expression.New
+                        || body.types().named(each).isPresent());
     }
 
     private static List<String> names(Collection<Member> members) {

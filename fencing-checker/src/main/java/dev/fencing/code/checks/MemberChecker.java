@@ -100,7 +100,7 @@ public final class MemberChecker {
         this.findings = new SqlCheck(module, file, declarations, checker, queries, transactions, orm, false);
         this.threadSql = new ThreadSql(analysis, findings, inFile, writes);
         this.messages = new MessageStrings(module);
-        this.literals = new SqlLiterals(declarations);
+        this.literals = SqlLiterals.of(module, declarations);
         this.missingConstants = new MissingConstants(file);
         this.templates = new TemplateSites(module, checker);
         this.summaries = summaries;

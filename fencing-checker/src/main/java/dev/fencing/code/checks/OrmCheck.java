@@ -42,6 +42,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the writes of entities in a file, reports those that are wrong anywhere, and records the others. */
@@ -188,16 +189,32 @@ final class OrmCheck {
                 use.generated().orElseThrow(),
                 known ? Rule.UnfencedWrite : Rule.UnverifiableWrite,
                 known ? "This call writes" : "This call may write");
+        Set<String> names = own.stream()
+                .flatMap(table -> Stream.concat(
+                        Stream.of(table.name().name()), orm.declarations().aliases(table.name()).stream()))
+                .collect(Collectors.toSet());
+        Map<FencedTable, List<Entity>> byTable = OrmAnalysis.byTable(
+                Entities.of(orm.graph().module()).all().stream()
+                        .filter(entity -> hasAny(entity.rows(), names) || hasAny(entity.collections(), names))
+                        .toList(),
+                entity -> entities.fenced(entity.tables()).stream());
         for (FencedTable table : own) {
-            List<Entity> writers = Entities.of(orm.graph().module()).all().stream()
-                    .filter(entity -> entities.fenced(entity.tables()).contains(table))
-                    .toList();
+            List<Entity> writers = byTable.getOrDefault(table, List.of());
             Optional<OpenType> open = known || writers.isEmpty()
                     ? Optional.empty()
                     : Optional.of(objects.saved(at.member(), at.at(), writers).unchecked(deferred));
             record(at, use.at(), writes.reach(at, table).of(open), wording, Optional.empty());
         }
         return true;
+    }
+
+    private static boolean hasAny(List<TableName> tables, Set<String> names) {
+        for (TableName table : tables) {
+            if (names.contains(table.name())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Records the fenced tables that only foreign keys and triggers write when a library writes another table. */
@@ -404,7 +421,7 @@ final class OrmCheck {
     }
 
     private List<Entity> saved(SqlUse use) {
-        List<TableName> tables = named(use);
+        Set<TableName> tables = new HashSet<>(named(use));
         return tables.isEmpty()
                 ? List.of()
                 : entities.all().stream()

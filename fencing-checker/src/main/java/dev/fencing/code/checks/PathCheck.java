@@ -68,6 +68,7 @@ public final class PathCheck {
     private final PathMessages messages;
     private final Function<Language, PathFixes> fixes;
     private final OrmAnalysis orm;
+    private final PathEvidence descriptions;
     private final boolean checksEveryFile;
     private @Nullable Remedies remedies;
 
@@ -83,6 +84,7 @@ public final class PathCheck {
         this.graph = orm.graph();
         this.contexts = orm.scopes();
         this.paths = paths;
+        this.descriptions = new PathEvidence(graph, paths);
         this.rules = new OrmRules(orm);
         this.messages = new PathMessages(graph);
         this.fixes = language -> new PathFixes(graph, contexts, paths, seesBuild, language);
@@ -208,7 +210,7 @@ public final class PathCheck {
                     OrmCheck.message(subject, step.reach().table(), fault.get()),
                     fault.get().fix());
         }
-        CallPaths evidence = new PathEvidence(graph, paths).of(routes);
+        CallPaths evidence = descriptions.of(routes);
         long entryPoints = evidence.entries().stream()
                 .map(entry -> List.of(entry.first().type(), entry.first().member()))
                 .distinct()

@@ -20,22 +20,36 @@ import dev.fencing.rule.CallPaths.Place;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
+import java.util.AbstractList;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Describes the entry points and writes of a finding, for reports and baselines. */
-record PathEvidence(CallGraph graph, Paths paths) {
+final class PathEvidence {
 
-    /** A member that leads to a task, with its places from there. */
-    private record Caller(Member member, List<Place> calls) {}
+    /** A member that leads to a task, with its calls from there. */
+    private record Caller(Member member, List<Links.Link> calls) {}
+
+    private record Beginning(Origin origin, List<Links.Link> calls) {}
+
+    private final CallGraph graph;
+    private final Paths paths;
+    private final IdentityHashMap<Object, List<Beginning>> beginnings = new IdentityHashMap<>();
+
+    PathEvidence(CallGraph graph, Paths paths) {
+        this.graph = graph;
+        this.paths = paths;
+    }
 
     /** The first route is the one that the message shows. */
     CallPaths of(List<Route> routes) {
@@ -114,10 +128,25 @@ record PathEvidence(CallGraph graph, Paths paths) {
     /** A path ends where it leaves its thread, so the entry points that lead there are searched for separately. */
     private List<CallPaths.Entry> above(Route route) {
         String table = table(route.first());
-        List<CallPaths.Entry> found = new ArrayList<>();
-        Set<Member> seen = new HashSet<>(Set.of(route.first().member()));
-        Deque<Caller> pending =
-                new ArrayDeque<>(List.of(new Caller(route.first().member(), places(route.steps()))));
+        Member member = route.first().member();
+        List<Place> below = places(route.steps());
+        return beginnings.computeIfAbsent(member.method(), key -> above(member)).stream()
+                .map(each -> new CallPaths.Entry(
+                        each.origin(),
+                        table,
+                        onDemand(
+                                each.calls().size() + below.size(),
+                                i -> i < each.calls().size()
+                                        ? place(each.calls().get(i), table)
+                                        : below.get(i - each.calls().size())),
+                        List.of()))
+                .toList();
+    }
+
+    private List<Beginning> above(Member task) {
+        List<Beginning> found = new ArrayList<>();
+        Set<Member> seen = new HashSet<>(Set.of(task));
+        Deque<Caller> pending = new ArrayDeque<>(List.of(new Caller(task, List.of())));
         while (!pending.isEmpty()) {
             Caller callee = pending.pop();
             List<Links.Link> links = EntryPoints.of(graph).isJob(callee.member())
@@ -128,15 +157,14 @@ record PathEvidence(CallGraph graph, Paths paths) {
                 if (caller.isCompiled() || !seen.add(caller)) {
                     continue;
                 }
-                List<Place> calls = Stream.concat(
-                                Stream.of(place(caller, at(caller, link.call(), table))), callee.calls().stream())
-                        .toList();
+                List<Links.Link> calls =
+                        Stream.concat(Stream.of(link), callee.calls().stream()).toList();
                 Optional<Start> start = JobCode.of(graph.module())
                         .at(graph.body(caller), link.call())
                         .map(entry -> Start.of(entry.kind()))
                         .or(() -> EntryPoints.of(graph).of(caller));
-                start.ifPresent(each -> found.add(new CallPaths.Entry(
-                        mayBeJob(caller, each) ? Origin.JOB : Origin.OTHER, table, calls, List.of())));
+                start.ifPresent(
+                        each -> found.add(new Beginning(mayBeJob(caller, each) ? Origin.JOB : Origin.OTHER, calls)));
                 pending.add(new Caller(caller, calls));
             }
         }
@@ -145,6 +173,25 @@ record PathEvidence(CallGraph graph, Paths paths) {
 
     private static List<Place> places(List<Step> steps) {
         return steps.stream().map(PathEvidence::place).toList();
+    }
+
+    /** Each table has its own copy of every path, and nearly all are never shown. */
+    private static List<Place> onDemand(int size, IntFunction<Place> places) {
+        return new AbstractList<>() {
+            @Override
+            public Place get(int index) {
+                return places.apply(index);
+            }
+
+            @Override
+            public int size() {
+                return size;
+            }
+        };
+    }
+
+    private static Place place(Links.Link link, String table) {
+        return place(link.caller(), at(link.caller(), link.call(), table));
     }
 
     private static Place place(Step step) {

@@ -36,6 +36,7 @@ public final class EntryPoints {
     private final Links links;
     private final FrameworkCalls frameworks;
     private final boolean stepsLeaveThread;
+    private final Map<Member, Boolean> areJobs = new HashMap<>();
     private final Map<Member, Optional<Start>> starts = new HashMap<>();
 
     private EntryPoints(CallGraph graph) {
@@ -89,7 +90,7 @@ public final class EntryPoints {
 
     /** Whether a method runs in a job of its own. */
     public boolean isJob(Member member) {
-        return jobs.isJob(member);
+        return areJobs.computeIfAbsent(member, jobs::isJob);
     }
 
     /** Whether a method only declares SQL, which does nothing until a mapper or repository is called. */

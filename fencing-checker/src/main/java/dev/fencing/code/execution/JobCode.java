@@ -16,6 +16,7 @@ import dev.fencing.code.tree.Statement;
 import dev.fencing.rule.JavaPlace.Permission;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +52,7 @@ public final class JobCode {
     private final Roles roles;
     private final boolean mayHoldClaims;
     private final Map<Member, Optional<Entry>> entries = new HashMap<>();
+    private final IdentityHashMap<Expression, Optional<Entry>> parts = new IdentityHashMap<>();
     private final Map<Member, List<Statement.Loop>> loops = new HashMap<>();
     private final Map<Member, Boolean> withClaim = new HashMap<>();
     private final Map<Member, Integer> firstClaims = new HashMap<>();
@@ -80,6 +82,15 @@ public final class JobCode {
 
     /** Returns why a part of a member is job code, whatever the rest is. */
     public Optional<Entry> at(TypedBody body, Expression code) {
+        Optional<Entry> known = parts.get(code);
+        if (known == null) {
+            known = find(body, code);
+            parts.put(code, known);
+        }
+        return known;
+    }
+
+    private Optional<Entry> find(TypedBody body, Expression code) {
         Member member = body.member();
         if (roles.isInExecution(body, code)) {
             return Optional.of(new Entry(Kind.DECLARED, member));

@@ -65,6 +65,10 @@ public final class Paths {
     private final Allowances allows;
     private final Map<Step.Key, List<ReachedWrite>> below = new HashMap<>();
     private final Fixpoint<Member, Reach> reached = new Fixpoint<>(this::leftToCallers);
+    /** A cycle of calls is solved in many rounds, each of which adds only a few writes. */
+    private final IdentityHashMap<Link, Map<Reach, List<Step>>> ofLinks = new IdentityHashMap<>();
+
+    private final IdentityHashMap<Object, Map<Reach, List<Step>>> byReach = new IdentityHashMap<>();
     private final IdentityHashMap<Object, List<Step>> steps = new IdentityHashMap<>();
 
     /**
@@ -117,8 +121,14 @@ public final class Paths {
 
     /** Returns the steps in the callee of a call with which its paths continue. */
     public Stream<Step> continuing(Step.Call call) {
-        return steps(call.callee()).stream()
-                .filter(each -> each.start().isEmpty() && each.reach().equals(call.reach()));
+        return byReach
+                .computeIfAbsent(
+                        call.callee().method(),
+                        key -> steps(call.callee()).stream()
+                                .filter(each -> each.start().isEmpty())
+                                .collect(Collectors.groupingBy(Step::reach)))
+                .getOrDefault(call.reach(), List.of())
+                .stream();
     }
 
     /** Returns the tables that a member writes in its own job, or in its caller's. */
@@ -186,14 +196,24 @@ public final class Paths {
             if (!mayReach(link.callee()) || !compiled.follows(link)) {
                 continue;
             }
-            for (Reach below : reached.get(link.callee()).stream().sorted(ORDER).toList()) {
-                types.narrow(link, below)
-                        .map(each -> onReceiver(link, each))
-                        .ifPresent(reach ->
-                                sorted(link.places()).forEach(place -> found.add(step(link, place, reach, below))));
-            }
+            Map<Reach, List<Step>> known = ofLinks.computeIfAbsent(link, key -> new HashMap<>());
+            reached.get(link.callee()).stream()
+                    .filter(below -> below.open()
+                            .filter(open -> types.isOfOtherEntity(link, open))
+                            .isEmpty())
+                    .sorted(ORDER)
+                    .forEach(below -> found.addAll(known.computeIfAbsent(below, key -> along(link, below))));
         }
         return found;
+    }
+
+    private List<Step> along(Link link, Reach below) {
+        return types.narrow(link, below)
+                .map(each -> onReceiver(link, each))
+                .map(reach -> sorted(link.places()).stream()
+                        .map(place -> step(link, place, reach, below))
+                        .toList())
+                .orElse(List.of());
     }
 
     private Step step(Link link, Placement place, Reach reach, Reach below) {

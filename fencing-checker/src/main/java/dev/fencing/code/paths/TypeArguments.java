@@ -19,6 +19,7 @@ import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Trees;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,8 +36,11 @@ final class TypeArguments {
     private static final int MANY_IMPLEMENTATIONS = 10;
 
     private final Map<Member, Boolean> plugIns = new HashMap<>();
+    private final Map<List<Object>, List<StaticType>> ofClasses = new HashMap<>();
+    private final Map<String, List<StaticType>> ofHeirs = new HashMap<>();
     private final CallGraph graph;
     private final ProgramIndex module;
+    private final IdentityHashMap<Link, Map<String, List<StaticType>>> ofReceivers = new IdentityHashMap<>();
     private final Generics generics;
     private final WrittenObjects objects;
     private final NewChildren children;
@@ -51,12 +55,26 @@ final class TypeArguments {
 
     /** Returns a write as the caller sees it, or nothing if the caller's types rule it out. */
     Optional<Reach> narrow(Link link, Reach below) {
+
         return new Receivers(graph)
                 .narrow(link, below)
                 .flatMap(reach -> reach.open()
                         .or(() -> ofOverride(link))
                         .map(open -> substitute(link, reach, open))
                         .orElse(Optional.of(reach)));
+    }
+
+    /** Generic code has a write for each table, and the receiver's type alone rules out nearly all of them. */
+    boolean isOfOtherEntity(Link link, OpenType open) {
+        List<StaticType> bound = ofReceivers
+                .computeIfAbsent(link, key -> new HashMap<>())
+                .computeIfAbsent(open.variable(), variable -> {
+                    TypedBody body = graph.body(link.caller());
+                    return body.targets(link.call()).contains(link.callee())
+                            ? ofClass(body.type(body.receiver(link.call())), variable)
+                            : List.of();
+                });
+        return fitting(open.entities(), bound).isEmpty();
     }
 
     /** Whether a method may make a write when it is called on an object of some class. */
@@ -132,13 +150,15 @@ final class TypeArguments {
         String variable = variable(link.caller(), bound)
                 .or(() -> variable(link.caller(), passed))
                 .orElse("");
-        List<String> entities =
-                fitting(fitting(fitting(open.entities(), bound), passed), ofSubclasses(variable)).stream()
-                        .filter(entity -> !open.ofChildren()
-                                || arguments.isEmpty()
-                                || arguments.stream()
-                                        .anyMatch(each -> children.mayHave(link.caller(), each, entity, reach.table())))
-                        .toList();
+        List<String> entities = fitting(
+                        fitting(fitting(open.entities(), bound), passed),
+                        ofHeirs.computeIfAbsent(variable, this::ofSubclasses))
+                .stream()
+                .filter(entity -> !open.ofChildren()
+                        || arguments.isEmpty()
+                        || arguments.stream()
+                                .anyMatch(each -> children.mayHave(link.caller(), each, entity, reach.table())))
+                .toList();
         if (entities.isEmpty()) {
             return Optional.empty();
         } else if (Stream.concat(bound.stream(), passed.stream())
@@ -164,6 +184,10 @@ final class TypeArguments {
 
     /** Returns what the variable of a class may stand for in an object of some type; nothing if that is not known. */
     private List<StaticType> ofClass(StaticType receiver, String variable) {
+        return ofClasses.computeIfAbsent(List.of(receiver, variable), key -> findOfClass(receiver, variable));
+    }
+
+    private List<StaticType> findOfClass(StaticType receiver, String variable) {
         Optional<Known> owner = variable.indexOf('#') > 0
                 ? module.signature(variable.substring(0, variable.indexOf('#')))
                 : Optional.empty();

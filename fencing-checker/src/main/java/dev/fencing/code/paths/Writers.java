@@ -9,15 +9,26 @@ import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.table.TableName;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Decides whether a {@code @NonJobWriter} covers a write. On a class, it also covers the methods that it inherits. */
-record Writers(CallGraph graph, TypeArguments types) {
+final class Writers {
 
     private static final Pattern NON_JOB_WRITE = Pattern.compile("\\bNonJobWrite\\b");
+
+    private final CallGraph graph;
+    private final TypeArguments types;
+    private final Map<String, Boolean> withWriters = new HashMap<>();
+
+    Writers(CallGraph graph, TypeArguments types) {
+        this.graph = graph;
+        this.types = types;
+    }
 
     /** Returns a write as the callers of a member see it, which may be a non-job writer for its table. */
     Reach cover(Member member, Reach reach) {
@@ -43,7 +54,8 @@ record Writers(CallGraph graph, TypeArguments types) {
 
     /** Whether a method is inherited, and every subclass that may write the table with it is a non-job writer. */
     boolean coverEveryHeir(Member member, Reach reach) {
-        return !reach.table().hasEpochColumn()
+        return hasWriterBelow(member.className())
+                && !reach.table().hasEpochColumn()
                 && !new Roles(graph.module()).isJob(member)
                 && (reach.open().isPresent() || member.in().isAbstract())
                 && areWriters(
@@ -63,7 +75,7 @@ record Writers(CallGraph graph, TypeArguments types) {
             return reach;
         }
         String type = body.type(body.receiver(call)).name();
-        if (!graph.isApplication(type)) {
+        if (!hasWriterBelow(type) || !graph.isApplication(type)) {
             return reach;
         }
         boolean declared =
@@ -84,6 +96,18 @@ record Writers(CallGraph graph, TypeArguments types) {
                                 in -> roles.isBackgroundWriter(in, reach.table().name()::matches))
                 ? reach.covered().inBackground()
                 : reach.covered();
+    }
+
+    /** Whether a type or a subclass is a non-job writer at all. A base repository has a subclass for each table. */
+    private boolean hasWriterBelow(String type) {
+        return withWriters.computeIfAbsent(
+                type,
+                key -> Stream.concat(
+                                graph.module().signature(type).stream(),
+                                graph.module().implementations().named(type).stream())
+                        .anyMatch(each -> !new Roles(graph.module())
+                                .nonJobTables(each, Optional.empty())
+                                .isEmpty()));
     }
 
     private boolean areWriters(List<Known> types, Reach reach) {

@@ -66,7 +66,7 @@ public final class Demand {
         mapperMethods.forEach(method -> mappers.add(method.substring(0, Math.max(0, method.lastIndexOf('.')))));
         this.module = module;
         this.sinks = new SinkCalls(module, summaries);
-        this.literals = new SqlLiterals(declared);
+        this.literals = SqlLiterals.of(module, declared);
         this.unlisted = UnlistedCalls.of(module, declared);
         this.declared = declared;
         this.withSql = module.files().stream()

@@ -1,19 +1,27 @@
 package dev.fencing.code.summary;
 
+import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.rule.classify.SqlShapes;
 import dev.fencing.table.Declarations;
-import java.util.HashSet;
+import dev.fencing.table.TableName;
+import java.util.IdentityHashMap;
 import java.util.Locale;
-import java.util.Set;
 
 /** Recognises the string literals that may be part of a write: those with a write verb or a declared table. */
 public final class SqlLiterals {
-    private final Set<String> tables = new HashSet<>();
+    private record Shared(IdentityHashMap<Declarations, SqlLiterals> byTables) {}
 
-    public SqlLiterals(Declarations declared) {
-        declared.fenced().forEach(table -> tables.add(table.name().name()));
-        declared.claims().forEach(table -> tables.add(table.name().name()));
+    private final Substrings tables;
+
+    public static SqlLiterals of(ProgramIndex module, Declarations declared) {
+        return module.shared(Shared.class, "", () -> new Shared(new IdentityHashMap<>()))
+                .byTables()
+                .computeIfAbsent(declared, SqlLiterals::new);
+    }
+
+    private SqlLiterals(Declarations declared) {
+        tables = new Substrings(declared.names().stream().map(TableName::name).toList());
     }
 
     boolean isSql(Expression expression) {
@@ -24,12 +32,7 @@ public final class SqlLiterals {
 
     public boolean looksLikeSql(String text) {
         String lower = text.toLowerCase(Locale.ROOT);
-        for (String table : tables) {
-            if (lower.contains(table)) {
-                return true;
-            }
-        }
-        return SqlShapes.mayContainWrite(lower);
+        return tables.occurIn(lower) || SqlShapes.mayContainWrite(lower);
     }
 
     /**

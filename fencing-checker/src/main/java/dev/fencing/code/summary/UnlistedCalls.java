@@ -7,7 +7,6 @@ import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.types.BodyTypes;
 import dev.fencing.table.Declarations;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param names the ways in which source code spells those tables and entities
  */
-record UnlistedCalls(ProgramIndex module, List<String> names) {
+record UnlistedCalls(ProgramIndex module, Substrings names) {
 
     static UnlistedCalls of(ProgramIndex module, Declarations declared) {
         Stream<String> tables = declared.fenced().stream()
@@ -29,12 +28,12 @@ record UnlistedCalls(ProgramIndex module, List<String> names) {
                         .anyMatch(table -> declared.fenced(table).isPresent()))
                 .map(entity -> entity.in().type().name());
         return new UnlistedCalls(
-                module, Stream.concat(tables, entities).distinct().toList());
+                module,
+                new Substrings(Stream.concat(tables, entities).distinct().toList()));
     }
 
     boolean occurIn(SourceFile file) {
-        return names.stream().anyMatch(file.text()::contains)
-                && Known.in(file).stream().anyMatch(this::occurIn);
+        return names.occurIn(file.text()) && Known.in(file).stream().anyMatch(this::occurIn);
     }
 
     private boolean occurIn(Known type) {

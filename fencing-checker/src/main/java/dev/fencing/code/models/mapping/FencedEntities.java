@@ -49,6 +49,8 @@ public final class FencedEntities {
     private final Map<String, Boolean> writers = new HashMap<>();
     private final Map<String, List<KnownField>> stored = new LinkedHashMap<>();
     private int known;
+    private int listed;
+    private List<Entity> ofJpa = List.of();
 
     public FencedEntities(ProgramIndex module, Declarations declarations) {
         this(module, declarations, IndirectWrites.NONE);
@@ -141,7 +143,11 @@ public final class FencedEntities {
     }
 
     public List<Entity> all() {
-        return entities.all().stream().filter(FencedEntities::isJpa).toList();
+        if (listed != entities.size()) {
+            listed = entities.size();
+            ofJpa = entities.all().stream().filter(FencedEntities::isJpa).toList();
+        }
+        return ofJpa;
     }
 
     /** Whether an entity stores a field that it inherits or declares. A mapping file may leave it out. */
