@@ -8,7 +8,7 @@ import java.util.List;
  * @param start the offset of its method or callback in the file
  * @param effects its calls that no fence covers, such as {@code JavaMailSender.send}
  * @param starts the other jobs that it calls, whose writes are listed with those
- * @param unclear the methods that it reaches, and whose SQL or table is unknown
+ * @param unclear the methods that it reaches, and whose SQL, table or callee is unknown
  */
 public record SurveyedJob(
         String name,

@@ -2,6 +2,7 @@ package dev.fencing.code.checks;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.Dispatch;
 import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.JobCode;
@@ -15,10 +16,14 @@ import dev.fencing.code.paths.Paths;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.SurveyedJob.Protection;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -47,6 +52,9 @@ final class JobList {
      */
     record Run(Job job, Map<Member, Member> callers, Set<Member> jobs) {}
 
+    private static final int FEW_LISTENERS = 3;
+
+    private final IdentityHashMap<Expression.Call, List<Member>> likely = new IdentityHashMap<>();
     private final CallGraph graph;
     private final JobCode jobCode;
     private final Map<Member, Job> jobs = new LinkedHashMap<>();
@@ -138,7 +146,21 @@ final class JobList {
     private Run follow(Job job) {
         Member entry = job.member();
         Run run = new Run(job, new LinkedHashMap<>(Map.of(entry, entry)), new LinkedHashSet<>());
-        for (Deque<Member> next = new ArrayDeque<>(List.of(entry)); !next.isEmpty(); ) {
+        // The check follows every possible callee. After a second choice among several, most paths are ones that never
+        // run.
+        Map<Member, Member> afterChoice = new LinkedHashMap<>();
+        walk(run, List.of(entry), afterChoice);
+        afterChoice.keySet().removeAll(run.callers().keySet());
+        run.callers().putAll(afterChoice);
+        walk(run, afterChoice.keySet(), new HashMap<>());
+        return run;
+    }
+
+    /** Adds the methods that certainly follow some others, and collects those that are one of several. */
+    private void walk(Run run, Collection<Member> from, Map<Member, Member> choices) {
+        Job job = run.job();
+        Member entry = job.member();
+        for (Deque<Member> next = new ArrayDeque<>(from); !next.isEmpty(); ) {
             Member caller = next.pop();
             for (Links.Link link : Links.of(graph).from(caller)) {
                 Member callee = link.callee();
@@ -156,11 +178,40 @@ final class JobList {
                     run.jobs().add(callee);
                 } else if (jobs.containsKey(callee) && whole(callee).isPresent()) {
                     run.jobs().add(callee);
-                } else if (run.callers().putIfAbsent(callee, caller) == null) {
-                    next.add(callee);
+                } else if (callees(link).contains(callee)
+                        || callee.method().body().isEmpty()) {
+                    if (callees(link).size() > 1) {
+                        choices.putIfAbsent(callee, caller);
+                    } else if (run.callers().putIfAbsent(callee, caller) == null) {
+                        next.add(callee);
+                    }
                 }
             }
         }
-        return run;
+    }
+
+    /**
+     * Returns the likely callees of a call: beans rather than other classes, and none of a callback that may be any.
+     */
+    private List<Member> callees(Links.Link link) {
+        return likely.computeIfAbsent(link.call(), call -> {
+            TypedBody body = graph.body(link.caller());
+            List<Member> all = Links.of(graph).from(link.caller()).stream()
+                    .filter(each -> each.call().span().equals(call.span()))
+                    .map(Links.Link::callee)
+                    .filter(each -> each.method().body().isPresent())
+                    .distinct()
+                    .toList();
+            List<Member> beans = all.stream()
+                    .filter(each -> Components.of(graph).contains(each.className()))
+                    .toList();
+            if (all.size() < 2 || Trees.isItself(body.receiver(call))) {
+                return all;
+            }
+            // An event with many listeners is one whose class is unknown, or that each of them filters.
+            return body.targets(call).isEmpty() && all.size() > FEW_LISTENERS
+                    ? List.of()
+                    : Components.of(graph).areUsed() ? beans : all;
+        });
     }
 }

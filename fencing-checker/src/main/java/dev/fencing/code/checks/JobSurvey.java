@@ -104,7 +104,7 @@ public final class JobSurvey {
             Trail trail = pending.pop();
             Step step = trail.step();
             String table = step.reach().table().name().toString();
-            if (!back.contains(table) && writesBack(step)) {
+            if (!back.contains(table) && run.callers().containsKey(step.member()) && writesBack(step)) {
                 back.add(table);
             }
             if (!(step.next() instanceof Step.Call call)) {
@@ -113,6 +113,11 @@ public final class JobSurvey {
                 } else {
                     unclear.add(step.member());
                 }
+            } else if (!run.jobs().contains(call.callee())
+                    && !run.callers().containsKey(call.callee())
+                    && call.reach().open().isEmpty()
+                    && !call.callee().isCompiled()) {
+                unclear.add(step.member());
             } else if (!run.jobs().contains(call.callee()) && seen.add(List.of(call, trail.isTold()))) {
                 List<Member> calls = Stream.concat(trail.calls().stream(), Stream.of(call.callee()))
                         .toList();
