@@ -11,5 +11,5 @@ import org.springframework.stereotype.Service
 @Service
 @FencedTable("invoice", fence = Fence.TRANSACTION)
 class Billing(private val invoices: Invoices) {
-    // The test puts the example of docs/kotlin.md here.
+    // The test puts the example of docs/inputs.md here.
 }
