@@ -61,7 +61,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Checks Java source files in the context of their module. */
+/**
+ * Checks Java source files in the context of their module.
+ *
+ * <p>Released API: keep its name, package and public members.
+ */
 public final class JavaChecker {
 
     /** The result of the checks that need no other file's writes. */

@@ -8,7 +8,11 @@ import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.table.MappedClass;
 import java.util.List;
 
-/** The source files that are compiled together, and their class path. */
+/**
+ * The source files that are compiled together, and their class path.
+ *
+ * <p>Released API: keep its name, package and public members.
+ */
 public final class Module {
 
     private final ProgramIndex index;

@@ -6,7 +6,11 @@ import dev.fencing.code.value.Callee;
 import java.util.List;
 import java.util.Optional;
 
-/** Describes the classes that are not among the sources: those on the class path, if there is one. */
+/**
+ * Describes the classes that are not among the sources: those on the class path, if there is one.
+ *
+ * <p>Released API: keep its name, package and public members.
+ */
 public interface Outside extends ClasspathLookup {
 
     @Override

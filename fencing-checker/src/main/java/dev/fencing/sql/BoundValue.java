@@ -8,6 +8,8 @@ import java.util.function.Function;
  * What is known about the Java value that a program binds to an SQL parameter. The value may be a base value plus a
  * constant, as in {@code epoch + 1}.
  *
+ * <p>Released API: keep its name, package and public members.
+ *
  * @param identity names the base value; two parameters have the same identity only if their base value is the same
  * @param increment the positive constant that is added to the base value, or 0
  * @param selected the query column from which the base value was read earlier in the same transaction

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  * Immutable text that has the search methods of {@link String} but may be stored outside the Java heap. The text of a
  * large file stays in its buffer, which slices and concatenations share; only {@link #substring} and {@link #toString}
  * copy it.
+ *
+ * <p>Released API: keep its name, package and public members.
  */
 public final class Chars implements CharSequence {
 

@@ -12,6 +12,8 @@ import java.util.regex.Pattern;
  *
  * <p>A part computed at run time is a <em>hole</em>, represented by one {@link #HOLE} character. All offsets are in
  * UTF-16 units from 0. Immutable.
+ *
+ * <p>Released API: keep its name, package and public members.
  */
 public final class SqlText {
 

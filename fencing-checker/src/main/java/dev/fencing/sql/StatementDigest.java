@@ -11,6 +11,8 @@ import java.util.stream.Stream;
  * fixed size however long the statement is. Baselines store values derived from it, so a change to the computation
  * needs a new baseline version.
  *
+ * <p>Released API: keep its name, package and public members.
+ *
  * @param hash 128 bits in hexadecimal
  * @param complete whether the whole statement is known before run time
  */

@@ -3,6 +3,8 @@ package dev.fencing.sql;
 /**
  * One SQL token.
  *
+ * <p>Released API: keep its name, package and public members.
+ *
  * @param kind the token type
  * @param start the start offset in the text, from 0
  * @param end the end offset, exclusive

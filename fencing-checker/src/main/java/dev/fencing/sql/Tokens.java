@@ -3,7 +3,11 @@ package dev.fencing.sql;
 import java.util.List;
 import java.util.Locale;
 
-/** A sequence of tokens, such as a statement or clause, with its text. Immutable; slices share one list. */
+/**
+ * A sequence of tokens, such as a statement or clause, with its text. Immutable; slices share one list.
+ *
+ * <p>Released API: keep its name, package and public members.
+ */
 public final class Tokens {
 
     private final SqlText text;

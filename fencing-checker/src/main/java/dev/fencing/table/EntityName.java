@@ -6,6 +6,8 @@ import java.util.Optional;
 /**
  * The name that a JPA mapping gives a table, before a {@link NamingStrategy} is applied.
  *
+ * <p>Released API: keep its name, package and public members.
+ *
  * @param declared whether the table's declaration states a name too
  */
 public record EntityName(Optional<Identifier> schema, Identifier table, boolean declared) {

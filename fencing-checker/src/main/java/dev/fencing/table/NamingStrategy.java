@@ -2,7 +2,11 @@ package dev.fencing.table;
 
 import java.util.Locale;
 
-/** A physical naming strategy of Hibernate. It applies to the names in annotations as well as to class names. */
+/**
+ * A physical naming strategy of Hibernate. It applies to the names in annotations as well as to class names.
+ *
+ * <p>Released API: keep its name, package and public members.
+ */
 public enum NamingStrategy {
     /**
      * The default of Spring Boot 3: {@code UserWallet} is {@code user_wallet}, and {@code SMSCredit} is

@@ -6,7 +6,11 @@ import dev.fencing.code.value.Callee;
 import java.util.List;
 import java.util.Optional;
 
-/** Looks up classes that have no source. */
+/**
+ * Looks up classes that have no source.
+ *
+ * <p>Released API: keep its name, package and public members.
+ */
 public interface ClasspathLookup {
 
     /** Returns the value of a string constant. */

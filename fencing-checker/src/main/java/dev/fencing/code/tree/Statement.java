@@ -3,7 +3,11 @@ package dev.fencing.code.tree;
 import java.util.List;
 import java.util.Optional;
 
-/** A Java statement. */
+/**
+ * A Java statement.
+ *
+ * <p>Released API: keep its name, package and public members.
+ */
 public sealed interface Statement {
 
     Span span();

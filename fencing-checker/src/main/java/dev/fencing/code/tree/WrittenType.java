@@ -2,7 +2,11 @@ package dev.fencing.code.tree;
 
 import java.util.List;
 
-/** A type as it is written: {@code JpaRepository<InventoryItem, String>}. */
+/**
+ * A type as it is written: {@code JpaRepository<InventoryItem, String>}.
+ *
+ * <p>Released API: keep its name, package and public members.
+ */
 public record WrittenType(String name, List<String> arguments) {
 
     /** An unknown type argument. */
