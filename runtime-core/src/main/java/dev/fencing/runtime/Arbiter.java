@@ -48,6 +48,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A deadlock, serialization failure or lock timeout throws {@link java.sql.SQLTransactionRollbackException}. It does
  * not mean that the claim was lost: retry in a new transaction. Thread-safe.
+ *
+ * <p>If the connection breaks while {@code complete}, {@code fail}, {@code retryLater} or {@code release} uses a
+ * connection of its own, the runtime repeats the call once. It throws {@code OutcomeUnknownException} if the result is
+ * still unclear. If {@code completeAll} or {@code completeAndClaimNext} throws, its jobs may or may not be completed.
+ *
+ * <p>In Spring, get the connection from {@code DataSourceUtils.getConnection}. A method that commits on its own throws
+ * {@code IllegalStateException} if the pool gives it a connection with uncommitted work.
  */
 @CheckReturnValue
 public final class Arbiter {
@@ -133,6 +140,8 @@ public final class Arbiter {
      * and one keeper can run the claims of all filters. Keep the result: it remembers where in the queue its next claim
      * starts to look.
      *
+     * <p>Make the filtered column the first of both indexes, and enqueue with your own {@code INSERT}.
+     *
      * @throws IllegalArgumentException if the column is not a plain identifier, or no value is given
      */
     public Arbiter withFilter(String column, Object... values) {
@@ -162,6 +171,9 @@ public final class Arbiter {
      * Claims the next due jobs, in one round trip if the database supports it. Jobs with expired leases come first,
      * then pending jobs by due time. Jobs that other workers are claiming are skipped. Up to four times a second, it
      * first looks for expired jobs whose rows are locked, and treats them as {@link #claim} does.
+     *
+     * <p>In a busy queue on PostgreSQL, a job can wait up to a second if it is enqueued ahead of the others, or its
+     * lease has expired.
      *
      * @param limit the maximum number of jobs; at least 1
      * @param worker recorded for diagnosis only

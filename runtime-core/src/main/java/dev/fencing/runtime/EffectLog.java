@@ -20,6 +20,9 @@ import java.sql.SQLException;
  *
  * <p>The table is in the job table's database. Its columns are {@code job_id} and {@code step}, which form the primary
  * key, and {@code epoch}.
+ *
+ * <p>Under a named lease, steps are recorded for the name, not for the run. Include the period in the step's name, as
+ * in {@code bonus-2030-01-31}, and give the column {@code job_id} a text type.
  */
 public final class EffectLog {
 

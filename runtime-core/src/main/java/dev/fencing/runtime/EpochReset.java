@@ -26,6 +26,8 @@ import java.util.Optional;
  *         .rows(FencedRows.of("report_line").where("job_id = :job"))
  *         .run(JobId.of(42));
  * }</pre>
+ *
+ * <p>For the lease table, start with {@code ofLeases}, which also covers names whose rows were lost.
  */
 @CheckReturnValue
 public final class EpochReset {

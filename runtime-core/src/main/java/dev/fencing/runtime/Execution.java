@@ -25,7 +25,13 @@ import org.jspecify.annotations.Nullable;
  * throws the same {@link ExecutionCancelledException}. A cancelled execution does not complete or release its job, and
  * runs no more statements.
  *
- * <p>Attach statements with {@link FencedStatement#bind(Execution)}. Thread-safe.
+ * <p>Bind a {@code FencedStatement} to the execution, and not only to its token. With the token, the database still
+ * refuses a stale write, but the run is not cancelled and no listener hears of it.
+ *
+ * <p>Interrupting a virtual thread closes its socket, so such a job may lose its connection. File-based H2 closes its
+ * database if a thread is interrupted during a write; {@code jdbc:h2:async:} avoids that.
+ *
+ * <p>Thread-safe.
  */
 public final class Execution {
 

@@ -20,6 +20,12 @@ import java.util.stream.Collectors;
  *
  * <p>A fenced write alone does not prevent a lost update: until the current holder has written a row, the row still
  * accepts older epochs. Immutable; meant for a constant.
+ *
+ * <p>Before slow work, during which you do not want to hold a lock, use {@code FencedRead.stamping} with a
+ * {@code DataSource}. It commits your epoch to the row, so that older claims are refused from then on. That counts as a
+ * write, so the table must be reentrant or numbered, with your writes numbered from 1. A stamping read does not keep
+ * out writers that leave the epoch unchanged, such as web requests. Neither kind of read protects a row that does not
+ * exist.
  */
 @CheckReturnValue
 public final class FencedRead {

@@ -23,6 +23,9 @@ import java.util.List;
  * {@code :epoch}. Its SQL is not rewritten: the build-time checks verify the predicate.
  *
  * <p>Immutable; store it in a constant.
+ *
+ * <p>With a {@code Connection}, the statement joins your transaction. With a {@code DataSource}, it runs in its own,
+ * which commits only if the whole write was applied.
  */
 @CheckReturnValue
 public final class FencedStatement {

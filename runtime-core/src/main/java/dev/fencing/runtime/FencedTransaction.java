@@ -25,6 +25,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Workers that hold different jobs do not fence each other out, even if they write the same row. Read a value that
  * you will write back with {@code SELECT … FOR UPDATE}. Not thread-safe.
+ *
+ * <p>Any exception from your code rolls the transaction back. A deadlock, serialization failure or lock timeout becomes
+ * {@code SQLTransactionRollbackException}, even if a library has wrapped it. Catch it around the call, not inside your
+ * callback, and retry.
  */
 public final class FencedTransaction {
 

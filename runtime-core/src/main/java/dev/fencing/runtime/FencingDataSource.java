@@ -25,6 +25,23 @@ import javax.sql.DataSource;
  * If the claim is lost, the statement or {@code commit()} rolls back and throws {@link ExecutionCancelledException}.
  * Connections to other databases than the job table's are not fenced, and outside jobs all calls are passed on.
  * Thread-safe.
+ *
+ * <p>Within the lease's database, the job may switch to another schema, {@code search_path} or role.
+ *
+ * <p>A job may send {@code BEGIN}, {@code COMMIT} and {@code ROLLBACK} as SQL, even on connections that it borrows from
+ * a pool one after another. If it returns without ending such a transaction, that is rolled back and the job throws
+ * {@code IllegalStateException}. Without a pool, closing the connection rolls back.
+ *
+ * <p>On PostgreSQL, send {@code SET TRANSACTION}, {@code LOCK TABLE} and the {@code ROLLBACK} of a failed transaction
+ * on their own, and not at the start of a script that ends the transaction. They must come first, but the wrapper sends
+ * a query before such a script.
+ *
+ * <p>Behind PgBouncer, a write in auto-commit mode fails on a connection on which {@code setReadOnly(true)} was called.
+ *
+ * <p>With MariaDB's driver, a savepoint survives {@code commit()} if the transaction has done nothing else, as it does
+ * without Fencing. In a job that has unwrapped an object of the driver, it does not.
+ *
+ * <p>On H2, a carried task waits while the job has an open transaction above READ COMMITTED.
  */
 public final class FencingDataSource implements DataSource {
     private final DataSource pool;

@@ -11,6 +11,17 @@ import java.util.stream.Stream;
  *
  * <p>A <em>pending</em> job is due at its {@code run_at}. It is then <em>claimed</em> under a lease, and ends as
  * <em>done</em> or <em>failed</em>. Immutable.
+ *
+ * <p>To use an existing job table, add the columns and the two indexes of {@code jobs} that it lacks.
+ * {@code JobTable.newBuilder} sets other names for the columns and statuses.
+ *
+ * <p>On MySQL and MariaDB, use {@code TIMESTAMP} columns, so that summer time does not affect leases. The runtime's
+ * statements then run in UTC, as do the triggers and defaults that they fire. With {@code DATETIME}, give all sessions
+ * the same fixed offset, such as {@code +00:00}. Give text keys a binary collation. The default ones treat {@code Job}
+ * and {@code job} as one name, and MariaDB's ignore a trailing space.
+ *
+ * <p>If your own SQL updates a job by its id on PostgreSQL, write {@code CONCAT(status, '') = 'claimed'}. With a plain
+ * comparison and outdated statistics, PostgreSQL scans the whole partial index.
  */
 @CheckReturnValue
 public final class JobTable {

@@ -79,6 +79,9 @@ public final class LeaseKeeper implements AutoCloseable {
      * released the job, through its execution or through an arbiter, the job is completed. For work that recurs, see
      * {@link NamedLeases}.
      *
+     * <p>If you end the job in a transaction that then rolls back, end it again. Otherwise {@code run} throws
+     * {@code IllegalStateException}, unless the job's row is still locked or the job has been claimed again.
+     *
      * @return the handler's result
      * @throws ExecutionCancelledException if the claim was lost, even if the handler caught that; an exception of the
      *     handler is added as suppressed

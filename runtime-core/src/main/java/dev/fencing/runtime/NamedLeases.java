@@ -22,6 +22,11 @@ import java.util.OptionalLong;
  * <p>The table is a job table of its own with a text id. A row is created on first use and holds the epoch, so only
  * {@link #purge} may delete it. Completing, failing or releasing the claim frees the name; {@code retryLater} frees it
  * after a delay. Thread-safe.
+ *
+ * <p>To elect a leader, run the leader's loop inside the task, and call {@code execution.throwIfCancelled()} between
+ * steps. The other nodes call {@code runIfFree} periodically. A task cannot take its own name again, and waiting
+ * callers get a name in no particular order. Keep leases out of a queue's table, because {@code claimDue} would mistake
+ * a free lease for a job.
  */
 public final class NamedLeases {
 

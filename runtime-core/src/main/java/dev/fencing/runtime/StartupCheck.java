@@ -25,6 +25,9 @@ import javax.sql.DataSource;
  * Detects configuration that silently breaks fencing: nullable epoch columns, unreliable update counts, triggers that
  * discard writes, engines without transactions, collations that merge keys, unordered counters and non-durable commits.
  * Run it at startup. It tests the driver's update counts on a temporary table, if the user may create one.
+ *
+ * <p>It warns if the job table has no index on {@code lease_expires_at}, because paused workers are then found more
+ * slowly.
  */
 public final class StartupCheck {
 

@@ -59,6 +59,19 @@ import org.springframework.transaction.PlatformTransactionManager;
  *
  * <p>The arbiter and keeper beans are looked up by name, not by type. An application's own {@code Arbiter} bean is
  * therefore never used, and leases do not end up in its job table.
+ *
+ * <p>Fencing looks for the lease table in the connection's schema, and then in those of
+ * {@code spring.flyway.default-schema}, {@code spring.flyway.schemas} and {@code spring.liquibase.default-schema}. On
+ * PostgreSQL and H2, it finally looks in all other schemas, and asks you to set {@code lease-table} if it finds
+ * several.
+ *
+ * <p>To replace a default bean, define one of type {@code NamedLeases}, {@code FencedTransactions} or
+ * {@code FencedJobs}, or one named {@code fencingLeaseKeeper} or {@code fencingArbiter}. If you replace the arbiter,
+ * run the startup check and register your {@code FencingListener} beans yourself.
+ *
+ * <p>Jobs and non-job writers may be part of a circular reference if Spring allows those. For ahead-of-time processing,
+ * the {@code @Bean} method of a job, non-job writer or pool must declare its class, not an interface. Native images are
+ * not tested.
  */
 @AutoConfiguration
 @ConditionalOnClass(name = RuntimeCondition.SPRING_JDBC)

@@ -25,6 +25,13 @@ import org.springframework.core.PriorityOrdered;
  * Makes every {@code DataSource} bean act as a {@link FencingDataSource}, without changing its type, and makes the
  * entity managers of jobs bypass the second-level cache. Boot registers it if the application has a job or a non-job
  * writer; in other applications, {@code @Import} this class.
+ *
+ * <p>Injection by class, {@code unwrap}, Boot's pool metrics, lazy connections and routing by tenant work as before. So
+ * does dynamic-datasource, with {@code @DSTransactional} in a job or on its method.
+ *
+ * <p>A pool whose class is final is left unwrapped if a bean asks for that class. Fencing then logs a warning, and only
+ * {@code ONE} jobs work. Inside a job, a pool that returns its own class of connection, as Druid does, must be used as
+ * a plain {@code DataSource}.
  */
 public final class FencingDataSourcePostProcessor
         implements SmartInstantiationAwareBeanPostProcessor, BeanFactoryAware, PriorityOrdered {

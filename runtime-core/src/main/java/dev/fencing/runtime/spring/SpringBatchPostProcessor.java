@@ -14,6 +14,12 @@ import org.springframework.util.ClassUtils;
  * Lets a fenced job restart a Spring Batch job that an earlier run of the same lease left running, because it was
  * superseded or killed. Other executions are never changed. Boot registers it if Spring Batch is on the class path; in
  * other applications, {@code @Import} this class.
+ *
+ * <p>A run that has lost its lease cannot update Batch's tables, so its execution stays {@code STARTED}. Fencing
+ * therefore records the lease name and the epoch in each execution's context, under {@code fencing.owner}. Before a
+ * later run of that name launches the job or looks it up, Fencing marks the abandoned executions and their running
+ * steps as {@code FAILED}. It leaves alone an execution that was started under another name or without a lease, and
+ * Batch then throws {@code JobExecutionAlreadyRunningException}.
  */
 public final class SpringBatchPostProcessor implements BeanPostProcessor, BeanFactoryAware, PriorityOrdered {
     private static final String REPOSITORY = "org.springframework.batch.core.repository.JobRepository";

@@ -14,6 +14,15 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * Gives a test real claims, and takes them over without waiting for a lease. It needs a database with the job or lease
  * table; in-memory H2 is enough. Not for production code.
+ *
+ * <p>{@code TestClaims.supersede} takes a job over at once, so that the job's next commit fails. To take over in the
+ * middle of a real job, call it from a stub or spy that the job uses, with
+ * {@code CurrentJob.execution().orElseThrow().token()}. Then pass the token of the claim that it returned to
+ * {@code arbiter.release}, or the name stays taken for an hour. Run the job again, and check that no step has taken
+ * effect twice.
+ *
+ * <p>{@code TestClaims.claim("repricing")} takes a free name, so that you can test a call while the job is already
+ * running. Release that claim in the same way. Both methods also work without Spring.
  */
 public final class TestClaims {
 
