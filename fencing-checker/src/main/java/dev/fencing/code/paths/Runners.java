@@ -206,6 +206,10 @@ final class Runners {
         } else if (frame != null) {
             pending.add(new Value(frame.call(), value.part(), value.stored(), frame.caller()));
         } else if (graph.methodAnnotations(member).anyMatch(ThreadTransactions::declaresBean)) {
+            // The framework may call the methods of a bean that has the statement in a field.
+            complete &= value.part().isEmpty()
+                    || !graph.isApplication(
+                            graph.body(member).type(value.at().at()).name());
             store(value, holders.ofBean(member));
         } else {
             complete &= value.stored() || !graph.callers(member).isEmpty();
@@ -220,6 +224,9 @@ final class Runners {
         List<Member> callees = graph.body(member).targets(call).stream()
                 .filter(each -> each.method().body().isPresent() && !each.isCompiled())
                 .toList();
+        if (position >= 0 && escapes(value, call, position, callees)) {
+            complete = false;
+        }
         if (callees.isEmpty()) {
             inLibrary(value, call, position);
         }
@@ -251,6 +258,33 @@ final class Runners {
         }
     }
 
+    /**
+     * Whether a statement object is passed to application code that the search does not read: a generated method or
+     * constructor, or a constructor that does more with it than assign it to a field. Text is found again by its type.
+     */
+    private boolean escapes(Value value, Expression.Call call, int position, List<Member> callees) {
+        TypedBody body = graph.body(value.at().member());
+        if (Names.isTextType(body.type(value.at().at()).name())) {
+            return false;
+        }
+        return callees.isEmpty()
+                ? graph.isApplication(body.owner(call))
+                : call.name().equals(BodySyntax.CONSTRUCTOR)
+                        && callees.stream()
+                                .anyMatch(each -> !Components.of(graph).contains(each.className())
+                                        && !onlyStores(each, position));
+    }
+
+    private boolean onlyStores(Member constructor, int position) {
+        BodySyntax syntax = graph.body(constructor).syntax();
+        var uses = constructor.method().parameters().stream()
+                .skip(position)
+                .limit(1)
+                .flatMap(each -> syntax.uses(each).stream())
+                .toList();
+        return uses.size() == 1 && syntax.store(uses.get(0)).isPresent();
+    }
+
     /** Enters a method of an object that has the statement. */
     private void inObject(Value value, TypedBody body) {
         for (Expression each : body.syntax().expressions()) {
@@ -270,6 +304,13 @@ final class Runners {
                     && seen.add(
                             List.of(key(value.to(own).at()), key(value.frame().outermost())))) {
                 inCall(value, own, -1);
+            } else if (value.part().isEmpty()
+                    && body.types()
+                            .ownField(each)
+                            .filter(known -> known.field().initializer().isEmpty())
+                            .isPresent()) {
+                // Unread code, such as a generated builder, may have put the statement in this field.
+                complete &= isData(body.type(each).name());
             }
         }
     }

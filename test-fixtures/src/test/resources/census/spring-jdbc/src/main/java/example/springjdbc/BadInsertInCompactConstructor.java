@@ -1,0 +1,38 @@
+package example.springjdbc;
+
+import dev.fencing.annotations.FencedJob;
+import java.util.Map;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.simple.SimpleJdbcInsert;
+import org.springframework.scheduling.annotation.Scheduled;
+
+public class BadInsertInCompactConstructor {
+    record Holder(SimpleJdbcInsert insert) {
+        Holder {
+            java.util.Objects.requireNonNull(insert);
+        }
+
+        void run() {
+            insert.execute(Map.of("id", 1));
+        }
+    }
+
+    private final SimpleJdbcInsert statement;
+    private final Holder holder;
+
+    BadInsertInCompactConstructor(JdbcTemplate jdbc) {
+        statement = new SimpleJdbcInsert(jdbc).withTableName("account");
+        holder = new Holder(statement);
+    }
+
+    @Scheduled(fixedDelay = 1000)
+    @FencedJob("CompactConstructor")
+    public void fenced() {
+        statement.execute(Map.of("id", 1));
+    }
+
+    @Scheduled(fixedDelay = 1000)
+    public void unfenced() {
+        holder.run();
+    }
+}
