@@ -5,6 +5,7 @@ import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
 import dev.fencing.sql.Chars;
+import dev.fencing.sql.StatementDigest;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,8 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,6 +31,9 @@ import java.util.stream.Stream;
 public final class BaselineMatcher {
 
     private static final List<Rule> ERRORS = List.of(Rule.UnfencedWrite, Rule.UnverifiableWrite, Rule.IndirectWrite);
+
+    private static final Pattern BUILDERS =
+            Pattern.compile("baomidou|(?:Update|Query)Wrapper|lambdaUpdate|mybatis\\.dynamic");
 
     private final Map<BaselineEntry.Key, Integer> unused = new HashMap<>();
     private final Map<String, List<BaselineEntry>> byPath;
@@ -135,7 +141,7 @@ public final class BaselineMatcher {
                 .or(() -> takeOfKotlinString(finding))
                 .or(() -> finding.paths().isEmpty()
                                 && finding.statement().isPresent()
-                                && wasMisread(finding, fingerprint.text())
+                                && wasMisread(finding, finding.statement().get(), fingerprint.text())
                         ? takeByLine(
                                 names.apply(finding.path()),
                                 List.of(finding.rule(), Rule.MissingEpochPredicate, Rule.UnverifiableWrite),
@@ -195,6 +201,7 @@ public final class BaselineMatcher {
                                 .or(() -> identity.write().sql().isPresent()
                                                 && wasMisread(
                                                         identity.write().write().at(),
+                                                        identity.write().sql().get(),
                                                         Chars.of(identity.write()
                                                                 .write()
                                                                 .text()))
@@ -285,10 +292,21 @@ public final class BaselineMatcher {
                 .or(() -> takeByLine(names.apply(at.path()), rules, line, ""));
     }
 
-    /** Release 0.5.0 did not know the columns of jOOQ's Kotlin tables and garbled emoji, so it hashed other SQL. */
-    private static boolean wasMisread(Finding at, Chars file) {
-        return at.path().endsWith(".kt")
-                && (file.indexOf("jooq", 0) >= 0 || file.codePoints().anyMatch(Character::isSupplementaryCodePoint));
+    /**
+     * Whether release 0.5.0 may have hashed other SQL for a statement. It misread the raw text and some steps of
+     * builders, did not know the columns of jOOQ's Kotlin tables, and garbled emoji in Kotlin.
+     */
+    private static boolean wasMisread(Finding at, StatementDigest sql, Chars file) {
+        Predicate<String> has = text -> file.indexOf(text, 0) >= 0;
+        if (at.path().endsWith(".kt")
+                && (has.test("jooq") || file.codePoints().anyMatch(Character::isSupplementaryCodePoint))) {
+            return true;
+        }
+        boolean hasBuilder =
+                BUILDERS.matcher(file).find() || (!sql.complete() && (has.test("jooq") || has.test("querydsl")));
+        return hasBuilder
+                && (at.path().endsWith(".kt")
+                        || (at.path().endsWith(".java") && !new JavaTokens(file).isLiteral(at.start())));
     }
 
     /** @param origin the job of an entry about paths, or nothing for another entry */
