@@ -106,7 +106,7 @@ final class LeaseDatabase {
         }
         Server server = answer.get();
         Server claimedAt = home.server().orElseThrow();
-        if (!home.isInReachOf(server.database(), dialect)) {
+        if (!isFencedIn(server.database())) {
             return false;
         }
         if (server.instance().equals(claimedAt.instance())) {
@@ -120,6 +120,17 @@ final class LeaseDatabase {
             verdicts.put(current, verdict);
         }
         return verdict;
+    }
+
+    /**
+     * The user of another database may lack the right to lock the lease's row. A cluster has no way to check that
+     * user's claim on another connection, so fencing its writes would make them fail.
+     */
+    private boolean isFencedIn(String database) {
+        return home.isInReachOf(database, dialect)
+                && (dialect.clusterStep().isEmpty()
+                        || database.isEmpty()
+                        || database.equals(home.server().orElseThrow().database()));
     }
 
     private boolean isCurrentServer(Server server) throws SQLException {
@@ -173,8 +184,7 @@ final class LeaseDatabase {
         Boolean mayHave = known.get(home);
         if (mayHave == null) {
             AtomicBoolean isPresent = new AtomicBoolean();
-            if (session.ask(own -> home.isInReachOf(dialect.database(own), dialect))
-                    .orElse(true)) {
+            if (session.ask(own -> isFencedIn(dialect.database(own))).orElse(true)) {
                 session.ask(own -> {
                     try {
                         isPresent.set(!Jdbc.exists(own, home.jobs().sql("SELECT 1 FROM {jobs} WHERE 1 = 0")));
