@@ -12,7 +12,6 @@ import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
-import dev.fencing.rule.message.Language;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -47,14 +46,13 @@ public final class UnseenStatements {
                 type.methods().stream()
                         .filter(method -> interfaces.needsMapperFile(file, method))
                         .findFirst()
-                        .ifPresent(method -> findings.add(
-                                problem(type, method, Language.of(file.path())).in(file)));
+                        .ifPresent(method -> findings.add(problem(type, method).in(file)));
             }
         }
         return Suppressions.in(file).apply(new CheckResult(findings, List.of()));
     }
 
-    private static Problem problem(TypeDeclaration type, Method method, Language language) {
+    private static Problem problem(TypeDeclaration type, Method method) {
         return new Problem(
                 Rule.UnverifiableSql,
                 method.span(),

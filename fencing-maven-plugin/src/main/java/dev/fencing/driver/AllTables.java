@@ -29,6 +29,8 @@ final class AllTables {
 
     private static final Pattern NAMED = Pattern.compile(
             "(?i)(?=[cdimrtuw])\\b(?:(?:create\\s++(?:\\w++\\s++)?table(?:\\s++if\\s++not\\s++exists)?|rename\\s++to|delete\\s++from"
+                    // An entity's quoted name is used as it is written.
+                    + "|table\\(name\\s*+=\\s*+(?=\"[`\\\\])"
                     + "|(?:insert|ignore|merge|replace)\\s++into|truncate\\s++table|(?:withTableName\\(|table\\(|table(?:_name)?\\s*+=\\s*+)(?=\"))"
                     + NAME
                     + "|update" + NAME + QUOTES + GAP + "(?:\\w++" + GAP + "){0,2}(?:set|<set|<trim|join)\\b)");

@@ -54,6 +54,8 @@ public final class Links {
     private final Map<String, List<Member>> byName;
     private final IdentityHashMap<Method, List<Link>> outgoing = new IdentityHashMap<>();
     private final Map<String, Map<Member, List<Link>>> byCalledName = new HashMap<>();
+    private final Map<Member, Map<Member, List<Link>>> byHolder = new HashMap<>();
+    private final Map<Member, Boolean> overridesNothingOwn = new HashMap<>();
     private final Map<Member, List<Link>> incoming = new HashMap<>();
     private final TaskHolders holders;
 
@@ -155,9 +157,15 @@ public final class Links {
 
     private Stream<Link> ofTask(Member member) {
         return holding(member)
-                .map(graph::body)
-                .flatMap(body -> body.syntax().calls().stream().flatMap(call -> tasks(body, call)))
-                .filter(link -> link.callee().equals(member));
+                .flatMap(holder ->
+                        byHolder.computeIfAbsent(holder, this::tasksOf).getOrDefault(member, List.of()).stream());
+    }
+
+    private Map<Member, List<Link>> tasksOf(Member holder) {
+        TypedBody body = graph.body(holder);
+        return body.syntax().calls().stream()
+                .flatMap(call -> tasks(body, call))
+                .collect(Collectors.groupingBy(Link::callee));
     }
 
     private Stream<Link> fromCompiled(Member member) {
@@ -184,7 +192,8 @@ public final class Links {
     boolean overridesLibrary(Member member) {
         return member.method().body().isPresent()
                 && member.method().annotations().stream().anyMatch(each -> each.is("Override"))
-                && graph.overridden(member).findAny().isEmpty();
+                && overridesNothingOwn.computeIfAbsent(
+                        member, key -> graph.overridden(member).findAny().isEmpty());
     }
 
     private Stream<Link> called(TypedBody body, Expression.Call call) {
