@@ -23,6 +23,7 @@ public final class DatabaseTypes {
     private final ProgramIndex module;
     private final Map<String, Boolean> types = new HashMap<>();
     private final Map<String, Set<String>> packages = new HashMap<>();
+    private final Map<String, Set<String>> users = new HashMap<>();
 
     /** The types from which no signature leads to a database API, so that each is searched only once. */
     private final Set<String> exhausted = new HashSet<>();
@@ -47,6 +48,55 @@ public final class DatabaseTypes {
                         || (module.type(type).isEmpty()
                                 && module.signature(type).isPresent()
                                 && (leadsToApi(type) || isBesideUser(type))));
+    }
+
+    /**
+     * Whether the static methods of a type can reach a database. No other class implements them, so sharing a package
+     * with database code is not enough: the type has to refer to that code.
+     */
+    public boolean containsStatically(String type) {
+
+        return contains(type)
+                && (Conventions.isDatabaseApi(type)
+                        || Libraries.ALL.isWriter(type)
+                        || leadsToApi(type)
+                        || users.computeIfAbsent(packageOf(type), this::usersBelow)
+                                .contains(outermost(type)));
+    }
+
+    /**
+     * Returns the classes below a package that use a database API, directly or through each other, and their
+     * supertypes.
+     */
+    private Set<String> usersBelow(String name) {
+        var below = module.outside().classesBelow(name);
+        Set<String> found = new HashSet<>();
+        for (Deque<String> pending = new ArrayDeque<>(Conventions.DATABASE_APIS); !pending.isEmpty(); ) {
+            String used = pending.pop().replace('.', '/');
+            below.stream()
+                    .flatMap(classes -> classes.naming(used).stream())
+                    .flatMap(user -> Stream.concat(
+                            Stream.of(user),
+                            module.withSupertypes(user).stream()
+                                    .filter(each -> each.startsWith(name + ".") && isImplementable(each))))
+                    .map(DatabaseTypes::outermost)
+                    .filter(found::add)
+                    .forEach(pending::add);
+        }
+        return found;
+    }
+
+    private boolean isImplementable(String type) {
+        return module.signature(type)
+                .filter(in -> in.isAbstract()
+                        && in.type().methods().stream()
+                                .anyMatch(
+                                        each -> !each.isFinal() && !each.name().startsWith("<")))
+                .isPresent();
+    }
+
+    private static String outermost(String type) {
+        return type.replaceFirst("(\\.\\p{Lu}[^.$]*).*", "$1");
     }
 
     private boolean leadsToApi(String start) {

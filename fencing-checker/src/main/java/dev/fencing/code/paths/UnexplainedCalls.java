@@ -188,7 +188,8 @@ public final class UnexplainedCalls {
         return found.isEmpty()
                         || hasSql(body, call, explained)
                         || feedsModel(body, call)
-                        || !reachesDatabase(owner, subjects.steps(at))
+                        || setsOption(body, call, owner)
+                        || !reachesDatabase(body, call, owner)
                 ? List.of()
                 : found;
     }
@@ -280,15 +281,36 @@ public final class UnexplainedCalls {
                 .isPresent();
     }
 
-    private boolean reachesDatabase(String owner, List<Mention> steps) {
-        return databases.contains(owner)
-                || steps.stream().anyMatch(step -> {
+    /** Whether a builder is given a flag and returns itself, as in {@code saveState(false)}. */
+    private boolean setsOption(TypedBody body, Expression.Call call, String owner) {
+        return body.types()
+                        .callees()
+                        .of(call)
+                        .map(each -> module.methods().parameters(each).stream()
+                                .map(StaticType::name)
+                                .toList())
+                        .filter(List.of("boolean")::equals)
+                        .isPresent()
+                && body.type(call).name().equals(owner)
+                && body.type(body.receiver(call)).name().equals(owner)
+                && module.signature(owner).stream()
+                        .anyMatch(in -> !module.methods().of(in, "build").isEmpty());
+    }
+
+    private boolean reachesDatabase(TypedBody caller, Expression.Call call, String owner) {
+        boolean isUtility = !call.name().equals(BodySyntax.CONSTRUCTOR)
+                && !namesWrite(call.name())
+                && caller.types().named(caller.receiver(call)).isPresent();
+        return (isUtility ? databases.containsStatically(owner) : databases.contains(owner))
+                || subjects.steps(new Mention(caller.member(), call)).stream().anyMatch(step -> {
                     TypedBody body = graph.body(step.member());
                     return Trees.children(step.at()).stream()
                             .flatMap(each -> each instanceof Expression operand
                                             && body.syntax().consumer(operand).isPresent()
                                     ? Stream.of(body.type(operand).name())
                                     : Stream.empty())
+                            // To a utility, an active record is only a value.
+                            .filter(type -> !isUtility || subjects.ofClass(type).isEmpty())
                             .anyMatch(
                                     type -> Conventions.isDatabaseApi(type) || new Repositories(module).isWriter(type));
                 });
