@@ -27,6 +27,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -75,12 +76,24 @@ final class UnlockedReadCheck {
         }
         List<Problem> problems = new ArrayList<>();
         Set<TableName> locked = new HashSet<>();
+        Map<TableName, Set<String>> written = callsInOrder(body).stream()
+                .flatMap(call -> accesses(body, call).stream())
+                .filter(access ->
+                        !access.columns().isEmpty() || !access.stored().isEmpty())
+                .collect(Collectors.groupingBy(
+                        RowAccess::table,
+                        Collectors.flatMapping(access -> access.columns().stream(), Collectors.toSet())));
         for (Expression call : callsInOrder(body)) {
+            Set<TableName> seen = new HashSet<>();
             for (RowAccess access : accesses(body, call)) {
                 if (access.locks()) {
                     locked.add(access.table());
-                } else if (!locked.contains(access.table())) {
-                    Taint taint = new Taint(body.code().get(0), Set.of(), valuesRead(body, call, access.table()));
+                } else if (!locked.contains(access.table())
+                        && seen.add(access.table())
+                        && written.containsKey(access.table())) {
+                    Set<Span> values =
+                            valuesRead(body, call, access.table(), written.getOrDefault(access.table(), Set.of()));
+                    Taint taint = new Taint(body.code().get(0), Set.of(), values);
                     stores(body, taint, access.table()).forEach(write -> problems.add(problem(write, access.table())));
                 }
             }
@@ -92,12 +105,7 @@ final class UnlockedReadCheck {
      * Returns the expressions that give the values of a read. Of an entity, only the attributes that are written back
      * count: its key may be used to fetch the new values from elsewhere.
      */
-    private Set<Span> valuesRead(MethodState body, Expression read, TableName table) {
-        Set<String> written = callsInOrder(body).stream()
-                .flatMap(call -> accesses(body, call).stream())
-                .filter(access -> access.table().equals(table))
-                .flatMap(access -> access.columns().stream())
-                .collect(Collectors.toSet());
+    private Set<Span> valuesRead(MethodState body, Expression read, TableName table, Set<String> written) {
         if (!entities.isEntity(body, read, table)) {
             List<MethodState> loaders = site(body, read).callee().map(summaries::bodies).orElse(List.of()).stream()
                     .filter(callee ->
