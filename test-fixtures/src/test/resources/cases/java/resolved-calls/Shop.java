@@ -34,6 +34,8 @@ interface Accounts extends Port<Account>, JpaRepository<Account, Long> {}
 
 interface Notes extends Port<Note>, JpaRepository<Note, Long> {}
 
+interface PlainNotes extends JpaRepository<Note, Long> {}
+
 class InMemory implements Port<Account> {
     public void delete(Account row) {}
 
@@ -78,7 +80,7 @@ class Jobs {
     Port<Account> accountPort;
     Port<Note> notePort;
     Accounts accounts;
-    Notes notes;
+    PlainNotes notes;
     Defined defined;
     Remote remote;
     EntityManager entities;
