@@ -70,7 +70,7 @@ org.h2.api.Trigger create() {
                 presented.next();
                 Long epoch = presented.getObject(1, Long.class);
                 if (epoch == null) {
-                    throw new SQLException("Fenced out: a write to product needs a fenced transaction. To repair: SET @fencing_non_job = 1", "45FEN");
+                    throw new SQLException("Fenced out: a write to product needs a fenced transaction. For manual edits only: SET @fencing_non_job = 1", "45FEN");
                 }
             }
         }
@@ -153,7 +153,7 @@ org.h2.api.Trigger create() {
                 presented.next();
                 Long epoch = presented.getObject(1, Long.class);
                 if (epoch == null) {
-                    throw new SQLException("Fenced out: a write to product needs a fenced transaction. To repair: SET @fencing_non_job = 1", "45FEN");
+                    throw new SQLException("Fenced out: a write to product needs a fenced transaction. For manual edits only: SET @fencing_non_job = 1", "45FEN");
                 }
             }
         }
@@ -236,7 +236,7 @@ org.h2.api.Trigger create() {
                 presented.next();
                 Long epoch = presented.getObject(1, Long.class);
                 if (epoch == null) {
-                    throw new SQLException("Fenced out: a write to product needs a fenced transaction. To repair: SET @fencing_non_job = 1", "45FEN");
+                    throw new SQLException("Fenced out: a write to product needs a fenced transaction. For manual edits only: SET @fencing_non_job = 1", "45FEN");
                 }
             }
         }

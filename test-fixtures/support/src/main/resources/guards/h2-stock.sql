@@ -71,7 +71,7 @@ org.h2.api.Trigger create() {
             Long before = old.getObject("writer_epoch", Long.class);
             Long after = now.getObject("writer_epoch", Long.class);
             if (after == null || before != null && (after < before)) {
-                throw new SQLException("Fenced out: an update of stock must store the writer_epoch of its claim. To repair: SET @fencing_non_job = 1", "45FEN");
+                throw new SQLException("Fenced out: an update of stock must store the writer_epoch of its claim. For manual edits only: SET @fencing_non_job = 1", "45FEN");
             }
         }
 
@@ -154,7 +154,7 @@ org.h2.api.Trigger create() {
                 presented.next();
                 Long epoch = presented.getObject(1, Long.class);
                 if (epoch == null || before != null && epoch < before) {
-                    throw new SQLException("Fenced out: a delete from stock must present an epoch newer than the row. To repair: SET @fencing_non_job = 1", "45FEN");
+                    throw new SQLException("Fenced out: a delete from stock must present an epoch newer than the row. For manual edits only: SET @fencing_non_job = 1", "45FEN");
                 }
             }
         }

@@ -44,7 +44,7 @@ BEGIN
                 SELECT MAX(mode = 'observe') INTO observing FROM fencing_guard_mode WHERE table_name = 'product' LOCK IN SHARE MODE;
             END IF;
             IF observing IS NOT TRUE THEN
-                SIGNAL SQLSTATE '45FEN' SET MESSAGE_TEXT = 'Fenced out: a write to product needs a fenced transaction. To repair: SET @fencing_non_job = 1';
+                SIGNAL SQLSTATE '45FEN' SET MESSAGE_TEXT = 'Fenced out: a write to product needs a fenced transaction. For manual edits only: SET @fencing_non_job = 1';
             END IF;
         END;
         recording: BEGIN
@@ -87,7 +87,7 @@ BEGIN
                 SELECT MAX(mode = 'observe') INTO observing FROM fencing_guard_mode WHERE table_name = 'product' LOCK IN SHARE MODE;
             END IF;
             IF observing IS NOT TRUE THEN
-                SIGNAL SQLSTATE '45FEN' SET MESSAGE_TEXT = 'Fenced out: a write to product needs a fenced transaction. To repair: SET @fencing_non_job = 1';
+                SIGNAL SQLSTATE '45FEN' SET MESSAGE_TEXT = 'Fenced out: a write to product needs a fenced transaction. For manual edits only: SET @fencing_non_job = 1';
             END IF;
         END;
         recording: BEGIN
@@ -130,7 +130,7 @@ BEGIN
                 SELECT MAX(mode = 'observe') INTO observing FROM fencing_guard_mode WHERE table_name = 'product' LOCK IN SHARE MODE;
             END IF;
             IF observing IS NOT TRUE THEN
-                SIGNAL SQLSTATE '45FEN' SET MESSAGE_TEXT = 'Fenced out: a write to product needs a fenced transaction. To repair: SET @fencing_non_job = 1';
+                SIGNAL SQLSTATE '45FEN' SET MESSAGE_TEXT = 'Fenced out: a write to product needs a fenced transaction. For manual edits only: SET @fencing_non_job = 1';
             END IF;
         END;
         recording: BEGIN

@@ -44,7 +44,7 @@ BEGIN
                 SELECT MAX(mode = 'observe') INTO observing FROM fencing_guard_mode WHERE table_name = 'stock' LOCK IN SHARE MODE;
             END IF;
             IF observing IS NOT TRUE THEN
-                SIGNAL SQLSTATE '45FEN' SET MESSAGE_TEXT = 'Fenced out: an update of stock must store the writer_epoch of its claim. To repair: SET @fencing_non_job = 1';
+                SIGNAL SQLSTATE '45FEN' SET MESSAGE_TEXT = 'Fenced out: an update of stock must store the writer_epoch of its claim. For manual edits only: SET @fencing_non_job = 1';
             END IF;
         END;
         recording: BEGIN
@@ -87,7 +87,7 @@ BEGIN
                 SELECT MAX(mode = 'observe') INTO observing FROM fencing_guard_mode WHERE table_name = 'stock' LOCK IN SHARE MODE;
             END IF;
             IF observing IS NOT TRUE THEN
-                SIGNAL SQLSTATE '45FEN' SET MESSAGE_TEXT = 'Fenced out: a delete from stock must present an epoch newer than the row. To repair: SET @fencing_non_job = 1';
+                SIGNAL SQLSTATE '45FEN' SET MESSAGE_TEXT = 'Fenced out: a delete from stock must present an epoch newer than the row. For manual edits only: SET @fencing_non_job = 1';
             END IF;
         END;
         recording: BEGIN

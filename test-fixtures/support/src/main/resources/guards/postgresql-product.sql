@@ -101,14 +101,14 @@ DROP TRIGGER IF EXISTS zz_fencing_guard_insert ON "product"
 CREATE TRIGGER zz_fencing_guard_insert BEFORE INSERT ON "product" FOR EACH ROW
     WHEN (CASE WHEN current_setting('fencing.non_job', true) = 'on' THEN false
         ELSE NULLIF(current_setting('fencing.epoch', true), '')::bigint IS NULL END)
-    EXECUTE FUNCTION "fencing_guard_product"('Fenced out: a write to product needs a fenced transaction. To repair: SET LOCAL fencing.non_job = ''on''')
+    EXECUTE FUNCTION "fencing_guard_product"('Fenced out: a write to product needs a fenced transaction. For manual edits only: SET LOCAL fencing.non_job = ''on''')
 -- next statement
 DROP TRIGGER IF EXISTS zz_fencing_guard_update ON "product"
 -- next statement
 CREATE TRIGGER zz_fencing_guard_update BEFORE UPDATE ON "product" FOR EACH ROW
     WHEN (CASE WHEN current_setting('fencing.non_job', true) = 'on' THEN false
         ELSE NULLIF(current_setting('fencing.epoch', true), '')::bigint IS NULL END)
-    EXECUTE FUNCTION "fencing_guard_product"('Fenced out: a write to product needs a fenced transaction. To repair: SET LOCAL fencing.non_job = ''on''')
+    EXECUTE FUNCTION "fencing_guard_product"('Fenced out: a write to product needs a fenced transaction. For manual edits only: SET LOCAL fencing.non_job = ''on''')
 -- next statement
 DROP TRIGGER IF EXISTS zz_fencing_guard_stored ON "product"
 -- next statement
@@ -119,7 +119,7 @@ DROP TRIGGER IF EXISTS zz_fencing_guard_delete ON "product"
 CREATE TRIGGER zz_fencing_guard_delete BEFORE DELETE ON "product" FOR EACH ROW
     WHEN (CASE WHEN current_setting('fencing.non_job', true) = 'on' THEN false
         ELSE NULLIF(current_setting('fencing.epoch', true), '')::bigint IS NULL END)
-    EXECUTE FUNCTION "fencing_guard_product"('Fenced out: a write to product needs a fenced transaction. To repair: SET LOCAL fencing.non_job = ''on''')
+    EXECUTE FUNCTION "fencing_guard_product"('Fenced out: a write to product needs a fenced transaction. For manual edits only: SET LOCAL fencing.non_job = ''on''')
 -- next statement
 DROP TRIGGER IF EXISTS zz_fencing_guard_truncate ON "product"
 -- next statement

@@ -168,7 +168,7 @@ DROP TRIGGER IF EXISTS zz_fencing_guard_update ON "stock"
 CREATE TRIGGER zz_fencing_guard_update BEFORE UPDATE ON "stock" FOR EACH ROW
     WHEN (CASE WHEN current_setting('fencing.non_job', true) = 'on' THEN NEW."writer_epoch" IS DISTINCT FROM OLD."writer_epoch"
         ELSE NEW."writer_epoch" IS NULL OR NEW."writer_epoch" < OLD."writer_epoch" END)
-    EXECUTE FUNCTION "fencing_guard_stock"('Fenced out: an update of stock must store the writer_epoch of its claim. To repair: SET LOCAL fencing.non_job = ''on''')
+    EXECUTE FUNCTION "fencing_guard_stock"('Fenced out: an update of stock must store the writer_epoch of its claim. For manual edits only: SET LOCAL fencing.non_job = ''on''')
 -- next statement
 DROP TRIGGER IF EXISTS zz_fencing_guard_stored ON "stock"
 -- next statement
@@ -182,14 +182,14 @@ DROP TRIGGER IF EXISTS zz_fencing_guard_unstored ON "stock"
 CREATE TRIGGER zz_fencing_guard_unstored BEFORE UPDATE ON "stock" FOR EACH ROW
     WHEN (CASE WHEN current_setting('fencing.non_job', true) = 'on' THEN false
         ELSE NEW."writer_epoch" = OLD."writer_epoch" END)
-    EXECUTE FUNCTION "fencing_guard_stock_unstored"('Fenced out: an update of stock must store the writer_epoch of its claim. To repair: SET LOCAL fencing.non_job = ''on''')
+    EXECUTE FUNCTION "fencing_guard_stock_unstored"('Fenced out: an update of stock must store the writer_epoch of its claim. For manual edits only: SET LOCAL fencing.non_job = ''on''')
 -- next statement
 DROP TRIGGER IF EXISTS zz_fencing_guard_delete ON "stock"
 -- next statement
 CREATE TRIGGER zz_fencing_guard_delete BEFORE DELETE ON "stock" FOR EACH ROW
     WHEN (CASE WHEN current_setting('fencing.non_job', true) = 'on' THEN false
         ELSE NULLIF(current_setting('fencing.epoch', true), '')::bigint IS NULL OR NULLIF(current_setting('fencing.epoch', true), '')::bigint < OLD."writer_epoch" END)
-    EXECUTE FUNCTION "fencing_guard_stock"('Fenced out: a delete from stock must present an epoch newer than the row. To repair: SET LOCAL fencing.non_job = ''on''')
+    EXECUTE FUNCTION "fencing_guard_stock"('Fenced out: a delete from stock must present an epoch newer than the row. For manual edits only: SET LOCAL fencing.non_job = ''on''')
 -- next statement
 DROP TRIGGER IF EXISTS zz_fencing_guard_truncate ON "stock"
 -- next statement

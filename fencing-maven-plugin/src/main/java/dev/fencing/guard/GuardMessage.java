@@ -6,14 +6,12 @@ final class GuardMessage {
     static final String SET_VARIABLE = "SET @fencing_non_job = 1";
 
     private final GuardedTable table;
-    private final boolean namesRepair;
-    private final String declaration;
+    private final String advice;
 
     /** @param declaration the statement with which a session declares itself as a non-job writer */
     GuardMessage(GuardedTable table, GuardVersion version, String declaration) {
         this.table = table;
-        this.namesRepair = version == GuardVersion.CURRENT && table.isFenced();
-        this.declaration = declaration;
+        this.advice = table.isFenced() ? advice(version, declaration) : "";
     }
 
     String of(RowEvent event) {
@@ -23,8 +21,16 @@ final class GuardMessage {
     /** If the message would be longer, the problem is shortened, so that the statement can still be copied. */
     String of(RowEvent event, int maxLength) {
         String problem = problem(event);
-        String advice = namesRepair ? ". To repair: " + declaration : "";
         return problem.substring(0, Math.min(problem.length(), maxLength - advice.length())) + advice;
+    }
+
+    /** Installed guards are verified by their text, so a released version must keep its wording. */
+    private static String advice(GuardVersion version, String declaration) {
+        return switch (version) {
+            case CURRENT -> ". For manual edits only: " + declaration;
+            case WITH_REPAIR_ADVICE -> ". To repair: " + declaration;
+            case WITHOUT_REPAIR_ADVICE, ENFORCING, OBSERVING, JOBS_ONLY -> "";
+        };
     }
 
     private String problem(RowEvent event) {
@@ -37,7 +43,7 @@ final class GuardMessage {
                 "Fenced out: an update of " + table.name() + " must store the " + table.epoch() + " of its claim";
             case TRANSACTION ->
                 "Fenced out: a write to " + table.name() + " needs a fenced transaction"
-                        + (namesRepair ? "" : ", a presented epoch or NonJobWrite");
+                        + (advice.isEmpty() ? ", a presented epoch or NonJobWrite" : "");
             case COUNTER ->
                 "Fenced out: " + table.epoch() + " of " + table.name() + " counts claims and never goes back";
         };

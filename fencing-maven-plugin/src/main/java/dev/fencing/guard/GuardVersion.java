@@ -6,6 +6,8 @@ import java.util.Optional;
 public enum GuardVersion {
     /** Guards that read their mode from {@link ModeTable}. */
     CURRENT,
+    /** Guards of 0.5.0, whose messages say "To repair". They need not be replaced. */
+    WITH_REPAIR_ADVICE,
     /** Guards of earlier releases that differ only in their messages. They need not be replaced. */
     WITHOUT_REPAIR_ADVICE,
     /** Guards of earlier releases, with the same conditions, that always refuse. */
@@ -18,7 +20,7 @@ public enum GuardVersion {
     /** Returns the mode that is built into these guards, or empty if they read it from the table. */
     public Optional<GuardMode> fixedMode() {
         return switch (this) {
-            case CURRENT, WITHOUT_REPAIR_ADVICE -> Optional.empty();
+            case CURRENT, WITH_REPAIR_ADVICE, WITHOUT_REPAIR_ADVICE -> Optional.empty();
             case OBSERVING -> Optional.of(GuardMode.OBSERVE);
             case ENFORCING, JOBS_ONLY -> Optional.of(GuardMode.ENFORCE);
         };

@@ -141,7 +141,7 @@ final class H2Guards implements GuardDialect {
     private static String source(GuardedTable table, RowEvent event, GuardVersion version) {
         String nonJob = version != GuardVersion.JOBS_ONLY && table.isFenced() ? nonJobChecks(table, event) : "";
         String source = switch (version) {
-            case CURRENT, WITHOUT_REPAIR_ADVICE -> H2Recording.SWITCHABLE;
+            case CURRENT, WITH_REPAIR_ADVICE, WITHOUT_REPAIR_ADVICE -> H2Recording.SWITCHABLE;
             case OBSERVING -> H2Recording.OBSERVING;
             case ENFORCING, JOBS_ONLY -> SOURCE;
         };

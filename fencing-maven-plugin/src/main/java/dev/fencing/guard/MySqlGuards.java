@@ -140,7 +140,7 @@ final class MySqlGuards implements GuardDialect {
                 + literal(new GuardMessage(table, version, GuardMessage.SET_VARIABLE).of(event, MAX_MESSAGE_LENGTH))
                 + "';";
         return switch (version) {
-            case CURRENT, WITHOUT_REPAIR_ADVICE ->
+            case CURRENT, WITH_REPAIR_ADVICE, WITHOUT_REPAIR_ADVICE ->
                 REFUSE_UNLESS_OBSERVING.formatted(ModeTable.TABLE, modeKey(table), signal) + record;
             case OBSERVING -> record;
             case ENFORCING, JOBS_ONLY -> signal;

@@ -72,6 +72,7 @@ public record GuardChanges(
             Transition transition = new Transition(table, before, mode);
             transitions.add(transition);
             Optional<GuardedTable> current = intact(table, states, dialect, GuardVersion.CURRENT)
+                    .or(() -> intact(table, states, dialect, GuardVersion.WITH_REPAIR_ADVICE))
                     .or(() -> intact(table, states, dialect, GuardVersion.WITHOUT_REPAIR_ADVICE));
             boolean keepsMode = before.equals(Optional.of(mode));
             if (current.isPresent() && keepsMode) {

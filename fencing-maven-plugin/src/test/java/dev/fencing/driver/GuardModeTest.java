@@ -44,14 +44,17 @@ final class GuardModeTest extends MigratedProject {
 
     @ParameterizedTest
     @ValueSource(strings = {"postgresql", "mysql-connector-j", "h2"})
-    void guardsWhoseMessagesNameNoRepairAreLeftAlone(String driver) throws IOException {
+    void guardsWithTheMessagesOfEarlierReleasesAreLeftAlone(String driver) throws IOException {
         resource("db/migration/V1__init.sql", CREATE);
         run(driver, "enforce", null);
         String current = read("db/migration/V2__fencing.sql");
-        String released = current.replaceAll("\\. To repair: .*? = (1|''on'')", ", a presented epoch or NonJobWrite");
+        String released =
+                current.replaceAll("\\. For manual edits only: .*? = (1|''on'')", ", a presented epoch or NonJobWrite");
         assertThat(released).isNotEqualTo(current);
         resource("db/migration/V2__fencing.sql", released);
+        assertSettled(driver);
 
+        resource("db/migration/V2__fencing.sql", current.replace("For manual edits only", "To repair"));
         assertSettled(driver);
     }
 
