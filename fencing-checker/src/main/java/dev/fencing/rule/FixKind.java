@@ -6,5 +6,7 @@ public enum FixKind {
     TAKE_EPOCH,
     /** The statement lacks a part, so that every database rejects it. */
     COMPLETE_STATEMENT,
+    /** A migration or script has no claim, so its write needs an allowance. */
+    ALLOW_WRITE,
     OTHER
 }

@@ -60,7 +60,9 @@ final class ModuleReports {
         CheckResult foreign = ForeignDeclarations.in(inputs, declarations, config.frontEnd());
         RefusedWrites refused = RefusedWrites.in(config, inputs, others(module), declarations, found.result());
         CheckResult result = ForeignDeclarations.withoutRepeats(
-                        UnreadPartCheck.addTo(found.result(), account.toReport(), declarations, today), foreign)
+                        UnreadPartCheck.addTo(
+                                refused.completeFixes(found.result()), account.toReport(), declarations, today),
+                        foreign)
                 .and(refused.result())
                 .and(foreign)
                 .and(guards.result());

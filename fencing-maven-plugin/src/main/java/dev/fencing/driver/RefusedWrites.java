@@ -12,6 +12,8 @@ import dev.fencing.input.file.Step;
 import dev.fencing.input.flyway.FlywayLayout;
 import dev.fencing.migration.PlainScriptTarget;
 import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.FixKind;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlSource;
@@ -24,7 +26,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -36,8 +40,10 @@ import java.util.stream.Collectors;
  * database does not show them, because a row trigger fires only for a row.
  *
  * @param texts the text of every input, and of the test resources that have findings
+ * @param ofErrors the refused writes that are errors already, by their path and start
  */
-public record RefusedWrites(CheckResult result, Map<String, Chars> texts) {
+public record RefusedWrites(
+        CheckResult result, Map<String, Chars> texts, Map<String, NavigableMap<Integer, List<Refused>>> ofErrors) {
 
     /**
      * Matches the scripts that run without being asked for: Flyway's callbacks, and seed data of Boot and Hibernate.
@@ -49,7 +55,8 @@ public record RefusedWrites(CheckResult result, Map<String, Chars> texts) {
     private static final Pattern SET_UP = Pattern.compile("(?i).*\\b(?:schema|data|import|init|seed)[^/]*");
 
     /**
-     * Finds the writes that the guards in the migrations refuse. A write that is an error already is left out.
+     * Finds the writes that the guards in the migrations refuse. A write that is an error already gets no second
+     * finding.
      *
      * @param others the other modules that use the database; their guards apply to a module that installs none
      */
@@ -60,7 +67,7 @@ public record RefusedWrites(CheckResult result, Map<String, Chars> texts) {
                 ? List.of()
                 : others.stream().filter(RefusedWrites::hasGuards).toList();
         if (!hasOwn && installing.isEmpty()) {
-            return new RefusedWrites(CheckResult.empty(), inputs.texts());
+            return new RefusedWrites(CheckResult.empty(), inputs.texts(), Map.of());
         }
         Map<String, TreeSet<Integer>> violations = checked.sites().stream()
                 .filter(site -> site.status() == WriteSite.Status.VIOLATING)
@@ -78,10 +85,15 @@ public record RefusedWrites(CheckResult result, Map<String, Chars> texts) {
                             && !other.texts().containsKey(each.path()))
                     .forEach(refused::add);
         }
-        refused.removeIf(each -> !violations
+        Predicate<Refused> isError = each -> !violations
                 .getOrDefault(each.path(), new TreeSet<>())
                 .subSet(each.start(), Math.max(each.start() + 1, each.end()))
-                .isEmpty());
+                .isEmpty();
+        Map<String, NavigableMap<Integer, List<Refused>>> ofErrors = refused.stream()
+                .filter(isError)
+                .collect(Collectors.groupingBy(
+                        Refused::path, Collectors.groupingBy(Refused::start, TreeMap::new, Collectors.toList())));
+        refused.removeIf(isError);
 
         Map<String, Chars> texts = new HashMap<>(inputs.texts());
         TestResources tests = new TestResources(config);
@@ -100,7 +112,28 @@ public record RefusedWrites(CheckResult result, Map<String, Chars> texts) {
                                         same, tests.contains(same.get(0).path())))
                                 .toList(),
                         List.of()),
-                texts);
+                texts,
+                ofErrors);
+    }
+
+    /** Adds the guards' statements to each fix that asks for an allowance, which alone would fail at deployment. */
+    CheckResult completeFixes(CheckResult checked) {
+        return new CheckResult(
+                checked.findings().stream().map(this::completeFix).toList(), checked.sites());
+    }
+
+    private Finding completeFix(Finding finding) {
+        return Optional.ofNullable(ofErrors.get(finding.path()))
+                .filter(any -> finding.fixKind() == FixKind.ALLOW_WRITE)
+                .map(byStart -> byStart.floorEntry(finding.start()))
+                .map(Map.Entry::getValue)
+                .filter(same ->
+                        same.stream().anyMatch(each -> finding.start() < Math.max(each.start() + 1, each.end())))
+                .map(same -> finding.saying(
+                        finding.message(),
+                        finding.remedy().orElseThrow() + "\nThe comment alone does not get the write past the guards. "
+                                + Refused.remedy(same, false)))
+                .orElse(finding);
     }
 
     /**

@@ -212,6 +212,21 @@ final class RefusedWritesTest {
         }
     }
 
+    @Test
+    void theFirstFixOfAnUnfencedWriteIsEnoughOnH2() throws Exception {
+        try (DatabaseServer server = H2Server.start()) {
+            assertFirstFixIsEnough(server, "h2", folder);
+        }
+    }
+
+    @Test
+    void theFirstFixHasNoStatementForAWriteThatPassesTheGuards() throws IOException {
+        TemporaryProject project = flyway(folder, "postgresql")
+                .with("~/db/migration/V3__later.sql", WRITE + "SET LOCAL fencing.non_job = on;\n" + WRITE);
+
+        assertThat(findings(project)).map(finding -> lines(finding).size()).containsExactly(1, 0);
+    }
+
     @Tag("servers")
     @ParameterizedTest
     @ValueSource(strings = {"postgresql", "mariadb", "mysql", "h2"})
@@ -226,6 +241,8 @@ final class RefusedWritesTest {
                 assertFixed(server, dialect, LAYOUTS.get(i), folder.resolve("layout" + i));
             }
 
+            assertFirstFixIsEnough(server, dialect, folder.resolve("first"));
+
             // The remedy for a migration that several databases share.
             TemporaryProject project =
                     flyway(folder.resolve("shared"), dialect).with("~/db/migration/V3__later.sql", ALLOW + WRITE);
@@ -234,6 +251,24 @@ final class RefusedWritesTest {
                     .with("~/db/migration/afterEachMigrate.sql", lines.size() > 1 ? lines.get(1) : "");
             assertThat(refused(project)).isEmpty();
             apply(server, dialect, project, "");
+        }
+    }
+
+    private static void assertFirstFixIsEnough(DatabaseServer server, String dialect, Path folder) throws Exception {
+        String path = "~/db/migration/V3__later.sql";
+        for (String write : List.of(WRITE, "UPDATE inventory SET quantity = 0;\n")) {
+            TemporaryProject project = flyway(folder, dialect).with(path, write);
+            Finding error = findings(project).get(0);
+            String comment = error.remedy()
+                    .orElseThrow()
+                    .replaceFirst("(?s).*(-- fencing:allow.*?\n).*", "$1")
+                    .replace("<reason>", "the workers are stopped");
+            List<String> lines = lines(error);
+
+            project.with(path, lines.get(0) + "\n" + comment + write + (lines.size() > 1 ? lines.get(1) : ""));
+
+            assertThat(findings(project)).isEmpty();
+            apply(server, dialect, project, path);
         }
     }
 
@@ -250,6 +285,13 @@ final class RefusedWritesTest {
                 .hasStackTraceContaining("Fenced out:");
 
         List<String> lines = lines(findings.get(0));
+        if (!layout.path().startsWith("src/test")) {
+            project.with(layout.path(), layout.text().replaceAll("BEFORE|AFTER|.*fencing:allow.*", ""));
+            assertThat(findings(project))
+                    .as("without the allowance: %s", layout)
+                    .map(RefusedWritesTest::lines)
+                    .contains(lines);
+        }
         project.with(
                 layout.path(),
                 layout.text().replace("BEFORE", lines.get(0)).replace("AFTER", lines.size() > 1 ? lines.get(1) : ""));
@@ -297,9 +339,14 @@ final class RefusedWritesTest {
     }
 
     private static List<Finding> refused(TemporaryProject project) {
+        return findings(project).stream()
+                .filter(finding -> finding.rule() == Rule.RefusedWrite)
+                .toList();
+    }
+
+    private static List<Finding> findings(TemporaryProject project) {
         return CheckRun.of(project.config().withTables(TABLES, "")).findings().stream()
                 .map(ReportedFinding::finding)
-                .filter(finding -> finding.rule() == Rule.RefusedWrite)
                 .toList();
     }
 

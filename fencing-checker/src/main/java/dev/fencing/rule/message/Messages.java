@@ -259,12 +259,15 @@ public final class Messages {
         boolean migration = origin instanceof SqlOrigin.Migration;
         boolean copiesRows = write instanceof Write.Insert insert && insert.source() instanceof Write.Source.Query;
         return Advice.of("A " + (migration ? "migration" : "script") + " has no fencing token. "
-                + (copiesRows ? "Copy the source rows' epochs too, or stop" : "Stop") + " the workers that write "
-                + table
-                + " while it runs, and add this comment " + AllowanceSyntax.withPosition(origin.commentStyle(), table)
-                + (migration
-                        ? " (if the migration is already applied, leave it unchanged and add the finding to the baseline)"
-                        : "\n" + SwitchedOff.EVERY_CALLER));
+                        + (copiesRows ? "Copy the source rows' epochs too, or stop" : "Stop")
+                        + " the workers that write "
+                        + table
+                        + " while it runs, and add this comment "
+                        + AllowanceSyntax.withPosition(origin.commentStyle(), table)
+                        + (migration
+                                ? "\nIf the migration is already applied, leave it unchanged and add the finding to the baseline."
+                                : "\n" + SwitchedOff.EVERY_CALLER))
+                .as(FixKind.ALLOW_WRITE);
     }
 
     /**

@@ -5,11 +5,10 @@ public final class SwitchedOff {
 
     /** For an allowance, a suppression or a baseline entry on code that a job may reach. */
     public static final String EVERY_CALLER =
-            "Accepting it switches off this check for all that runs it, even a job without a lease.";
+            "This exemption also applies to any job that runs this code, even one without a lease.";
 
     /** For a non-job writer with {@code background = true}. */
-    public static final String LEASE =
-            "That setting switches off the need for a lease, for every job that calls the method.";
+    public static final String LEASE = "With that setting, any job can call the method without a lease.";
 
     private SwitchedOff() {}
 

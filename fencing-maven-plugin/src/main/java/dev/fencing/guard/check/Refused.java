@@ -107,9 +107,12 @@ public record Refused(
                 : Optional.of("SET @fencing_non_job = NULL");
         String where = runner == Runner.JAVA
                 ? "execute this on the same connection before the write"
-                : runner.isLiquibase() ? "add this to the changeSet before the write" : "add this before the write";
+                : runner.isLiquibase()
+                        ? "add this to the changeSet before the write and its comments"
+                        : "add this before the write and its comments";
         return "On " + (postgreSql ? "PostgreSQL" : "MySQL, MariaDB and H2") + ", " + where + ":\n    " + line(before)
-                + after.map(sql -> "\nand this after it:\n    " + line(sql)).orElse("");
+                + after.map(sql -> "\nand this after the write:\n    " + line(sql))
+                        .orElse("");
     }
 
     /** Writes a statement in the format of the file. */
