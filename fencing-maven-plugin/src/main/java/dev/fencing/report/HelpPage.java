@@ -17,7 +17,6 @@ public final class HelpPage {
 
     /** The pages that are not about a rule. */
     public static final List<String> GUIDES = List.of(
-            "annotations",
             "claim-tables",
             "command-line",
             "concepts",
@@ -30,7 +29,6 @@ public final class HelpPage {
             "javac",
             "jpa",
             "limits",
-            "listeners",
             "maintainers/analysis-limits",
             "maintainers/architecture",
             "maintainers/benchmarks",
@@ -48,6 +46,7 @@ public final class HelpPage {
 
     /** Released page names, and the guide that has taken in each page. */
     private static final Map<String, String> FORMER_NAMES = Map.ofEntries(
+            Map.entry("annotations", "concepts"),
             Map.entry("batches", "scheduled-jobs"),
             Map.entry("chaos", "soundness"),
             Map.entry("claims", "claim-tables"),
@@ -64,9 +63,10 @@ public final class HelpPage {
             Map.entry("job-queue", "getting-started"),
             Map.entry("job-tables", "runtime"),
             Map.entry("kotlin", "inputs"),
+            Map.entry("listeners", "spring"),
             Map.entry("monitoring", "operations"),
             Map.entry("named-leases", "runtime"),
-            Map.entry("non-job-writers", "annotations"),
+            Map.entry("non-job-writers", "concepts"),
             Map.entry("pools", "databases"),
             Map.entry("quarkus-and-micronaut", "runtime"),
             Map.entry("reports", "maven"),

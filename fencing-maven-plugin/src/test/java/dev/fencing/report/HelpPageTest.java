@@ -31,6 +31,7 @@ class HelpPageTest {
 
     @ParameterizedTest
     @CsvSource({
+        "annotations, Annotations",
         "batches, Batches",
         "chaos, Chaos tests",
         "../claims.md#in-java, In Java",
@@ -47,6 +48,7 @@ class HelpPageTest {
         "job-queue, 2. Write the service",
         "job-tables, Tables",
         "kotlin, Kotlin",
+        "listeners, Listeners",
         "monitoring, Monitoring",
         "named-leases, Named leases",
         "non-job-writers, @NonJobWriter",
