@@ -15,6 +15,8 @@ assert findings('selected.sarif') == []
 
 assert log.count('These modules are not checked, because their POMs do not run the plugin: loose.') == 2
 assert log.count('their findings are not shown: jobs, last.') == 1
+assert log.count('Jobs.reset (scheduled job), protected by nothing') == 1
+assert new File(basedir, 'target/fencing/survey.html').text.contains('Jobs.reset -&gt; ')
 // Modules that are not built yet are not looked for in repositories.
 assert !new File(localRepositoryPath, 'dev/fencing/it/core/1-SNAPSHOT/resolver-status.properties').exists()
 return true

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public record Survey(List<Entry> jobs, List<Table> tables, List<String> unknownEntries, List<String> unread) {
 
     static final String ORDER =
-            "Unfenced jobs come first, ordered by the number of tables that they write back, then that they share with other writers, then that they write.";
+            "Unfenced jobs come first, ordered by how many tables they write back, then how many they share with other writers, then how many they write.";
 
     /** A job with its file and line. */
     public record Job(SurveyedJob found, String place) {}

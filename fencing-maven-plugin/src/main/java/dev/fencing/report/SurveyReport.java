@@ -111,7 +111,7 @@ public final class SurveyReport {
 
     record Node(String name, String tone, int y, List<Line> lines) {
         String label() {
-            return Printable.shortened(name, 50);
+            return Printable.shortened(name, 48);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.fencing.code.checks;
 
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.Dispatch;
@@ -166,6 +167,7 @@ final class JobList {
                 Member callee = link.callee();
                 if (callee.isCompiled()
                         || callee.equals(entry)
+                        || isOnlyRegistered(link)
                         || (caller.equals(entry) && !job.code().test(link.call()))) {
                     continue;
                 }
@@ -190,6 +192,14 @@ final class JobList {
         }
     }
 
+    /** A bean that is handed to a library, such as the handler of a router, runs later and for someone else. */
+    private boolean isOnlyRegistered(Links.Link link) {
+        return !link.certain()
+                && !link.callee().method().name().equals(link.call().name())
+                && !FrameworkCalls.of(graph).isListener(link.callee())
+                && Components.of(graph).contains(link.callee().className());
+    }
+
     /**
      * Returns the likely callees of a call: beans rather than other classes, and none of a callback that may be any.
      */
@@ -207,6 +217,17 @@ final class JobList {
                     .toList();
             if (all.size() < 2 || Trees.isItself(body.receiver(call))) {
                 return all;
+            }
+            // Of several beans, Spring injects the one that has the name of the field.
+            List<Member> named = beans.stream()
+                    .filter(each -> body.field(body.receiver(call))
+                            .filter(field -> field.field()
+                                    .name()
+                                    .equalsIgnoreCase(each.in().type().name()))
+                            .isPresent())
+                    .toList();
+            if (!named.isEmpty()) {
+                return named;
             }
             // An event with many listeners is one whose class is unknown, or that each of them filters.
             return body.targets(call).isEmpty() && all.size() > FEW_LISTENERS

@@ -1,28 +1,22 @@
 package dev.fencing.code.checks;
 
-import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.JobList.Run;
-import dev.fencing.code.entity.Change;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.models.mapping.Entities;
-import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.paths.OpenType;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.paths.Step;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.SurveyedJob;
 import dev.fencing.rule.SurveyedJob.Written;
-import dev.fencing.table.TableName;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
@@ -39,22 +33,24 @@ import java.util.stream.Stream;
 public final class JobSurvey {
     private static final Set<Rule> UNCLEAR = Set.of(Rule.UnverifiableSql, Rule.UnverifiableWrite, Rule.UnparsableSql);
 
-    /** A step, the methods that lead to it, and whether one of them has told the class of the written object. */
-    private record Trail(Step step, List<Member> calls, boolean isTold) {}
+    /**
+     * A step, and the methods that lead to it.
+     *
+     * @param isTold whether one of the methods has told the class of the written object
+     * @param flushes whether a change to an entity is likely to be stored here
+     */
+    private record Trail(Step step, List<Member> calls, boolean isTold, boolean flushes) {}
 
     private final OrmAnalysis orm;
     private final CallGraph graph;
     private final Paths paths;
-    private final MethodSummaries summaries;
-    private final UnlockedReadCheck reads;
-    private final Map<Member, Set<String>> writtenBack = new HashMap<>();
+    private final StoredValues stored;
 
     public JobSurvey(OrmAnalysis orm, Paths paths, EntityQueries queries, MethodSummaries summaries) {
         this.orm = orm;
         this.graph = orm.graph();
         this.paths = paths;
-        this.summaries = summaries;
-        this.reads = new UnlockedReadCheck(orm, queries, summaries, call -> true);
+        this.stored = new StoredValues(orm, queries, summaries);
     }
 
     public List<SurveyedJob> jobs(List<Finding> findings) {
@@ -98,17 +94,21 @@ public final class JobSurvey {
 
     private List<Written> tables(Run run, Set<Member> unclear) {
         Map<String, List<Member>> found = new TreeMap<>();
-        Set<String> back = new HashSet<>();
+        Map<String, List<Step>> visited = new HashMap<>();
         Set<List<Object>> seen = new HashSet<>();
         for (Deque<Trail> pending = beginnings(run); !pending.isEmpty(); ) {
             Trail trail = pending.pop();
             Step step = trail.step();
             String table = step.reach().table().name().toString();
-            if (!back.contains(table) && run.callers().containsKey(step.member()) && writesBack(step)) {
-                back.add(table);
+            boolean isChange = StoredValues.isChange(step);
+            if (isChange && stored.isOfGetter(step)) {
+                continue;
+            }
+            if (run.callers().containsKey(step.member())) {
+                visited.computeIfAbsent(table, key -> new ArrayList<>()).add(step);
             }
             if (!(step.next() instanceof Step.Call call)) {
-                if (trail.isTold() || isOfOneEntity(step)) {
+                if ((trail.isTold() || isOfOneEntity(step)) && (trail.flushes() || !isChange)) {
                     found.putIfAbsent(table, trail.calls());
                 } else {
                     unclear.add(step.member());
@@ -118,18 +118,24 @@ public final class JobSurvey {
                     && call.reach().open().isEmpty()
                     && !call.callee().isCompiled()) {
                 unclear.add(step.member());
-            } else if (!run.jobs().contains(call.callee()) && seen.add(List.of(call, trail.isTold()))) {
+            } else if (!run.jobs().contains(call.callee())
+                    && seen.add(List.of(call, trail.isTold(), trail.flushes()))) {
                 List<Member> calls = Stream.concat(trail.calls().stream(), Stream.of(call.callee()))
                         .toList();
+                boolean flushes = stored.flushes(step.member(), call.callee(), trail.flushes());
                 paths.continuing(call)
                         .forEach(next -> pending.add(new Trail(
                                 next,
                                 calls,
-                                trail.isTold() || next.reach().open().isEmpty())));
+                                trail.isTold() || next.reach().open().isEmpty(),
+                                flushes)));
             }
         }
         return found.entrySet().stream()
-                .map(each -> new Written(each.getKey(), names(each.getValue()), back.contains(each.getKey())))
+                .map(each -> new Written(
+                        each.getKey(),
+                        names(each.getValue()),
+                        stored.writesBack(each.getKey(), visited.getOrDefault(each.getKey(), List.of()))))
                 .toList();
     }
 
@@ -150,7 +156,10 @@ public final class JobSurvey {
                             .forEach(calls::push);
                     calls.push(entry);
                     found.add(new Trail(
-                            step, List.copyOf(calls), step.reach().open().isEmpty()));
+                            step,
+                            List.copyOf(calls),
+                            step.reach().open().isEmpty(),
+                            stored.flushes(List.copyOf(calls))));
                 }
             }
         }
@@ -165,54 +174,6 @@ public final class JobSurvey {
                         .open()
                         .map(OpenType::entities)
                         .equals(write.reach().open().map(OpenType::entities)));
-    }
-
-    private boolean writesBack(Step step) {
-        return !WriterAdvice.isGeneric(step)
-                && writtenBack
-                        .computeIfAbsent(
-                                step.member(),
-                                member -> Budget.separately(() -> writtenBack(member))
-                                        .orElse(Set.of()))
-                        .contains(step.reach().table().name().toString());
-    }
-
-    /**
-     * Returns the tables of the loaded entities that a method changes or saves, and of the values that it reads and
-     * stores.
-     */
-    private Set<String> writtenBack(Member member) {
-        TypedBody body = graph.body(member);
-        Stream<Entity> changed = orm.changesIn(member).stream()
-                .filter(site -> site.origin().source() == Change.Source.MANAGED)
-                .flatMap(site -> orm.changes().affected(site.origin().change()).stream());
-        Stream<Entity> saved = body.syntax().calls().stream()
-                .filter(call -> call.arguments().size() == 1
-                        && call.name().matches("(?:save|update|merge)\\w*")
-                        && orm.changes().saves(body, call)
-                        && !isBuilt(body, call.arguments().get(0))
-                        && orm.changes().mayBeLoaded(member, orm.changes().saved(body, call)))
-                .flatMap(call ->
-                        Entities.of(graph.module())
-                                .of(body.type(call.arguments().get(0)).content().name())
-                                .stream());
-        Stream<String> stored = summaries.bodies(graph.module().methods().callee(member.in(), member.method())).stream()
-                .flatMap(each -> reads.writtenBack(each).stream())
-                .flatMap(problem -> problem.table().stream());
-        return Stream.concat(
-                        stored,
-                        Stream.concat(changed, saved)
-                                .flatMap(entity -> entity.rows().stream())
-                                .map(TableName::name))
-                .collect(Collectors.toSet());
-    }
-
-    /** Generated setters, builders and converters have no source from which to tell that their result is new. */
-    private static boolean isBuilt(TypedBody body, Expression object) {
-        return body.syntax()
-                .chain(object)
-                .anyMatch(each -> each instanceof Expression.New
-                        || body.types().named(each).isPresent());
     }
 
     private static List<String> names(Collection<Member> members) {

@@ -55,6 +55,8 @@ final class OrmCheck {
         }
     }
 
+    static final String DIRTY_CHECK = "DIRTY CHECK";
+
     private static final Pattern ROW_WRITE = Pattern.compile("(?i)\\s*+(?:INSERT|UPDATE|DELETE|MERGE)\\s[^;]*+");
 
     private final OrmAnalysis orm;
@@ -344,7 +346,7 @@ final class OrmCheck {
                         site.at().span(),
                         new Reach(table, true, true).of(objects.changed(member, site, written.getValue())),
                         new Wording(
-                                "DIRTY CHECK",
+                                DIRTY_CHECK,
                                 Rule.UnfencedWrite,
                                 "This changes a managed " + name + ", so dirty checking writes",
                                 indirection),

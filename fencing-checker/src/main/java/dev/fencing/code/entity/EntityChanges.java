@@ -58,6 +58,7 @@ public final class EntityChanges {
     private final CallGraph graph;
     private final FencedEntities entities;
     private final Contexts scopes;
+    private final boolean withGetters;
     private final IdentityHashMap<Object, ReachingUses> variables = new IdentityHashMap<>();
     private final Fixpoint<Member, Integer> savedParameters = new Fixpoint<>(this::findSavedParameters);
     private final Fixpoint<Result, Origin> results = new Fixpoint<>(this::traceResult);
@@ -65,9 +66,19 @@ public final class EntityChanges {
     private final Fixpoint<Member, Origin> summaries = new Fixpoint<>(this::summarize);
 
     public EntityChanges(CallGraph graph, FencedEntities entities, Contexts scopes) {
+        this(graph, entities, scopes, true);
+    }
+
+    private EntityChanges(CallGraph graph, FencedEntities entities, Contexts scopes, boolean withGetters) {
         this.graph = graph;
         this.entities = entities;
         this.scopes = scopes;
+        this.withGetters = withGetters;
+    }
+
+    /** Returns the same analysis without the defaults and caches that getters fill. It proves nothing. */
+    public EntityChanges withoutGetters() {
+        return new EntityChanges(graph, entities, scopes, false);
     }
 
     /** Returns the changes that a member makes, itself or by passing an object to a callee. */
@@ -317,6 +328,13 @@ public final class EntityChanges {
     }
 
     private Set<Origin> summarize(Member member) {
+        Method method = member.method();
+        if (!withGetters
+                && method.parameters().isEmpty()
+                && !method.isVoid()
+                && !Names.property(method.name()).equals(method.name())) {
+            return Set.of();
+        }
         TypedBody body = graph.body(member);
         List<Site> sites = new ArrayList<>(in(member));
         // Only the caller knows whether an entity that is saved to an epoch table came from a locked load.

@@ -22,6 +22,10 @@ public record DeclaredTransactions(CallGraph graph) {
             return constants().allMatch(Transactions::isRequiredBy);
         }
 
+        public boolean isReadOnly() {
+            return Attribute.constants(annotation, "readOnly").contains("true");
+        }
+
         /** Whether an element has this enum constant, such as a propagation or an isolation level. */
         public boolean has(String constant) {
             return constants().anyMatch(constant::equals);

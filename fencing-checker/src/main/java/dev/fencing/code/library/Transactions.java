@@ -23,6 +23,11 @@ public final class Transactions {
                 && method.startsWith("execute");
     }
 
+    /** Whether a call may begin, run or flush a transaction, judging only by the names. It proves nothing. */
+    public static boolean mayFlush(String receiverType, String method) {
+        return (receiverType + method).contains("Transaction") || method.equals("flush");
+    }
+
     /** Whether a method passes its callback a handle that is in a transaction. */
     public static boolean passesHandle(String method) {
         return Stream.of("inTransaction", "useTransaction", "transaction", "transactionResult")
