@@ -93,6 +93,9 @@ public final class JavaChecker {
     private final List<NamedWrite> named;
     private @Nullable StoredStatements stored;
 
+    /** Why the writes of a file could not be collected, by its path. */
+    private final Map<String, Throwable> failures = new HashMap<>();
+
     /** The writes of each file that do not depend on their paths. */
     private final Map<String, List<WriteSite>> listed = new HashMap<>();
 
@@ -233,12 +236,19 @@ public final class JavaChecker {
     }
 
     private CheckResult finish(SourceFile file, Local local) {
+        StoredStatements statements = stored();
+        Throwable failure = failures.get(file.path());
+        if (failure != null) {
+            // Even if a second attempt has succeeded, the file's statements were not followed to the code that runs
+            // them.
+            throw new IllegalStateException(failure);
+        }
         if (followsPaths || local.callsOtherModule()) {
             entryPoints.put(file.path(), pathCheck.check(file, local.findings()));
         }
         unreadCode.check(file, local.findings());
         orm.graph().members(file).stream()
-                .flatMap(stored()::executedIn)
+                .flatMap(statements::executedIn)
                 .forEach(call -> local.findings().withdraw(Rule.UnverifiableSql, call));
         jobStarts.check(file, local.findings());
         CheckResult result = requestAdvice.apply(file, local.findings().result(local.allowances()));
@@ -252,7 +262,8 @@ public final class JavaChecker {
                 try {
                     orm.graph().members(file).forEach(member -> found.put(member, foundIn(member)));
                 } catch (RuntimeException | StackOverflowError e) {
-                    // It fails again when this file is checked, and must not cost the others their check.
+                    // It must not cost the other files their check, so it is thrown when this one is checked.
+                    failures.put(file.path(), e);
                 }
             }
             stored = new StoredStatements(orm, found, named, this::allows);
@@ -294,7 +305,6 @@ public final class JavaChecker {
     }
 
     private Stream<Member> writing() {
-
         return Stream.concat(
                 module.files().stream().flatMap(this::writing),
                 declaredWrites
@@ -307,7 +317,7 @@ public final class JavaChecker {
         try {
             return members.stream().filter(each -> !writesOf(each).isEmpty()).toList().stream();
         } catch (RuntimeException | StackOverflowError e) {
-            // It fails again when this file and its callers are checked, and must not cost the others their check.
+            // Any of its members may write, so the callers of all of them are searched.
             return members.stream();
         }
     }

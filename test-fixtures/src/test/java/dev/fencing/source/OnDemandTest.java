@@ -1,12 +1,17 @@
 package dev.fencing.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fencing.code.JavaChecker;
 import dev.fencing.code.Module;
 import dev.fencing.code.Outside;
 import dev.fencing.code.TableDeclarations;
+import dev.fencing.code.tree.DeferredStatements;
+import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.fixtures.cases.Corpus;
 import dev.fencing.fixtures.cases.JavaCase;
 import dev.fencing.rule.CheckResult;
@@ -19,7 +24,9 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -99,6 +106,31 @@ final class OnDemandTest {
                 .anyMatch(each -> each.path().equals("Job.java"));
     }
 
+    /** A stack overflow depends on the caller, so it need not happen again when the file itself is checked. */
+    @Test
+    void aFileThatFailedForAnotherDoesNotPassLater() {
+        List<SourceFile> parsed = trees(
+                new SourceParser(OptionalInt.empty())
+                        .parseAll(
+                                List.of(
+                                        new JavaFile("Other.java", "class Other {}"),
+                                        new JavaFile(
+                                                "Store.java",
+                                                "class Store { void run(java.sql.Statement s) { s.execute(\"DELETE FROM goods\"); } }"))));
+        AtomicBoolean fails = new AtomicBoolean();
+        SourceFile store = withDeferredBody(parsed.get(1), () -> {
+            if (fails.getAndSet(false)) {
+                throw new StackOverflowError();
+            }
+        });
+        JavaChecker checker = checker(List.of(parsed.get(0), store), TableOptions.parse("goods:-:TRANSACTION", ""));
+        fails.set(true);
+
+        assertThat(checker.check(parsed.get(0)).findings()).isEmpty();
+        assertThat(fails).isFalse();
+        assertThatThrownBy(() -> checker.check(store)).hasCauseInstanceOf(StackOverflowError.class);
+    }
+
     @Tag("audits")
     @ParameterizedTest
     @ValueSource(strings = {"flowable-engine", "flowable-job-service", "jobrunr", "quartz", "spring-batch"})
@@ -116,6 +148,47 @@ final class OnDemandTest {
                 files,
                 TableOptions.parse(
                         "act_ru_job:rev_,jobrunr_jobs:version,qrtz_triggers:epoch,batch_job_execution:version", ""));
+    }
+
+    /** Copies a file of one method, and runs an action when that method's body is parsed. */
+    private static SourceFile withDeferredBody(SourceFile file, Runnable action) {
+        TypeDeclaration type = file.types().get(0);
+        Method method = type.methods().get(0);
+        Statement.Block body = method.body().orElseThrow();
+        Statement.Block deferred =
+                new Statement.Block(body.span(), new DeferredStatements(file.written(body.span()), () -> {
+                    action.run();
+                    return body.statements();
+                }));
+        Method copy = new Method(
+                method.span(),
+                method.name(),
+                List.of(),
+                "void",
+                List.of(),
+                method.parameters(),
+                List.of(),
+                false,
+                List.of(),
+                Optional.of(deferred));
+        return new SourceFile(
+                file.path(),
+                file.text(),
+                "",
+                List.of(),
+                List.of(),
+                List.of(new TypeDeclaration(
+                        type.span(),
+                        type.kind(),
+                        type.name(),
+                        type.qualifiedName(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(copy),
+                        List.of(),
+                        List.of())));
     }
 
     /** Returns the findings. */
