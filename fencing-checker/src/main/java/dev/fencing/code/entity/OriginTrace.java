@@ -1,5 +1,6 @@
 package dev.fencing.code.entity;
 
+import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.entity.Change.Depth;
 import dev.fencing.code.entity.Change.Origin;
@@ -10,6 +11,7 @@ import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.FencedEntities;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.scope.BodySyntax;
@@ -216,7 +218,9 @@ final class OriginTrace {
                     follow(assignment.value(), change);
                 }
             } else if (parent.get() instanceof Expression.Call call) {
-                if (syntax.consumer(operand).isPresent() && analysis.mayFill(body, call, operand)) {
+                if (syntax.consumer(operand).isPresent()
+                        && analysis.mayFill(body, call, operand)
+                        && !keepsElements(operand, change)) {
                     origins.add(change.from(Source.MANAGED));
                 } else if ((body.type(operand).isContainer()
                                 || syntax.consumer(operand).isPresent())
@@ -235,6 +239,13 @@ final class OriginTrace {
                             body.member().isCompiled() || syntax.parent(use).isEmpty())
                     .ifPresent(alias -> follow(syntax.uses(alias), change));
         }
+    }
+
+    /** A callee that only iterates over a collection can still fill the objects and collections in it. */
+    private boolean keepsElements(Expression argument, Change change) {
+        return change.depth() == Depth.ELEMENT
+                && !body.type(argument).element().isContainer()
+                && new CollectionReaders(CallGraph.of(module)).onlyRead(new Mention(body.member(), argument));
     }
 
     private boolean includesContents(Expression value, Change change) {

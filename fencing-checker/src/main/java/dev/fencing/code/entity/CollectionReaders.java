@@ -1,0 +1,62 @@
+package dev.fencing.code.entity;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Statement;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+
+/** Proves that the methods to which a collection is passed add nothing to it. */
+record CollectionReaders(CallGraph graph) {
+
+    /** Whether the callees of an argument only iterate over it, or pass it to others that do. */
+    boolean onlyRead(Mention argument) {
+        Set<Parameter> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (Deque<Mention> pending = new ArrayDeque<>(List.of(argument)); !pending.isEmpty(); ) {
+            Mention use = pending.pop();
+            TypedBody body = graph.body(use.member());
+            Expression.Call call = body.syntax().consumer(use.at()).orElse(null);
+            if (call == null
+                    || body.targets(call).stream()
+                            .allMatch(each -> each.method().body().isEmpty())) {
+                return false;
+            }
+            int position = BodySyntax.position(call.arguments(), use.at());
+            for (Member callee : body.targets(call)) {
+                List<Parameter> parameters = callee.method().parameters();
+                if (position >= parameters.size()
+                        || !body.type(use.at()).isContainer()
+                        || parameters.get(position).many()) {
+                    return false;
+                } else if (seen.add(parameters.get(position))) {
+                    BodySyntax syntax = graph.body(callee).syntax();
+                    syntax.uses(parameters.get(position)).stream()
+                            .filter(each -> !isRead(syntax, each))
+                            .forEach(each -> pending.add(new Mention(callee, each)));
+                }
+            }
+        }
+        return true;
+    }
+
+    private static boolean isRead(BodySyntax syntax, Expression use) {
+        Object parent = syntax.container(use).orElse(use);
+        return parent instanceof Statement.Loop
+                || (parent instanceof Expression.Operation test
+                        && !test.operator().equals("instanceof"))
+                || (parent instanceof Expression.Call call
+                        && syntax.consumer(use).isEmpty()
+                        && !Containers.mutates(call.name())
+                        && !Containers.returnsView(call.name()));
+    }
+}
