@@ -7,6 +7,7 @@ import dev.fencing.code.execution.Placements.Placement;
 import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.BatchSteps;
 import dev.fencing.code.library.FencingRuntime;
+import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.library.RequestHandlers;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.models.mapping.Entities;
@@ -223,8 +224,24 @@ public final class EntryPoints {
     /** The methods of an entity or a repository are called by the application, even if a library declares them. */
     private boolean isCallback(Member member) {
         return links.overridesLibrary(member)
+                && !isOnlyCalledAsDelegate(member)
                 && Entities.of(module).below(member.className()).isEmpty()
                 && graph.body(member).stored(StaticType.of(member.className())).isEmpty();
+    }
+
+    /** A call through the delegate's interface has no known target, so any such call may reach the method. */
+    private boolean isOnlyCalledAsDelegate(Member member) {
+        String name = member.method().name();
+        List<String> foreign = module.withSupertypes(member.className()).stream()
+                .filter(type -> !graph.isApplication(type) && !type.equals(Names.OBJECT))
+                .toList();
+        return !foreign.isEmpty()
+                && foreign.stream().allMatch(KotlinLibrary::isDelegate)
+                && graph.calling(name)
+                        .map(graph::body)
+                        .noneMatch(body -> body.syntax().calls().stream()
+                                .anyMatch(call ->
+                                        call.name().equals(name) && KotlinLibrary.isDelegate(body.owner(call))));
     }
 
     private boolean isCalled(Member member) {

@@ -112,6 +112,11 @@ public final class KotlinLibrary {
 
     private KotlinLibrary() {}
 
+    /** Whether a type is an interface of property delegates, which only the accessors of a property call. */
+    public static boolean isDelegate(String type) {
+        return type.equals("kotlin.properties.ReadWriteProperty") || type.equals("kotlin.properties.ReadOnlyProperty");
+    }
+
     /** Returns Java code for a call, with {@code $0} for its first argument. The code is empty if it does nothing. */
     public static Optional<String> inJava(String type, String method, int arguments) {
         String name = type.replace("kotliquery.Transactional", "kotliquery.") + "." + method;
