@@ -12,11 +12,13 @@ import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.ContinueTree;
 import com.sun.source.tree.DoWhileLoopTree;
 import com.sun.source.tree.EnhancedForLoopTree;
+import com.sun.source.tree.ErroneousTree;
 import com.sun.source.tree.ExpressionStatementTree;
 import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.ForLoopTree;
 import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.IfTree;
+import com.sun.source.tree.IntersectionTypeTree;
 import com.sun.source.tree.LabeledStatementTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.ParameterizedTypeTree;
@@ -230,10 +232,13 @@ final class StatementTrees {
     }
 
     private Statement.Local local(VariableTree local) {
+        // javac replaces var with the inferred type, even if that has no name.
+        Tree type = local.getType();
+        boolean isUnnamed = type instanceof ErroneousTree || type instanceof IntersectionTypeTree;
         return new Statement.Local(
                 positions.span(local),
-                written(local.getType()),
-                arguments(local.getType()),
+                isUnnamed ? "var" : written(type),
+                arguments(type),
                 symbols.string(local.getName()),
                 optional(local.getInitializer()),
                 annotations(local.getModifiers().getAnnotations()));

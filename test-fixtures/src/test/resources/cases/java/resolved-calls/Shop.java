@@ -50,7 +50,7 @@ interface Remote {
 
 @RepositoryDefinition(domainClass = Account.class, idClass = Long.class)
 interface Defined {
-    void delete(Account row);
+    void deleteById(Long id);
 }
 
 class Base {
@@ -92,7 +92,7 @@ class Jobs {
         derived.status(List.of(1L));
         derived.purge(System.getenv("TABLE"));
         accountPort.delete(new Account());
-        defined.delete(new Account());
+        defined.deleteById(1L);
     }
 
     @Scheduled(fixedDelay = 1)
@@ -116,7 +116,7 @@ class Jobs {
         List.of(new Account()).forEach(accountPort::delete);
 
         // expect: UnverifiableWrite
-        defined.delete(new Account());
+        defined.deleteById(1L);
 
         // expect: UnfencedWrite
         entities.persist(flag ? new Note() : new Account());

@@ -88,7 +88,7 @@ public final class TypedBody {
     public List<Member> targets(Expression.Call call) {
         List<Member> known = targets.get(call);
         if (known == null) {
-            known = resolve(call).stream()
+            known = withOtherReceivers(call, resolve(call))
                     .filter(target -> module.runTogether(member.in(), target.in()))
                     .toList();
             targets.put(call, known);
@@ -124,6 +124,24 @@ public final class TypedBody {
     /** Returns the entity type of a repository. */
     public Optional<StaticType> stored(StaticType repository) {
         return new Repositories(module).entity(repository);
+    }
+
+    /** Adds the targets for the other classes of a receiver such as {@code flag ? dryRun : cleaner}. */
+    private Stream<Member> withOtherReceivers(Expression.Call call, List<Member> found) {
+        List<StaticType> others = found.isEmpty() ? List.of() : types.otherTypes(receiver(call));
+        return others.isEmpty()
+                ? found.stream()
+                : Stream.concat(
+                                found.stream(),
+                                others.stream()
+                                        .map(StaticType::name)
+                                        .flatMap(type -> dispatch(
+                                                call,
+                                                call.name(),
+                                                type,
+                                                Stream.concat(Stream.of(type), graph.subtypes(type)))
+                                                .stream()))
+                        .distinct();
     }
 
     private List<Member> resolve(Expression.Call call) {

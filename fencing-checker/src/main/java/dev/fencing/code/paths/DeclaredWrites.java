@@ -72,7 +72,8 @@ public record DeclaredWrites(OrmAnalysis orm, Map<String, List<TableName>> state
     public List<Write> ofWrapper(Member member, Function<Member, Stream<String>> written) {
         CallGraph graph = orm.graph();
         Optional<List<TableName>> declared = member.method().body().isEmpty()
-                        || member.method().annotations().isEmpty()
+                        || (member.method().annotations().isEmpty()
+                                && member.in().type().supertypes().isEmpty())
                 ? Optional.empty()
                 : new Roles(graph.module()).fencedWrite(member);
         Set<FencedTable> unseen = new LinkedHashSet<>(declared.isEmpty() ? List.of() : annotated(member));

@@ -146,7 +146,7 @@ final class TypeArguments {
                         : ofClass(body.type(body.receiver(link.call())), open.variable());
         List<Expression> arguments = isCall ? arguments(link, open.parameter()) : List.of();
         List<StaticType> passed =
-                arguments.stream().map(each -> body.type(each).content()).toList();
+                arguments.stream().flatMap(each -> classes(body, each)).toList();
         String variable = variable(link.caller(), bound)
                 .or(() -> variable(link.caller(), passed))
                 .orElse("");
@@ -168,6 +168,13 @@ final class TypeArguments {
         OptionalInt parameter = arguments.size() == 1 ? objects.parameter(body, arguments.get(0)) : OptionalInt.empty();
         return Optional.of(reach.of(
                 Optional.of(new OpenType(entities, variable, parameter, open.ofChildren(), open.unchecked()))));
+    }
+
+    /** Returns the classes of an argument or of its elements, which are several for {@code flag ? note : account}. */
+    private Stream<StaticType> classes(TypedBody body, Expression argument) {
+        return Stream.concat(
+                Stream.of(body.type(argument).content()),
+                body.types().otherTypes(argument).stream().filter(each -> graph.isApplication(each.name())));
     }
 
     private List<Expression> arguments(Link link, OptionalInt parameter) {
@@ -226,7 +233,7 @@ final class TypeArguments {
                                 .orElse(given),
                         bindings);
                 if (declared.content().variable().equals(variable)) {
-                    found.add(given.content());
+                    classes(body, argument).forEach(found::add);
                 } else if (bindings.containsKey(variable)) {
                     found.add(bindings.get(variable));
                 }

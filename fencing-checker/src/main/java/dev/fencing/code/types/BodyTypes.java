@@ -132,6 +132,22 @@ public final class BodyTypes {
         return found.size() > 1 ? found.stream().filter(each -> !Trees.isLiteral(each, "null")) : Stream.of(value);
     }
 
+    /** Inference takes the type of the first alternative. Returns the classes of the others that it does not cover. */
+    public List<StaticType> otherTypes(Expression value) {
+        if (!Trees.nameOf(value).isEmpty()
+                && syntax.variable(value).filter(LocalVariable::isInferred).isEmpty()) {
+            return List.of();
+        }
+        String inferred = type(value).content().name();
+        return alternatives(value)
+                .map(each -> type(each).content())
+                .filter(each -> each.isKnown()
+                        && !each.isAny()
+                        && !module.withSupertypes(each.name()).contains(inferred))
+                .distinct()
+                .toList();
+    }
+
     private List<Expression> choices(Expression value) {
         List<Expression> erased = member().in().file().isKotlin() ? new ErasedLocals(this).sources(value) : List.of();
         if (!erased.isEmpty()) {
@@ -150,7 +166,8 @@ public final class BodyTypes {
                     : isStatic(call)
                             ? Containers.stores(call.name()) ? call.arguments() : List.of()
                             : call.name().equals("get")
-                                            || call.name().equals("stream")
+                                            || (call.arguments().isEmpty()
+                                                    && Callbacks.flow(call.name()) != Callbacks.Flow.MEASURE)
                                             || call.name().equals("filter")
                                     ? List.of(receiver(call))
                                     : List.of();

@@ -83,7 +83,17 @@ public final class Callees {
     public List<Callee> candidates(Expression.Call call, String owner, String name) {
         List<Callee> visible =
                 named(call, owner, name).stream().filter(this::isVisible).toList();
-        return visible.isEmpty() || types.syntax().isReference(call) ? visible : new Overloads(types).of(call, visible);
+        if (visible.isEmpty() || types.syntax().isReference(call)) {
+            return visible;
+        }
+        List<Callee> fitting = new Overloads(types).of(call, visible);
+        // If javac has resolved the call to a class, a method of that class fits, even if an erased type does not show
+        // it.
+        return !fitting.isEmpty()
+                ? fitting
+                : visible.stream()
+                        .filter(each -> call.facts().owner().equals(Optional.of(each.owner())))
+                        .toList();
     }
 
     private boolean isVisible(Callee callee) {
@@ -130,7 +140,7 @@ public final class Callees {
     }
 
     /** Returns the declared type of the parameter that takes an argument. */
-    StaticType parameter(Member target, int position) {
+    public StaticType parameter(Member target, int position) {
         return target.method().parameters().stream()
                 .limit(position + 1L)
                 .reduce((earlier, later) -> later)

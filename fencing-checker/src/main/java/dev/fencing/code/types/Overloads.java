@@ -4,6 +4,7 @@ import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.resolve.TypeScope;
+import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.value.Callee;
 import java.util.Comparator;
@@ -155,7 +156,8 @@ record Overloads(BodyTypes types) {
         if (argument instanceof Expression.Cast cast) {
             return new TypeScope(types.module, types.member()).resolve(cast.type());
         } else if (argument instanceof Expression.Value literal) {
-            String text = literal.asWritten();
+            // The tree from javac has the value of a literal, in which 1L has lost its suffix.
+            String text = types.member().in().file().written(literal.span());
             return StaticType.of(
                     text.equals("true") || text.equals("false")
                             ? "boolean"
@@ -170,6 +172,27 @@ record Overloads(BodyTypes types) {
         } else if (argument instanceof Expression.Conditional) {
             return types.type(argument).guess();
         }
-        return argument.facts().type().map(StaticType::of).orElseGet(() -> types.type(argument));
+        StaticType type = argument.facts().type().map(StaticType::of).orElseGet(() -> types.type(argument));
+
+        return isExact(argument) ? type : type.guess();
+    }
+
+    /**
+     * Inference looks through a cast, takes one of several alternatives, and reads a character as a string. javac gives
+     * only the first bound of a type variable.
+     */
+    private boolean isExact(Expression argument) {
+        return !types.type(argument).isVariable()
+                && (types.type(argument).isContainer()
+                        || types.otherTypes(argument).isEmpty())
+                && types.syntax()
+                        .variable(argument)
+                        .filter(LocalVariable::isInferred)
+                        .flatMap(LocalVariable::initialValue)
+                        .filter(value -> (value instanceof Expression.Cast || value instanceof Expression.Text)
+                                && !declared(value)
+                                        .name()
+                                        .equals(types.type(argument).name()))
+                        .isEmpty();
     }
 }
