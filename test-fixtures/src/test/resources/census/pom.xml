@@ -32,6 +32,7 @@
         <module>sql-shapes</module>
         <module>mybatis-batch</module>
         <module>stored</module>
+        <module>unmodelled</module>
     </modules>
     <properties>
         <boot.version>4.2.0</boot.version>

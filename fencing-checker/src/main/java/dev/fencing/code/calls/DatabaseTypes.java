@@ -106,7 +106,7 @@ public final class DatabaseTypes {
             for (String next : module.signature(pending.pop()).stream()
                     .flatMap(in -> mentioned(in.type()))
                     .toList()) {
-                if (Conventions.isDatabaseApi(next)) {
+                if (Conventions.isDatabaseApi(next) || (Conventions.isJpa(next) && !Conventions.isJpa(start))) {
                     return true;
                 } else if (next.startsWith(library) && !exhausted.contains(next) && seen.add(next)) {
                     pending.add(next);

@@ -21,6 +21,7 @@ public final class Conventions {
             "io.r2dbc.spi.",
             "io.vertx.sqlclient.",
             "org.apache.ibatis.",
+            "org.postgresql.PGConnection",
             "org.springframework.jdbc.core.");
 
     private static final Pattern WORD_START = Pattern.compile("(?<=[\\p{Ll}\\d])(?=\\p{Lu})|[_$]");
@@ -96,6 +97,11 @@ public final class Conventions {
         return DATABASE_APIS.stream().anyMatch(type::startsWith);
     }
 
+    /** Whether a type is one of JPA. A library whose interfaces use such types reaches a database too. */
+    public static boolean isJpa(String type) {
+        return type.startsWith("jakarta.persistence.") || type.startsWith("javax.persistence.");
+    }
+
     /** Whether a method reads, or only configures its receiver. {@code findOrCreate} does more. */
     public static boolean isPassive(String method) {
         String first = words(method).get(0);
@@ -106,6 +112,11 @@ public final class Conventions {
     /** Whether the name of a method, class or annotation says that it writes. */
     public static boolean namesWrite(String name) {
         return alsoWrites(name) || (!Collections.disjoint(words(name), WRITING) && !isPassive(name));
+    }
+
+    /** Whether a method that is given rows enters them in a unit of work, although it otherwise only configures. */
+    public static boolean registers(String method) {
+        return method.startsWith("register");
     }
 
     /** Whether a method makes something new, which may be a row or only an object. */

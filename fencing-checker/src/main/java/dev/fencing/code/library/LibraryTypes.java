@@ -138,13 +138,24 @@ public final class LibraryTypes {
 
     /** Whether a method executes the statement of a mapper file whose id is its first argument. */
     public static boolean runsMappedStatement(String type, String method) {
-        return (type.endsWith("SqlSession") || type.endsWith("SqlSessionTemplate"))
-                && (method.equals("insert") || method.equals("update") || method.equals("delete"));
+        return isSqlSession(type) && (method.equals("insert") || method.equals("update") || method.equals("delete"));
     }
 
     /** Whether a method takes the id of a mapper's statement as its first argument, to execute it now or later. */
     public static boolean takesStatementId(String type, String method) {
-        return runsMappedStatement(type, method) || method.equals("statementId") || method.equals("setStatementId");
+        return runsMappedStatement(type, method)
+                || method.equals("statementId")
+                || method.equals("setStatementId")
+                || runsMappedQuery(type, method);
+    }
+
+    /** Whether a method executes a mapper's query by its id. That can be a write with {@code RETURNING}. */
+    public static boolean runsMappedQuery(String type, String method) {
+        return isSqlSession(type) && (method.equals("selectOne") || method.equals("selectList"));
+    }
+
+    private static boolean isSqlSession(String type) {
+        return type.endsWith("SqlSession") || type.endsWith("SqlSessionTemplate");
     }
 
     /** Whether a method of Commons Lang, given this second argument, changes only the last word of its first. */

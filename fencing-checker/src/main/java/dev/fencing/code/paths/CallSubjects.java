@@ -5,6 +5,7 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Conventions;
+import dev.fencing.code.models.mapping.Cascade;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.resolve.NameIndex.Mention;
@@ -18,6 +19,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Usages;
+import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -115,6 +117,14 @@ final class CallSubjects {
         return syntax.consumer(value).isEmpty() && syntax.parent(value).orElse(null) instanceof Expression.Call call
                 ? Optional.of(call)
                 : Optional.empty();
+    }
+
+    /** Returns the fenced tables that a method reaches if it writes a subject, with those of its cascades. */
+    Stream<FencedTable> written(Subject subject, String method) {
+        return Stream.concat(
+                orm.declarations().fenced(subject.table()).stream(),
+                subject.entity().filter(Entity::tracked).stream()
+                        .flatMap(each -> orm.entities().cascaded(each, Cascade.of(method)).stream()));
     }
 
     /** Whether the values of a type are rows, or collections of rows. */
@@ -221,6 +231,8 @@ final class CallSubjects {
                 .toList()) {
             StaticType type = body.type(argument);
             if (Names.isTextType(type.name())) {
+                // A string after a row or statement names a column, as in upsert(Row.of("account"), "id").
+                found.addAll(found.isEmpty() ? nested : List.of());
                 named(
                                 body.syntax().initialValue(argument).orElse(argument),
                                 step.member().in())
@@ -232,7 +244,20 @@ final class CallSubjects {
                 nested.addAll(ofStatement(new Mention(step.member(), argument), seen));
             }
         }
-        return found.isEmpty() ? nested : found;
+        return !found.isEmpty() ? found : !nested.isEmpty() ? nested : ofFactory(step, seen);
+    }
+
+    /** Returns the subjects of a library's object that a method of the application builds and returns. */
+    private List<Subject> ofFactory(Mention call, Set<Expression> seen) {
+        TypedBody body = graph.body(call.member());
+        String type = body.type(call.at()).name();
+        if (module.signature(type).isEmpty() || graph.isApplication(type) || Containers.isContainer(type)) {
+            return List.of();
+        }
+        return body.targets(body.syntax().asCall(call.at())).stream()
+                .flatMap(callee -> graph.body(callee).syntax().results(callee.method()).stream()
+                        .flatMap(result -> ofStatement(new Mention(callee, result), seen).stream()))
+                .toList();
     }
 
     private Stream<TableName> named(Expression text, Known in) {

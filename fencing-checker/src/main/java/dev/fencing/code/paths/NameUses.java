@@ -38,17 +38,20 @@ final class NameUses {
                         .filter(call -> !call.arguments().isEmpty()
                                 && LibraryTypes.takesStatementId("SqlSession", call.name())
                                 && LibraryTypes.takesStatementId(body.owner(call), call.name()))
-                        .map(call -> call.arguments().get(0))
-                        .forEach(argument -> {
+                        .forEach(call -> {
+                            Expression argument = call.arguments().get(0);
                             String id = String.join(
                                     "",
                                     module.strings(
                                             body.syntax().initialValue(argument).orElse(argument),
                                             body.member().in()));
-                            statementIds
-                                    .computeIfAbsent(
-                                            id.substring(id.lastIndexOf(SqlText.HOLE) + 1), key -> new ArrayList<>())
-                                    .add(new Mention(body.member(), argument));
+                            String end = id.substring(id.lastIndexOf(SqlText.HOLE) + 1);
+                            // A query with a computed id is assumed to read.
+                            if (!end.isEmpty() || !LibraryTypes.runsMappedQuery(body.owner(call), call.name())) {
+                                statementIds
+                                        .computeIfAbsent(end, key -> new ArrayList<>())
+                                        .add(new Mention(body.member(), argument));
+                            }
                         }));
     }
 

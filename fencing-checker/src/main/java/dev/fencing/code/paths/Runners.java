@@ -1,21 +1,16 @@
 package dev.fencing.code.paths;
 
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.DatabaseTypes;
 import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.execution.BatchParts;
 import dev.fencing.code.execution.Components;
-import dev.fencing.code.library.BatchSteps;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Conventions;
-import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.tree.Annotation;
@@ -25,7 +20,6 @@ import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Usages;
-import dev.fencing.code.value.Callee;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -75,7 +69,7 @@ final class Runners {
 
     private final CallGraph graph;
     private final Holders holders;
-    private final DatabaseTypes databases;
+    private final StatementCalls effects;
     private final Deque<Value> pending = new ArrayDeque<>();
     private final Set<List<Object>> seen = new HashSet<>();
     private final List<Mention> calls = new ArrayList<>();
@@ -89,7 +83,7 @@ final class Runners {
     Runners(CallGraph graph, Mention start, boolean elsewhere) {
         this.graph = graph;
         this.holders = Holders.of(graph);
-        this.databases = DatabaseTypes.of(graph.module());
+        this.effects = new StatementCalls(graph);
         Value first = new Value(start, "", elsewhere, null);
         if (start.at() instanceof Expression.Call call && !elsewhere) {
             inLibrary(first, call, 0);
@@ -224,7 +218,7 @@ final class Runners {
         List<Member> callees = graph.body(member).targets(call).stream()
                 .filter(each -> each.method().body().isPresent() && !each.isCompiled())
                 .toList();
-        if (position >= 0 && escapes(value, call, position, callees)) {
+        if (position >= 0 && effects.escapes(value.at(), call, position, callees)) {
             complete = false;
         }
         if (callees.isEmpty()) {
@@ -256,33 +250,6 @@ final class Runners {
                 uses(inside, parameter);
             }
         }
-    }
-
-    /**
-     * Whether a statement object is passed to application code that the search does not read: a generated method or
-     * constructor, or a constructor that does more with it than assign it to a field. Text is found again by its type.
-     */
-    private boolean escapes(Value value, Expression.Call call, int position, List<Member> callees) {
-        TypedBody body = graph.body(value.at().member());
-        if (Names.isTextType(body.type(value.at().at()).name())) {
-            return false;
-        }
-        return callees.isEmpty()
-                ? graph.isApplication(body.owner(call))
-                : call.name().equals(BodySyntax.CONSTRUCTOR)
-                        && callees.stream()
-                                .anyMatch(each -> !Components.of(graph).contains(each.className())
-                                        && !onlyStores(each, position));
-    }
-
-    private boolean onlyStores(Member constructor, int position) {
-        BodySyntax syntax = graph.body(constructor).syntax();
-        var uses = constructor.method().parameters().stream()
-                .skip(position)
-                .limit(1)
-                .flatMap(each -> syntax.uses(each).stream())
-                .toList();
-        return uses.size() == 1 && syntax.store(uses.get(0)).isPresent();
     }
 
     /** Enters a method of an object that has the statement. */
@@ -319,24 +286,15 @@ final class Runners {
         Member member = value.at().member();
         TypedBody body = graph.body(member);
         String owner = body.owner(call);
-        List<Operation> operations = body.operations(call);
-        if (operations.contains(new Operation.Logs())
-                || graph.module().isThrown(owner)
-                || isOtherKey(value, call, position)
-                || operations.stream()
-                        .anyMatch(each -> each instanceof Operation.Binds
-                                ? position >= 0
-                                : each instanceof Operation.Runs runs
-                                        && position > runs.text()
-                                        && !operations.contains(new Operation.RunsEach()))) {
+        if (effects.ignores(body, call, position, value.part())) {
             return;
-        } else if (executes(body, call)) {
+        } else if (effects.executes(body, call)) {
             run(value, call);
             return;
         }
         settings.add(new Mention(member, call));
         Value next = owner.endsWith("Map") && position > 0
-                ? value.under(constant(call.arguments().get(position - 1)))
+                ? value.under(StatementCalls.mapKey(call.arguments().get(position - 1)))
                 : value;
         pending.add(next.to(call));
         if (position < 0) {
@@ -357,47 +315,6 @@ final class Runners {
         } else {
             complete &= body.syntax().isUsed(call);
         }
-    }
-
-    private boolean executes(TypedBody body, Expression.Call call) {
-        String owner = body.owner(call);
-        String name = call.name();
-        if (name.equals(BodySyntax.CONSTRUCTOR) || name.equals("super")) {
-            return false;
-        } else if (BatchSteps.takesCallback(name)) {
-            return new BatchParts(graph).isBean(body.member());
-        } else if (!BatchSteps.isWriter(owner) && body.operations(call).stream().anyMatch(Operation::executes)) {
-            return true;
-        }
-        StaticType result = body.type(call);
-        boolean ends =
-                !body.syntax().isUsed(call) || result.name().equals("void") || Callee.COUNTS.contains(result.name());
-        return !owner.startsWith("java.")
-                && body.operations(call).stream().noneMatch(Operation.Builds.class::isInstance)
-                && (Conventions.executes(name)
-                        || Conventions.namesWrite(name)
-                        || (ends
-                                && !Conventions.isPassive(name)
-                                && !Conventions.keepsArgument(name)
-                                && databases.contains(owner)));
-    }
-
-    private static boolean isOtherKey(Value value, Expression.Call call, int position) {
-        String key =
-                position < 0 && call.name().equals("get") && call.arguments().size() == 1
-                        ? constant(call.arguments().get(0))
-                        : "";
-        return !key.isEmpty() && value.part().startsWith(key.substring(0, 1)) && !key.equals(value.part());
-    }
-
-    /**
-     * Returns a map's key in a form that only an equal key has, with a first character for its kind; empty if it
-     * varies.
-     */
-    private static String constant(Expression key) {
-        return key instanceof Expression.Text text
-                ? '"' + text.text().text()
-                : Trees.nameOf(key).matches("[\\p{Lu}\\d_]+") ? '.' + Trees.nameOf(key) : "";
     }
 
     private void assign(Value value, Expression target) {
@@ -449,7 +366,6 @@ final class Runners {
         runsInPlace |= !value.stored();
         complete &= value.stored();
         if (value.stored()) {
-
             // The callers of a helper that changes the thread cannot fence the statement.
             for (; frame != null && !Pools.of(graph).leavesThread(at.member(), at.at()); frame = frame.caller()) {
                 at = frame.call();

@@ -1,0 +1,200 @@
+package dev.fencing.code.paths;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.DatabaseTypes;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.execution.View;
+import dev.fencing.code.library.Conventions;
+import dev.fencing.code.library.Libraries;
+import dev.fencing.code.library.LibraryTypes;
+import dev.fencing.code.library.QueryResults;
+import dev.fencing.code.library.SqlAnnotations;
+import dev.fencing.code.library.Transactions;
+import dev.fencing.code.models.mybatis.MapperInterfaces;
+import dev.fencing.code.paths.CallSubjects.Subject;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.resolve.TypeScope;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.types.Repositories;
+import dev.fencing.rule.classify.SqlShapes;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the tables that a method of the application may write if it has no body, and a framework implements it. */
+final class FrameworkMethods {
+
+    private final OrmAnalysis orm;
+    private final CallGraph graph;
+    private final ProgramIndex module;
+    private final Set<String> statements;
+    private final CallSubjects subjects;
+    private final WriteSigns signs;
+    private final DatabaseTypes databases;
+    private final boolean hasClassPath;
+
+    /** {@code statements} holds the ids of the statements in mapper files. */
+    FrameworkMethods(OrmAnalysis orm, Set<String> statements, CallSubjects subjects, WriteSigns signs) {
+        this.orm = orm;
+        this.graph = orm.graph();
+        this.module = graph.module();
+        this.statements = statements;
+        this.subjects = subjects;
+        this.signs = signs;
+        this.databases = DatabaseTypes.of(module);
+        this.hasClassPath = module.outside().exists(Names.OBJECT);
+    }
+
+    /** Returns the names that such methods may have. */
+    Set<String> names() {
+        return module.allTypes()
+                .filter(in -> in.type().kind() == TypeDeclaration.Kind.INTERFACE && isDecorated(in))
+                .flatMap(in -> module.hierarchy(in).stream()
+                        .flatMap(each -> each.type().methods().stream().map(method -> new Member(each, method)))
+                        .filter(each -> !Conventions.isPassive(each.method().name())
+                                && !isDeclared(each, in.type().qualifiedName())))
+                .map(each -> each.method().name())
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * The receiver may be any interface below its type, as with {@code JpaAccounts extends AccountPort, JpaRepository}.
+     */
+    Stream<Subject> written(TypedBody body, Expression.Call call, List<Member> targets) {
+        Member declared = targets.get(0);
+        if (declared.method().body().isPresent()
+                || graph.methodAnnotations(declared)
+                        .map(each -> each.toLowerCase(Locale.ROOT))
+                        .anyMatch(QueryResults::isQuery)
+                || !(signs.mayWrite(body, call, "")
+                        || targets.stream().flatMap(graph::methodAnnotations).anyMatch(signs::namesWrite))) {
+            return Stream.empty();
+        }
+        StaticType receiver = body.type(body.receiver(call));
+        List<Subject> given = receiver.arguments().stream()
+                .flatMap(each -> subjects.ofType(each).stream())
+                .toList();
+        return Stream.concat(Stream.of(receiver.name()), graph.subtypes(receiver.name()))
+                .filter(type -> isLeftToFramework(type, call, targets))
+                .flatMap(type -> {
+                    List<Subject> stored = subjects.ofType(StaticType.of(type));
+                    List<Subject> about = !stored.isEmpty()
+                            ? stored
+                            : Stream.concat(
+                                            subjects.of(new Mention(body.member(), call)).stream(),
+                                            declared.method().parameters().stream()
+                                                    .flatMap(each -> subjects
+                                                            .ofType(new TypeScope(module, declared)
+                                                                    .resolve(
+                                                                            each.type(), each.arguments(), each.span()))
+                                                            .stream()))
+                                    .toList();
+                    return about.stream()
+                            .filter(each -> given.isEmpty()
+                                    || given.stream()
+                                            .anyMatch(other -> other.table().equals(each.table())))
+                            .filter(each -> subjects.written(each, call.name())
+                                            .findAny()
+                                            .isPresent()
+                                    && isDataAccess(type, declared));
+                });
+    }
+
+    private boolean isLeftToFramework(String type, Expression.Call call, List<Member> targets) {
+        List<String> hierarchy = module.withSupertypes(type);
+        // A class that implements the method is a fragment of the repository, unless it is another adapter of a port.
+        boolean isPort = module.type(type).isPresent()
+                && orm.isRepository(type)
+                && LibraryTypes.isDerivedWrite(hierarchy, call.name(), false);
+        return module.signature(type)
+                        .filter(in -> in.isAbstract()
+                                || hierarchy.stream().anyMatch(each -> isLibraryWith(each, call.name())))
+                        .isPresent()
+                && targets.stream()
+                        .noneMatch(each -> hierarchy.contains(each.className())
+                                ? isDeclared(each, type)
+                                : module.withSupertypes(each.className()).contains(type)
+                                        ? !isGenerated(each) && isDeclared(each, each.className())
+                                        : each.method().body().isPresent()
+                                                && (!isPort || each.className().endsWith("Impl")))
+                && graph.subtypes(type).noneMatch(each -> statements.contains(each + "." + call.name()));
+    }
+
+    /** A class can implement the application's interface with a method that it inherits from a library. */
+    private boolean isLibraryWith(String type, String method) {
+        return !graph.isApplication(type)
+                && module.signature(type)
+                        .filter(in -> !module.methods().of(in, method).isEmpty())
+                        .isPresent();
+    }
+
+    /** A framework's generated implementation only calls the framework's internals. */
+    private static boolean isGenerated(Member member) {
+        return member.in().type().annotations().stream().anyMatch(each -> each.is("Generated"));
+    }
+
+    /** Whether the effect of a method on an object of some type is known from its declaration or from a mapper file. */
+    private boolean isDeclared(Member member, String type) {
+        String name = member.method().name();
+        Repositories repositories = new Repositories(module);
+        return member.method().body().isPresent()
+                || module.withSupertypes(type).stream().anyMatch(each -> statements.contains(each + "." + name))
+                || member.method().annotations().stream().anyMatch(each -> declaresEffect(member, each))
+                || (repositories.entity(StaticType.of(member.className())).isPresent()
+                        && LibraryTypes.isDerivedWrite(
+                                module.withSupertypes(member.className()),
+                                name,
+                                repositories.isAssumed(member.className())));
+    }
+
+    private boolean declaresEffect(Member member, Annotation annotation) {
+        String type = module.qualified(annotation.type(), member.in());
+        return type.startsWith("dev.fencing.")
+                || (Libraries.ALL.knows(type) && !SqlAnnotations.isFree(type))
+                || (!SqlAnnotations.isFree(type)
+                        && annotation.values().values().stream()
+                                .flatMap(each -> module.strings(each, member.in()).stream())
+                                .anyMatch(SqlShapes::isWholeStatement));
+    }
+
+    /** Whether an interface has anything by which a framework could find it. */
+    private boolean isDecorated(Known in) {
+        return !in.type().annotations().isEmpty()
+                || module.withSupertypes(in.type().qualifiedName()).stream().anyMatch(Libraries::isRepository)
+                || (hasClassPath
+                        && (!in.type().supertypes().isEmpty()
+                                || in.type().methods().stream()
+                                        .anyMatch(each -> !each.annotations().isEmpty())));
+    }
+
+    private boolean isDataAccess(String type, Member method) {
+        Known in = module.signature(type).orElseThrow();
+        if (new MapperInterfaces(module).isMapper(in.file(), in.type())) {
+            // javac reads no mapper files. Only a generic mapper has statements that are in none.
+            return View.of(module) == View.WHOLE_BUILD
+                    && !method.isCompiled()
+                    && new Repositories(module).isWriter(type);
+        }
+        return Stream.of(
+                        module.withSupertypes(type).stream()
+                                .filter(each -> in.type().kind() == TypeDeclaration.Kind.INTERFACE
+                                        || isLibraryWith(each, method.method().name())),
+                        in.type().annotations().stream().map(each -> module.qualified(each.type(), in)),
+                        method.method().annotations().stream().map(each -> module.qualified(each.type(), method.in())))
+                .flatMap(types -> types)
+                .filter(each -> !graph.isApplication(each)
+                        && !each.startsWith("dev.fencing.")
+                        && !each.endsWith(Transactions.ANNOTATION))
+                .anyMatch(each -> Conventions.definesRepository(each) || databases.contains(each));
+    }
+}
