@@ -1,5 +1,7 @@
 package dev.fencing.code.paths;
 
+import java.util.IdentityHashMap;
+import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.resolve.Member;
@@ -26,6 +28,7 @@ final class NameUses {
 
     private final CallGraph graph;
     private final ProgramIndex module;
+private final IdentityHashMap<SourceFile, String> quoted = new IdentityHashMap<>();
     private final Map<Name, List<Mention>> values = new HashMap<>();
     private final Map<String, List<Mention>> statementIds = new HashMap<>();
 
@@ -116,9 +119,9 @@ final class NameUses {
     }
 
     private Stream<Mention> literals(String word, Predicate<String> wanted) {
-        Pattern inAnyCase = Pattern.compile(word, Pattern.LITERAL | Pattern.CASE_INSENSITIVE);
+        String lowerCase = word.toLowerCase(Locale.ROOT);
         return module.files().stream()
-                .filter(file -> inAnyCase.matcher(file.text()).find())
+                .filter(file -> quoted.computeIfAbsent(file, NameUses::quoted).contains(lowerCase))
                 .flatMap(file -> Stream.concat(
                         graph.members(file).stream(),
                         Known.in(file).stream()
@@ -131,7 +134,13 @@ final class NameUses {
                         .map(each -> new Mention(member, each)));
     }
 
-    /** Boot binds {@code sql.reset-all} to the field {@code resetAll} of a class with the prefix {@code sql}. */
+    /** Returns the part of a file that can hold string literals, in lower case. */
+private static String quoted(SourceFile file) {
+String text = file.text();
+return text.substring(text.indexOf('"') + 1, text.lastIndexOf('"') + 1).toLowerCase(Locale.ROOT);
+}
+
+/** Boot binds {@code sql.reset-all} to the field {@code resetAll} of a class with the prefix {@code sql}. */
     private Stream<Mention> boundFields(String key) {
         return module.allTypes()
                 .flatMap(in -> in.type().annotations().stream()
