@@ -91,7 +91,7 @@ public record Survey(List<Entry> jobs, List<Table> tables, List<String> unknownE
                         : "Declare its tables, so that the check judges their writes.";
             }
             return writtenBack() > 0
-                    ? "Fence it: a stale run would overwrite newer values with those that it has read."
+                    ? "Fence it: unless its updates check a version, a stale run overwrites newer values."
                     : "Fence it, unless a late or repeated write does no harm.";
         }
 

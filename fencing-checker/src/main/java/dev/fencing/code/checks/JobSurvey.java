@@ -3,6 +3,7 @@ package dev.fencing.code.checks;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.JobList.Run;
 import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.execution.BatchParts;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.paths.OpenType;
@@ -21,6 +22,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -57,11 +59,29 @@ public final class JobSurvey {
         Map<String, List<Finding>> unclear = findings.stream()
                 .filter(each -> UNCLEAR.contains(each.rule()) && each.paths().isEmpty())
                 .collect(Collectors.groupingBy(Finding::path));
-        return new JobList(graph)
+        Map<Member, Run> runs = new LinkedHashMap<>();
+        new JobList(graph)
                 .all(paths).stream()
                         .filter(run -> orm.scopes().isChecked(run.job().member()))
-                        .map(run -> describe(run, unclear))
-                        .toList();
+                        .forEach(run -> runs.put(run.job().member(), run));
+        Set<Member> wiring = runs.values().stream()
+                .filter(run -> isWiring(run, unclear))
+                .map(run -> run.job().member())
+                .collect(Collectors.toSet());
+        runs.keySet().removeAll(wiring);
+        runs.values().forEach(run -> run.jobs().removeAll(wiring));
+        return runs.values().stream().map(run -> describe(run, unclear)).toList();
+    }
+
+    /** A bean that only reads for a batch job or assembles it is no job: the parts that write are listed. */
+    private boolean isWiring(Run run, Map<String, List<Finding>> findings) {
+        if (!new BatchParts(graph).isBean(run.job().member())) {
+            return false;
+        }
+        SurveyedJob job = describe(run, findings);
+        return job.tables().isEmpty()
+                && job.effects().isEmpty()
+                && job.unclear().isEmpty();
     }
 
     private SurveyedJob describe(Run run, Map<String, List<Finding>> findings) {
@@ -95,13 +115,19 @@ public final class JobSurvey {
     private List<Written> tables(Run run, Set<Member> unclear) {
         Map<String, List<Member>> found = new TreeMap<>();
         Map<String, List<Step>> visited = new HashMap<>();
+        Set<String> touched = run.callers().keySet().stream()
+                .flatMap(member -> stored.touchedBy(member).stream())
+                .collect(Collectors.toSet());
         Set<List<Object>> seen = new HashSet<>();
         for (Deque<Trail> pending = beginnings(run); !pending.isEmpty(); ) {
             Trail trail = pending.pop();
             Step step = trail.step();
             String table = step.reach().table().name().toString();
             boolean isChange = StoredValues.isChange(step);
-            if (isChange && stored.isOfGetter(step)) {
+            if ((isChange && stored.isOfGetter(step))
+                    || (stored.needsChildren(step)
+                            && !touched.contains(table)
+                            && !stored.touchedBy(step.member()).contains(table))) {
                 continue;
             }
             if (run.callers().containsKey(step.member())) {

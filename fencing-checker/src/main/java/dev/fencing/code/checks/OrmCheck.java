@@ -56,6 +56,7 @@ final class OrmCheck {
     }
 
     static final String DIRTY_CHECK = "DIRTY CHECK";
+    static final String CASCADE = "CASCADE";
 
     private static final Pattern ROW_WRITE = Pattern.compile("(?i)\\s*+(?:INSERT|UPDATE|DELETE|MERGE)\\s[^;]*+");
 
@@ -290,7 +291,7 @@ final class OrmCheck {
                             at,
                             use.at(),
                             writes.reach(at, table).of(open),
-                            new Wording("CASCADE", Rule.IndirectWrite, "A cascade or owning collection writes"),
+                            new Wording(CASCADE, Rule.IndirectWrite, "A cascade or owning collection writes"),
                             deferred ? Optional.empty() : rules.fault(at, table, false));
                 });
     }

@@ -10,6 +10,7 @@ import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.DeclaredTransactions;
 import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.Transactions;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
@@ -17,9 +18,11 @@ import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.paths.Step;
 import dev.fencing.code.paths.Write;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import java.util.HashMap;
@@ -37,6 +40,8 @@ final class StoredValues {
     private final EntityChanges edits;
     private final MethodSummaries summaries;
     private final UnlockedReadCheck reads;
+    private final Set<String> rows;
+    private final Map<Member, Set<String>> touched = new HashMap<>();
     private final Map<Member, List<EntityChanges.Site>> edited = new HashMap<>();
     private final Map<Member, Optional<DeclaredTransactions.Declared>> declared = new HashMap<>();
     private final Map<Member, Boolean> byHand = new HashMap<>();
@@ -49,6 +54,7 @@ final class StoredValues {
         this.graph = orm.graph();
         this.edits = orm.changes().withoutGetters();
         this.summaries = summaries;
+        this.rows = rows(Entities.of(graph.module()).all().stream());
         this.reads = new UnlockedReadCheck(orm, queries, summaries, call -> true);
     }
 
@@ -70,6 +76,44 @@ final class StoredValues {
                                         .map(table -> Map.entry(site.at().span(), table)))
                                 .collect(Collectors.toSet()))
                 .contains(Map.entry(change.at().span(), change.reach().table()));
+    }
+
+    /** Whether a write reaches the rows of another entity only if some of those are new or changed. */
+    boolean needsChildren(Step write) {
+        FencedTable table = write.reach().table();
+        String method = Trees.methodOf(write.at());
+        if (!rows.contains(table.name().name()) || ManagedEntities.deletes(method) || method.equals("clear")) {
+            return false;
+        }
+        return isChange(write)
+                ? write.own().flatMap(Write::indirection).isEmpty()
+                : write.own()
+                        .flatMap(Write::site)
+                        .filter(site -> site.kind().equals(OrmCheck.CASCADE))
+                        .isPresent();
+    }
+
+    /** Returns the tables of the entities that a method creates or changes. */
+    Set<String> touchedBy(Member member) {
+        return touched.computeIfAbsent(member, key -> {
+            TypedBody body = graph.body(member);
+            Stream<Entity> created = body.syntax().calls().stream()
+                    .filter(call -> edits.creates(body, call))
+                    .map(call -> call.name().equals(BodySyntax.CONSTRUCTOR)
+                            ? body.owner(call)
+                            : body.type(call).content().name())
+                    .flatMap(type -> Entities.of(graph.module()).of(type).stream());
+            return rows(Stream.concat(
+                    created,
+                    editsIn(member).stream()
+                            .flatMap(site -> edits.affected(site.origin().change()).stream())));
+        });
+    }
+
+    private static Set<String> rows(Stream<Entity> entities) {
+        return entities.flatMap(entity -> entity.rows().stream())
+                .map(TableName::name)
+                .collect(Collectors.toSet());
     }
 
     /** Whether the last method of a job's path is likely to run in a transaction that stores changed entities. */
@@ -127,10 +171,32 @@ final class StoredValues {
                         .anyMatch(member -> inEntities
                                 .computeIfAbsent(member, this::inEntities)
                                 .contains(table))
+                || (mayUpdate && steps.stream().anyMatch(this::returnsToMapper))
                 || (mayUpdate
                         && members.stream()
                                 .anyMatch(member -> inSql.computeIfAbsent(member, this::inSql)
                                         .contains(table)));
+    }
+
+    /** Whether a call gives a mapper an object that it has loaded, or a sum computed from one of its results. */
+    private boolean returnsToMapper(Step step) {
+        TypedBody body = graph.body(step.member());
+        return step.at() instanceof Expression.Call call
+                && !ManagedEntities.deletes(call.name())
+                && !call.name().startsWith("insert")
+                && !body.targets(call).isEmpty()
+                && body.targets(call).stream()
+                        .allMatch(each -> each.method().body().isEmpty())
+                && call.arguments().stream()
+                        .filter(each -> each instanceof Expression.Operation
+                                || each instanceof Expression.Concatenation
+                                || (graph.isApplication(
+                                                body.type(each).content().name())
+                                        && body.syntax().variable(each).isPresent()
+                                        && !isBuilt(body, each)))
+                        .flatMap(body.syntax()::ingredients)
+                        .anyMatch(each -> each instanceof Expression.Call read
+                                && body.owner(read).equals(body.owner(call)));
     }
 
     private Set<String> inSql(Member member) {
@@ -158,10 +224,7 @@ final class StoredValues {
                         Entities.of(graph.module())
                                 .of(body.type(call.arguments().get(0)).content().name())
                                 .stream());
-        return Stream.concat(changed, saved)
-                .flatMap(entity -> entity.rows().stream())
-                .map(TableName::name)
-                .collect(Collectors.toSet());
+        return rows(Stream.concat(changed, saved));
     }
 
     /** Generated setters, builders and converters have no source from which to tell that their result is new. */

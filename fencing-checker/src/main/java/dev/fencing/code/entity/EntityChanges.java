@@ -241,7 +241,7 @@ public final class EntityChanges {
     }
 
     /** Whether a call returns a new object: a constructor, a generated builder or a converter. */
-    boolean creates(TypedBody body, Expression.Call call) {
+    public boolean creates(TypedBody body, Expression.Call call) {
         if (call.name().equals(BodySyntax.CONSTRUCTOR) || ManagedEntities.isConverter(Names.simple(body.owner(call)))) {
             return true;
         }

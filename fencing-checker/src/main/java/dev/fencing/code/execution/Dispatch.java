@@ -41,11 +41,21 @@ public record Dispatch(CallGraph graph) {
                 && (BackgroundWork.isHandlerMethod(Names.simple(type), call.name())
                         || (isInEntry
                                 && Components.of(graph).contains(callee.className())
+                                && !passesWhatItHasRead(body, call)
                                 && body.targets(call).stream()
                                                 .filter(each ->
                                                         each.method().body().isPresent())
                                                 .count()
                                         > 1));
+    }
+
+    /** A lease around a strategy would leave the read of its arguments outside, so the caller is the job. */
+    private static boolean passesWhatItHasRead(TypedBody body, Expression.Call call) {
+        return call.arguments().stream()
+                .flatMap(body.syntax()::ingredients)
+                .anyMatch(each -> each instanceof Expression.Call
+                        && body.field(body.receiver(each)).isPresent()
+                        && !body.type(body.receiver(each)).isContainer());
     }
 
     /** A dispatcher also asks each handler for its name, or whether it applies. */

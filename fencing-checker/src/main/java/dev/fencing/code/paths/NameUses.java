@@ -1,7 +1,5 @@
 package dev.fencing.code.paths;
 
-import java.util.IdentityHashMap;
-import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.resolve.Member;
@@ -11,11 +9,13 @@ import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.NamedWrite.Kind;
 import dev.fencing.rule.NamedWrite.Name;
 import dev.fencing.sql.SqlText;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,7 +28,7 @@ final class NameUses {
 
     private final CallGraph graph;
     private final ProgramIndex module;
-private final IdentityHashMap<SourceFile, String> quoted = new IdentityHashMap<>();
+    private final IdentityHashMap<SourceFile, String> quoted = new IdentityHashMap<>();
     private final Map<Name, List<Mention>> values = new HashMap<>();
     private final Map<String, List<Mention>> statementIds = new HashMap<>();
 
@@ -135,12 +135,12 @@ private final IdentityHashMap<SourceFile, String> quoted = new IdentityHashMap<>
     }
 
     /** Returns the part of a file that can hold string literals, in lower case. */
-private static String quoted(SourceFile file) {
-String text = file.text();
-return text.substring(text.indexOf('"') + 1, text.lastIndexOf('"') + 1).toLowerCase(Locale.ROOT);
-}
+    private static String quoted(SourceFile file) {
+        String text = file.text();
+        return text.substring(text.indexOf('"') + 1, text.lastIndexOf('"') + 1).toLowerCase(Locale.ROOT);
+    }
 
-/** Boot binds {@code sql.reset-all} to the field {@code resetAll} of a class with the prefix {@code sql}. */
+    /** Boot binds {@code sql.reset-all} to the field {@code resetAll} of a class with the prefix {@code sql}. */
     private Stream<Mention> boundFields(String key) {
         return module.allTypes()
                 .flatMap(in -> in.type().annotations().stream()

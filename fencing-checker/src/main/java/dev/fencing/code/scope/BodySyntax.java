@@ -6,12 +6,16 @@ import dev.fencing.code.tree.Facts;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Indexes the syntax of a member. Method references and object creations are also presented as calls. */
@@ -203,6 +207,21 @@ public final class BodySyntax {
         return Stream.iterate(Optional.of(last), Optional::isPresent, each -> previous(each.orElseThrow()))
                 .limit(2L * expressions.size() + 2)
                 .map(Optional::orElseThrow);
+    }
+
+    /** Returns the parts of an expression, and of the initializers and streams that give its variables their values. */
+    public Stream<Expression> ingredients(Expression value) {
+        Set<Expression> found = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (Deque<Expression> pending = new ArrayDeque<>(List.of(value)); !pending.isEmpty(); ) {
+            Trees.forEachExpression(pending.pop(), each -> {
+                if (found.add(each)) {
+                    initialValue(each)
+                            .or(() -> inputOf(each).flatMap(this::consumer).flatMap(Expression.Call::receiver))
+                            .ifPresent(pending::add);
+                }
+            });
+        }
+        return found.stream();
     }
 
     private Optional<Expression> previous(Expression each) {
