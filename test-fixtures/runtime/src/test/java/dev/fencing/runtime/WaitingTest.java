@@ -11,9 +11,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -74,6 +77,32 @@ class WaitingTest {
             Thread.sleep(900);
         }
         assertThat(ranOn).hasSize(2);
+    }
+
+    @Test
+    void aCallThatWaitsForAPausedNameSaysSoAndRunsAfterThePause() throws Exception {
+        List<String> log = new CopyOnWriteArrayList<>();
+        Logger logger = Logger.getLogger(NamedLeases.class.getName());
+        logger.setFilter(entry -> log.add(entry.getMessage()));
+        try (Instance instance = new Instance(JobService.withShippedTables(TestDatabase.POSTGRESQL), 3)) {
+            JobOperations operations = JobOperations.of(instance.keeper);
+            assertThat(operations
+                            .pause("export", "stocktaking", Optional.empty(), false)
+                            .isDone())
+                    .isTrue();
+            FutureTask<Boolean> call =
+                    new FutureTask<>(() -> instance.leases.withWait(MINUTE).runIfFree("export", "w", MINUTE, task));
+            new Thread(call, "listener").start();
+
+            Instance.await(() -> log.stream().anyMatch(line -> line.matches(".*export is waiting.*stocktaking.*")));
+            assertThat(ranOn).isEmpty();
+
+            assertThat(operations.endPause("export").isDone()).isTrue();
+            assertThat(call.get(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(ranOn).containsExactly("listener");
+        } finally {
+            logger.setFilter(null);
+        }
     }
 
     @Test

@@ -10,6 +10,8 @@ import dev.fencing.runtime.internal.jdbc.Route;
 import dev.fencing.runtime.internal.jdbc.Server;
 import dev.fencing.runtime.internal.jdbc.TableHome;
 import dev.fencing.runtime.internal.renewal.KeptClaim;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.lang.ref.WeakReference;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -20,6 +22,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -31,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class LeaseDatabase {
+    private static final Logger LOGGER = System.getLogger("dev.fencing.runtime.FencingDataSource");
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /** The first attempt may meet a connection to the primary that has failed. */
@@ -48,6 +52,9 @@ final class LeaseDatabase {
 
     /** The connection of a lease's pool that this thread's job has got last. */
     private static final ThreadLocal<@Nullable WeakReference<Session>> HELD = new ThreadLocal<>();
+
+    /** The databases of a cluster that have been reported as unfenced. */
+    private static final Set<Server> REPORTED = ConcurrentHashMap.newKeySet();
 
     private final Dialect dialect;
     private final Route route;
@@ -107,6 +114,7 @@ final class LeaseDatabase {
         Server server = answer.get();
         Server claimedAt = home.server().orElseThrow();
         if (!isFencedIn(server.database())) {
+            warnIfOnSameCluster(server, claimedAt);
             return false;
         }
         if (server.instance().equals(claimedAt.instance())) {
@@ -131,6 +139,22 @@ final class LeaseDatabase {
                 && (dialect.clusterStep().isEmpty()
                         || database.isEmpty()
                         || database.equals(home.server().orElseThrow().database()));
+    }
+
+    /** Such a session can write the lease's database by qualified names, and a single server would fence it. */
+    private void warnIfOnSameCluster(Server server, Server leases) {
+        if (home.isInReachOf(server.database(), dialect)
+                && server.instance().equals(leases.instance())
+                && REPORTED.add(server)) {
+            LOGGER.log(
+                    Level.WARNING,
+                    "A job uses a connection whose default database is " + server.database()
+                            + ". On a cluster with several writers, it is not fenced: a job that has lost its lease can still commit on it,"
+                            + " even to tables of " + leases.database() + ". If such writes must be fenced, make "
+                            + leases.database()
+                            + " the pool's default database, and grant its user SELECT and UPDATE on "
+                            + home.jobs().name() + ".");
+        }
     }
 
     private boolean isCurrentServer(Server server) throws SQLException {
