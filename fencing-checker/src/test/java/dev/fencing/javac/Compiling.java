@@ -3,6 +3,9 @@ package dev.fencing.javac;
 import com.google.errorprone.BugCheckerRefactoringTestHelper;
 import com.google.errorprone.CompilationTestHelper;
 import com.google.errorprone.bugpatterns.BugChecker;
+import dev.fencing.annotations.FencedTable;
+import java.net.URI;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -43,6 +46,17 @@ final class Compiling {
 
             """;
 
+    /**
+     * The stand-ins for the runtime make {@code dev.fencing} a package of the application. With the tests' own class
+     * path, each compilation would search all classes of the checker.
+     */
+    private static final String CLASS_PATH = Path.of(URI.create(FencedTable.class
+                    .getProtectionDomain()
+                    .getCodeSource()
+                    .getLocation()
+                    .toString()))
+            .toString();
+
     private Compiling() {}
 
     static CompilationTestHelper with(Class<? extends BugChecker> check, String... more) {
@@ -53,8 +67,10 @@ final class Compiling {
 
     /** Without any table declared by an option. */
     static CompilationTestHelper only(Class<? extends BugChecker> check, List<String> options) {
+        List<String> arguments = new ArrayList<>(List.of("-classpath", CLASS_PATH));
+        arguments.addAll(options);
         return CompilationTestHelper.newInstance(check, Compiling.class)
-                .setArgs(options)
+                .setArgs(arguments)
                 .addSourceLines("dev/fencing/runtime/FencingToken.java", TOKEN)
                 .addSourceLines("dev/fencing/runtime/FencedOutException.java", FENCED_OUT)
                 .addSourceLines("org/springframework/jdbc/core/JdbcTemplate.java", TEMPLATE);
