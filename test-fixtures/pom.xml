@@ -17,6 +17,7 @@
 
     <properties>
         <maven.deploy.skip>true</maven.deploy.skip>
+        <test.forks>2</test.forks>
         <javac.fencing>-XepOpt:Fencing:CheckTests -XepOpt:Fencing:Tables=inventory:writer_epoch -XepOpt:Fencing:ClaimTables=jobs:lease_epoch:status:claimed:lease_expires_at</javac.fencing>
     </properties>
 
@@ -374,7 +375,7 @@
             <plugin>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <forkCount>2</forkCount>
+                    <forkCount>${test.forks}</forkCount>
                     <systemPropertyVariables>
                         <maven.home>${maven.home}</maven.home>
                         <env.class.path>${test.h2.jar}</env.class.path>
