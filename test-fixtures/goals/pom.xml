@@ -42,6 +42,8 @@
                     <pomExcludes>
                         <pomExclude>database/pom.xml</pomExclude>
                         <pomExclude>modules/pom.xml</pomExclude>
+                        <pomExclude>paths/pom.xml</pomExclude>
+                        <pomExclude>project/pom.xml</pomExclude>
                         <pomExclude>reactor/pom.xml</pomExclude>
                     </pomExcludes>
                     <cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
@@ -49,7 +51,7 @@
                     <settingsFile>src/it/settings.xml</settingsFile>
                     <mergeUserSettings>true</mergeUserSettings>
                     <!-- These runs end before the optimising compiler or a concurrent collector pays off. -->
-                    <mavenOpts>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</mavenOpts>
+                    <mavenOpts>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${test.huge-pages}</mavenOpts>
                     <extraArtifacts>
                         <!-- The driver in the sample project that has a database. -->
                         <extraArtifact>com.h2database:h2:${h2.version}</extraArtifact>

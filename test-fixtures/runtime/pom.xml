@@ -89,6 +89,10 @@
                         <artifactId>maven-surefire-plugin</artifactId>
                         <configuration>
                             <groups combine.self="override"/>
+                            <excludes>
+                                <!-- It does not use MySQL's driver. -->
+                                <exclude>ProtocolModelTest</exclude>
+                            </excludes>
                             <systemPropertyVariables>
                                 <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
                                 <fencing.test.mysql>true</fencing.test.mysql>
