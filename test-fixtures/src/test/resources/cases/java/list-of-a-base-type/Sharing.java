@@ -57,4 +57,24 @@ class Sharing {
         // expect: UnfencedWrite
         touch(rows);
     }
+
+    @UnfencedWriteAllowed(tables = "upload", reason = "an upload is inserted only once")
+    void store(List<Upload> rows) {
+        for (Upload row : rows) {
+            storeOne(row);
+        }
+    }
+
+    private void storeOne(Upload row) {
+        entities.persist(row);
+    }
+
+    @Scheduled(fixedDelay = 1)
+    public void afterStoring() {
+        List<Upload> rows = List.of(new Upload());
+        store(rows);
+
+        // expect: UnfencedWrite
+        rows.get(0).changed++;
+    }
 }

@@ -186,11 +186,11 @@ final class OriginTrace {
                     origins.add(change.from(Source.SAVED));
                 }
             } else if (includesContents(name, change)) {
-                stored(use, change);
+                stored(use, change, use.span().equals(name.span()));
                 if (body.type(name).isContainer()) {
                     syntax.usesOfCopy(use).stream()
                             .filter(each -> syntax.change(each).isEmpty())
-                            .forEach(each -> stored(each, change));
+                            .forEach(each -> stored(each, change, false));
                 }
             }
         }
@@ -209,8 +209,12 @@ final class OriginTrace {
         }
     }
 
-    /** Follows what this use of a variable may store in the object. */
-    private void stored(Expression use, Change change) {
+    /**
+     * Follows what this use of a variable may store in the object.
+     *
+     * @param isTraced whether the change is made through this use. Any other callee may have saved the elements.
+     */
+    private void stored(Expression use, Change change, boolean isTraced) {
         Expression operand = use;
         for (Optional<Expression> parent = syntax.parent(use); parent.isPresent(); parent = syntax.parent(operand)) {
             if (parent.get() instanceof Expression.Assignment assignment) {
@@ -220,7 +224,7 @@ final class OriginTrace {
             } else if (parent.get() instanceof Expression.Call call) {
                 if (syntax.consumer(operand).isPresent()
                         && analysis.mayFill(body, call, operand)
-                        && !keepsElements(operand, change)) {
+                        && !(isTraced && keepsElements(operand, change))) {
                     origins.add(change.from(Source.MANAGED));
                 } else if ((body.type(operand).isContainer()
                                 || syntax.consumer(operand).isPresent())

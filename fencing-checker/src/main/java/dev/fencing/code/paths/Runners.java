@@ -77,6 +77,7 @@ final class Runners {
     private final List<Mention> settings = new ArrayList<>();
     private boolean stored;
     private boolean runsInPlace;
+    private boolean unexplained;
     private boolean complete = true;
 
     /** {@code elsewhere} is whether the statement is in another file, so that the start has no write of its own. */
@@ -120,7 +121,7 @@ final class Runners {
 
     /** Whether the statement goes where the search cannot follow it. */
     boolean isLost() {
-        return !complete;
+        return !complete || (unexplained && calls.isEmpty());
     }
 
     boolean isStored() {
@@ -298,6 +299,7 @@ final class Runners {
                 : value;
         pending.add(next.to(call));
         if (position < 0) {
+            unexplained |= effects.mayExecute(body, call);
             for (Expression callback : call.arguments()) {
                 if (callback instanceof Expression.Lambda lambda) {
                     lambda.parameters().forEach(each -> uses(value, each));

@@ -51,7 +51,7 @@ record StatementCalls(CallGraph graph) {
         StaticType result = body.type(call);
         boolean ends =
                 !body.syntax().isUsed(call) || result.name().equals("void") || Callee.COUNTS.contains(result.name());
-        return !owner.startsWith("java.")
+        return (!owner.startsWith("java.") || (hasUnknownReceiver(body, call) && Conventions.executes(name)))
                 && body.operations(call).stream().noneMatch(Operation.Builds.class::isInstance)
                 && (Conventions.executes(name)
                         || Conventions.namesWrite(name)
@@ -59,6 +59,18 @@ record StatementCalls(CallGraph graph) {
                                 && !Conventions.isPassive(name)
                                 && !Conventions.keepsArgument(name)
                                 && DatabaseTypes.of(graph.module()).contains(owner)));
+    }
+
+    /** Whether a call may run its receiver although it is not known to, as a query for a procedure's result does. */
+    boolean mayExecute(TypedBody body, Expression.Call call) {
+        return (hasUnknownReceiver(body, call) || Conventions.isJpa(body.owner(call)))
+                && !Conventions.keepsArgument(call.name());
+    }
+
+    /** Without a class path, the result of a library's method is unknown, or is guessed to be a list of rows. */
+    private static boolean hasUnknownReceiver(TypedBody body, Expression.Call call) {
+        StaticType receiver = body.type(body.receiver(call));
+        return call.facts().owner().isEmpty() && (receiver.guessed() || !receiver.isKnown());
     }
 
     /**
