@@ -11,6 +11,7 @@ import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.JobMethods;
 import dev.fencing.code.execution.SpringPresence;
 import dev.fencing.code.execution.Start;
+import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.paths.Reach;
@@ -272,6 +273,8 @@ final class PathFixes {
             return route.start() == Start.SHUTDOWN
                     ? "Move the write into a @FencedJob method."
                     : "Move the work into a @FencedJob method with " + language.startupListener() + ".";
+        } else if (graph.module().withSupertypes(member.className()).stream().anyMatch(BackgroundWork::refusesProxy)) {
+            return "Move the work to a method of another bean with " + jobs.annotation(member) + ".";
         } else if (route.foreign()) {
             return "Annotate the method that begins the work, in the other module, with " + jobs.forLauncher(member)
                     + ".";

@@ -110,6 +110,11 @@ public final class BackgroundWork {
         return JOB_METHODS.contains(type + "." + method);
     }
 
+    /** Whether a base class of jobs has final methods, so that the runtime refuses to give its subclasses a proxy. */
+    public static boolean refusesProxy(String type) {
+        return type.endsWith("QuartzJobBean") || type.endsWith("AbstractScheduledService");
+    }
+
     /** Whether a scheduler runs the callback of this method as a job. */
     public static boolean schedules(String type, String method) {
         return (method.startsWith("schedule")
