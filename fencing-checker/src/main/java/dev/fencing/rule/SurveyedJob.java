@@ -6,6 +6,7 @@ import java.util.List;
  * What the survey shows of one job or listener. This type is internal.
  *
  * @param start the offset of its method or callback in the file
+ * @param distant the other tables that it may write, to which only long paths lead
  * @param effects its calls that no fence covers, such as {@code JavaMailSender.send}
  * @param starts the other jobs that it calls, whose writes are listed with those
  * @param unclear the methods that it reaches, and whose SQL, table or callee is unknown
@@ -17,6 +18,7 @@ public record SurveyedJob(
         int start,
         Protection protection,
         List<Written> tables,
+        List<String> distant,
         List<String> effects,
         List<String> starts,
         List<String> unclear) {

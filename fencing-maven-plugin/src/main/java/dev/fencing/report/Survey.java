@@ -98,6 +98,7 @@ public record Survey(List<Entry> jobs, List<Table> tables, List<String> unknownE
         /** Returns a line for each kind of thing that it does besides writing. */
         List<String> others(int limit) {
             return Stream.of(
+                            Map.entry("may also write, through long paths: ", job.distant()),
                             Map.entry("sends, which no fence covers: ", job.effects()),
                             Map.entry("starts: ", job.starts()),
                             Map.entry("not understood: ", job.unclear()))

@@ -18,6 +18,7 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.rule.SurveyedJob.Protection;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -54,6 +55,7 @@ final class JobList {
     record Run(Job job, Map<Member, Member> callers, Set<Member> jobs) {}
 
     private static final int FEW_LISTENERS = 3;
+    private static final String RUN_BY = "run by ";
 
     private final IdentityHashMap<Expression.Call, List<Member>> likely = new IdentityHashMap<>();
     private final CallGraph graph;
@@ -161,6 +163,7 @@ final class JobList {
     private void walk(Run run, Collection<Member> from, Map<Member, Member> choices) {
         Job job = run.job();
         Member entry = job.member();
+        Set<String> ofDispatcher = servicesOfDispatcher(job);
         for (Deque<Member> next = new ArrayDeque<>(from); !next.isEmpty(); ) {
             Member caller = next.pop();
             for (Links.Link link : Links.of(graph).from(caller)) {
@@ -168,13 +171,14 @@ final class JobList {
                 if (callee.isCompiled()
                         || callee.equals(entry)
                         || isOnlyRegistered(link)
+                        || ofDispatcher.contains(graph.body(caller).owner(link.call()))
                         || (caller.equals(entry) && !job.code().test(link.call()))) {
                     continue;
                 }
                 if (new Dispatch(graph).runsJob(entry, caller, link.call(), callee)) {
                     add(new Job(
                             callee,
-                            "run by " + PathMessages.name(entry),
+                            RUN_BY + PathMessages.name(entry),
                             protection(callee, job.protection()),
                             code -> true));
                     run.jobs().add(callee);
@@ -190,6 +194,18 @@ final class JobList {
                 }
             }
         }
+    }
+
+    /** Returns the interfaces through which a job reports to its dispatcher, for example its progress. */
+    private Set<String> servicesOfDispatcher(Job job) {
+        Member entry = job.member();
+        return graph.module().methods().callee(entry.in(), entry.method()).parameterTypes().stream()
+                .filter(type -> job.kind().startsWith(RUN_BY)
+                        && graph.module()
+                                .type(type)
+                                .filter(in -> in.type().kind() == TypeDeclaration.Kind.INTERFACE)
+                                .isPresent())
+                .collect(Collectors.toSet());
     }
 
     /** A bean that is handed to a library, such as the handler of a router, runs later and for someone else. */

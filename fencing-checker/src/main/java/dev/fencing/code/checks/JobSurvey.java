@@ -10,6 +10,7 @@ import dev.fencing.code.paths.OpenType;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.paths.Step;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.Finding;
@@ -34,6 +35,9 @@ import java.util.stream.Stream;
 /** Reads the paths, effects and findings of a finished check from the side of each job. */
 public final class JobSurvey {
     private static final Set<Rule> UNCLEAR = Set.of(Rule.UnverifiableSql, Rule.UnverifiableWrite, Rule.UnparsableSql);
+
+    /** A path through more classes than this leads into shared code, whose conditions often exclude the job's data. */
+    private static final int NEAR = 5;
 
     /**
      * A step, and the methods that lead to it.
@@ -90,7 +94,9 @@ public final class JobSurvey {
                 .filter(member -> findings.getOrDefault(member.in().file().path(), List.of()).stream()
                         .anyMatch(each -> member.method().span().contains(new Span(each.start(), each.start()))))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
-        List<Written> tables = tables(run, unclear);
+        List<Written> all = tables(run, unclear);
+        long near =
+                Math.max(NEAR, all.stream().mapToLong(JobSurvey::classes).min().orElse(0) + 1);
         List<String> effects = run.callers().keySet().stream()
                 .map(graph::body)
                 .flatMap(body -> body.syntax().calls().stream()
@@ -106,10 +112,18 @@ public final class JobSurvey {
                 entry.in().file().path(),
                 entry.method().span().start(),
                 run.job().protection(),
-                tables,
+                all.stream().filter(each -> classes(each) <= near).toList(),
+                all.stream()
+                        .filter(each -> classes(each) > near)
+                        .map(Written::table)
+                        .toList(),
                 effects,
                 names(run.jobs()),
                 names(unclear));
+    }
+
+    private static long classes(Written written) {
+        return written.calls().stream().map(Names::parent).distinct().count();
     }
 
     private List<Written> tables(Run run, Set<Member> unclear) {
@@ -134,7 +148,12 @@ public final class JobSurvey {
                 visited.computeIfAbsent(table, key -> new ArrayList<>()).add(step);
             }
             if (!(step.next() instanceof Step.Call call)) {
-                if ((trail.isTold() || isOfOneEntity(step)) && (trail.flushes() || !isChange)) {
+                if (isChange && stored.sparesOwner(step)) {
+                    if (paths.tables(step.member()).size() == 1) {
+                        // The collection's table has a default name, which no migration shows.
+                        unclear.add(step.member());
+                    }
+                } else if ((trail.isTold() || isOfOneEntity(step)) && (trail.flushes() || !isChange)) {
                     found.putIfAbsent(table, trail.calls());
                 } else {
                     unclear.add(step.member());

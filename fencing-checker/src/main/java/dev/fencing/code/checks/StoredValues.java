@@ -12,6 +12,7 @@ import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.Transactions;
+import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.orm.EntityQueries;
@@ -76,6 +77,26 @@ final class StoredValues {
                                         .map(table -> Map.entry(site.at().span(), table)))
                                 .collect(Collectors.toSet()))
                 .contains(Map.entry(change.at().span(), change.reach().table()));
+    }
+
+    /** Whether a change is only to a collection that is stored in another table than its owner's. */
+    boolean sparesOwner(Step change) {
+        String table = change.reach().table().name().name();
+        List<Change> ofOwner = editsIn(change.member()).stream()
+                .filter(site -> site.at().span().equals(change.at().span()))
+                .map(site -> site.origin().change())
+                .filter(each -> rows(edits.affected(each).stream()).contains(table))
+                .toList();
+        return !ofOwner.isEmpty()
+                && ofOwner.stream()
+                        .allMatch(each ->
+                                each.attribute().filter(this::hasOwnTable).isPresent());
+    }
+
+    private boolean hasOwnTable(Attribute attribute) {
+        return attribute.isCollection()
+                && (attribute.annotation("ElementCollection").isPresent()
+                        || !orm.entities().of(attribute.target()).isEmpty());
     }
 
     /** Whether a write reaches the rows of another entity only if some of those are new or changed. */
