@@ -40,11 +40,11 @@ public final class CallGraph {
     private final ProgramIndex module;
     private final Set<String> roots = new TreeSet<>();
     private final CompiledCode compiled;
-    private final Map<String, List<Member>> dispatched = new HashMap<>();
+    private final Map<String, Map<String, List<Member>>> dispatched = new HashMap<>();
     private final IdentityHashMap<SourceFile, List<Member>> members = new IdentityHashMap<>();
     private final Map<String, Boolean> application = new HashMap<>();
     private final IdentityHashMap<Method, TypedBody> bodies = new IdentityHashMap<>();
-    private final Map<String, List<Member>> declared = new HashMap<>();
+    private final Map<String, Map<String, List<Member>>> declared = new HashMap<>();
     private final Map<Map.Entry<String, Callee>, List<Member>> selected = new HashMap<>();
     private final Set<String> searched = new HashSet<>();
     private final Map<Member, List<Site>> callers = new HashMap<>();
@@ -133,26 +133,27 @@ public final class CallGraph {
 
     /** Returns the methods of this name that a type of the application declares itself. */
     public List<Member> declared(String type, String name) {
-        return declared.computeIfAbsent(
-                type + "#" + name,
-                key -> module.signature(type).filter(in -> isApplication(type)).stream()
-                        .flatMap(in -> (module.type(type).isPresent()
-                                        ? module.methods().of(in, name).stream()
-                                                .filter(method -> !isGenerated(new Member(in, method)))
-                                        : module.outside().code(type, name).stream())
-                                .map(method -> new Member(in, method)))
-                        .toList());
+        return declared.computeIfAbsent(name, key -> new HashMap<>())
+                .computeIfAbsent(
+                        type,
+                        key -> module.signature(type).filter(in -> isApplication(type)).stream()
+                                .flatMap(in -> (module.type(type).isPresent()
+                                                ? module.methods().of(in, name).stream()
+                                                        .filter(method -> !isGenerated(new Member(in, method)))
+                                                : module.outside().code(type, name).stream())
+                                        .map(method -> new Member(in, method)))
+                                .toList());
     }
 
     /** Returns the methods of this name that a type declares or inherits, nearest first. */
     List<Member> inherited(String type, String name) {
-        String key = type + "#" + name;
-        List<Member> known = dispatched.get(key);
+        Map<String, List<Member>> byType = dispatched.computeIfAbsent(name, key -> new HashMap<>());
+        List<Member> known = byType.get(type);
         if (known == null) {
             known = module.withSupertypes(type).stream()
                     .flatMap(each -> declared(each, name).stream())
                     .toList();
-            dispatched.put(key, known);
+            byType.put(type, known);
         }
         return known;
     }

@@ -140,6 +140,13 @@ public final class Methods {
     public List<Callee> named(List<String> types, String name, int arguments) {
         List<Callee> found = new ArrayList<>();
         for (String type : types) {
+            // Most supertypes have no method of the name, and remembering that costs more than testing it.
+            Known source = module.type(type).orElse(null);
+            if (source != null
+                    && source.type().kind() != TypeDeclaration.Kind.RECORD
+                    && of(source, name).isEmpty()) {
+                continue;
+            }
             Map<Integer, List<Callee>> byArity = callees.computeIfAbsent(type, key -> new HashMap<>(4))
                     .computeIfAbsent(name, key -> new HashMap<>(2));
             List<Callee> own = byArity.get(arguments);
