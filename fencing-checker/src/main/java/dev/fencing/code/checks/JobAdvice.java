@@ -25,7 +25,15 @@ record JobAdvice(CallGraph graph) {
     String annotation(Member member) {
         // A skipped run has no result to return.
         String ifTaken = takesData(member) ? "WAIT" : member.method().isVoid() ? "" : "THROW";
-        return annotation(lease(member) + nameSuffix(member).orElse(""), ifTaken);
+        return annotation(
+                lease(member) + (isHandler(member) ? "" : nameSuffix(member).orElse("")), ifTaken);
+    }
+
+    /** A dispatcher passes its handlers an optional setting, and a name with a null in it fails the call. */
+    private boolean isHandler(Member member) {
+        return graph.overridden(member)
+                .anyMatch(each -> BackgroundWork.isHandlerMethod(
+                        each.in().type().name(), each.method().name()));
     }
 
     /** Returns the annotation for a listener, which must wait, because a skipped call acknowledges its message. */
