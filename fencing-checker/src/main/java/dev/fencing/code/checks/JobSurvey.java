@@ -138,10 +138,15 @@ public final class JobSurvey {
             Step step = trail.step();
             String table = step.reach().table().name().toString();
             boolean isChange = StoredValues.isChange(step);
-            if ((isChange && stored.isOfGetter(step))
-                    || (stored.needsChildren(step)
-                            && !touched.contains(table)
-                            && !stored.touchedBy(step.member()).contains(table))) {
+            if (isChange && stored.isOfGetter(step)) {
+                continue;
+            } else if (stored.needsChildren(step)
+                    && !touched.contains(table)
+                    && !stored.touchedBy(step.member()).contains(table)) {
+                if (isChange) {
+                    // A method of the entity may remove orphans.
+                    unclear.add(step.member());
+                }
                 continue;
             }
             if (run.callers().containsKey(step.member())) {

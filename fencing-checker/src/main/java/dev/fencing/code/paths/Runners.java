@@ -75,9 +75,12 @@ final class Runners {
     private final List<Mention> calls = new ArrayList<>();
 
     private final List<Mention> settings = new ArrayList<>();
+
+    /** The members with a call that may run the statement, although it is not known to. */
+    private final Set<Member> unexplained = new HashSet<>();
+
     private boolean stored;
     private boolean runsInPlace;
-    private boolean unexplained;
     private boolean complete = true;
 
     /** {@code elsewhere} is whether the statement is in another file, so that the start has no write of its own. */
@@ -121,7 +124,7 @@ final class Runners {
 
     /** Whether the statement goes where the search cannot follow it. */
     boolean isLost() {
-        return !complete || (unexplained && calls.isEmpty());
+        return !complete || !calls.stream().map(Mention::member).toList().containsAll(unexplained);
     }
 
     boolean isStored() {
@@ -299,7 +302,9 @@ final class Runners {
                 : value;
         pending.add(next.to(call));
         if (position < 0) {
-            unexplained |= effects.mayExecute(body, call);
+            if (effects.mayExecute(body, call)) {
+                unexplained.add(member);
+            }
             for (Expression callback : call.arguments()) {
                 if (callback instanceof Expression.Lambda lambda) {
                     lambda.parameters().forEach(each -> uses(value, each));
