@@ -154,6 +154,36 @@ class LeaseDatabaseTest {
         assertThat(service.text("SELECT COUNT(*) FROM note")).isEqualTo("12");
     }
 
+    /** A function's own outdated plan has the same error code, but the function has already run. */
+    @Test
+    void loggedParametersNeitherPreventTheHealingNorRepeatAFunction() throws Exception {
+        JobService service = JobService.withShippedTables(TestDatabase.POSTGRESQL);
+        service.execute("""
+                CREATE TABLE note (text TEXT, other TEXT);
+                CREATE SEQUENCE calls;
+                CREATE FUNCTION failing(text) RETURNS text LANGUAGE plpgsql
+                AS $$ BEGIN PERFORM nextval('calls'); EXECUTE 'EXECUTE missing -- $1 = NULL'; END $$""");
+        try (HikariDataSource pool = service.pool(1);
+                LeaseKeeper keeper = keeper(service.dataSource)) {
+            pool.setConnectionInitSql("SET log_parameter_max_length_on_error = 20");
+            FencingDataSource wrapper = FencingDataSource.of(pool);
+            run(keeper, wrapper, () -> {
+                try (Connection connection = wrapper.getConnection()) {
+                    for (int row = 1; row <= 12; row++) {
+                        Jdbc.execute(connection, "INSERT INTO note VALUES (?, ?) RETURNING *", "it's\n".repeat(9), "");
+                        if (row == 8) {
+                            service.execute("ALTER TABLE note ADD COLUMN added INT");
+                        }
+                    }
+                    assertThatThrownBy(() -> Jdbc.execute(connection, "INSERT INTO note VALUES (failing(?))", "x"))
+                            .hasMessageContainingAll("missing", "with parameters");
+                }
+            });
+        }
+        assertThat(service.text("SELECT COUNT(*) || ' ' || nextval('calls') FROM note"))
+                .isEqualTo("12 2");
+    }
+
     private static void assertFenced(JobService service, LeaseKeeper keeper, FencingDataSource wrapper)
             throws Exception {
         service.stock("A", 0);

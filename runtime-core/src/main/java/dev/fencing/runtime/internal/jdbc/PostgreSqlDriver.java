@@ -5,11 +5,20 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** What PostgreSQL's driver knows about a connection. The runtime does not depend on it, and so uses reflection. */
 public final class PostgreSqlDriver {
 
     private static final String CONNECTION = "org.postgresql.PGConnection";
+
+    /**
+     * The context that a server adds if it logs the parameters of failed statements. The words before the first
+     * parameter depend on the server's language. The context of a function would be a further line.
+     */
+    private static final Pattern BOUND_PARAMETERS =
+            Pattern.compile("[^\\n$]*+(?:\\$\\d++ = (?:NULL|(?:'[^']*+')++)(?:, )?+)++");
 
     /** The methods of the driver's connection. */
     private record Api(Method processId) {
@@ -43,15 +52,16 @@ public final class PostgreSqlDriver {
 
     /**
      * Whether the driver would prepare the statement again in auto-commit mode. The failure of a batch has no such
-     * details, and a batch is gone once it has been sent. A failure with a context comes from a function that has begun
-     * to run.
+     * details, and a batch is gone once it has been sent. A failure with another context than the bound parameters
+     * comes from a function that has begun to run.
      */
     public static boolean isOutdatedPlan(SQLException failure) {
         try {
             Object details =
                     failure.getClass().getMethod("getServerErrorMessage").invoke(failure);
             return details != null
-                    && details.getClass().getMethod("getWhere").invoke(details) == null
+                    && precedesExecution(
+                            (String) details.getClass().getMethod("getWhere").invoke(details))
                     && ("26000".equals(failure.getSQLState())
                             || "RevalidateCachedQuery"
                                     .equals(details.getClass()
@@ -60,6 +70,10 @@ public final class PostgreSqlDriver {
         } catch (ReflectiveOperationException noDetails) {
             return false;
         }
+    }
+
+    private static boolean precedesExecution(@Nullable String context) {
+        return context == null || BOUND_PARAMETERS.matcher(context).matches();
     }
 
     /**
