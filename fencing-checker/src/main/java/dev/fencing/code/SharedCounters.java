@@ -7,6 +7,8 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.table.Declarations;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Finds the shared counters that Java sources name. This type is internal. */
@@ -28,6 +30,21 @@ public final class SharedCounters {
     /** Returns the names that are passed to the runtime, as they are written. */
     public static List<String> ofRuntime(Module sources) {
         return passedToRuntime(sources.index()).distinct().toList();
+    }
+
+    /**
+     * Returns the counter of each job table that the sources build with one. A table or counter whose name is not a
+     * constant appears as a question mark.
+     */
+    public static Map<String, String> ofJobTables(Module sources) {
+        Map<String, String> counters = new TreeMap<>();
+        for (CounterSettings.Chain table :
+                CounterSettings.of(CallGraph.of(sources.index())).jobTables()) {
+            table.counter()
+                    .ifPresent(counter -> counters.merge(
+                            table.table(), counter, (one, other) -> one.equals(other) ? one : CounterSettings.UNKNOWN));
+        }
+        return counters;
     }
 
     private static Stream<String> passedToRuntime(ProgramIndex module) {

@@ -128,6 +128,19 @@ public final class LiveSchema {
         return tables;
     }
 
+    /** Returns the schemas in which the declared tables were found, as the database spells them. */
+    public List<String> schemas() {
+        return tables.values().stream()
+                .flatMap(List::stream)
+                .map(LiveTable::schema)
+                .distinct()
+                .toList();
+    }
+
+    public String dialectId() {
+        return dialect.id();
+    }
+
     /** Returns the DDL of every object that was read, as SQL to check. Tables come first. */
     public List<SqlSource> sources() {
         return texts.entrySet().stream()

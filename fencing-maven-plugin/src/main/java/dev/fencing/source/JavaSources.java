@@ -260,6 +260,11 @@ public final class JavaSources {
         return SharedCounters.ofRuntime(module);
     }
 
+    /** Returns the shared counter of each job table that the sources build with one. */
+    public Map<String, String> jobTableCounters() {
+        return SharedCounters.ofJobTables(module);
+    }
+
     /** Finds the tables that are written with epochs of different counters. */
     public CheckResult checkCounters(
             Declarations declarations,

@@ -1,11 +1,12 @@
 package dev.fencing.runtime;
 
+import dev.fencing.runtime.internal.jdbc.JobSchema;
 import dev.fencing.runtime.internal.job.JobRunner;
 import dev.fencing.runtime.internal.job.JobSpec;
 import dev.fencing.runtime.internal.renewal.Renewals;
 import dev.fencing.runtime.internal.store.NameRows;
 
-/** Lets the Spring integration reach the job core behind {@link NamedLeases}. Not part of the API. */
+/** Lets the Spring integration and the commands reach the job core behind {@link NamedLeases}. Not part of the API. */
 public final class JobAccess {
 
     private JobAccess() {}
@@ -24,6 +25,10 @@ public final class JobAccess {
 
     public static Renewals renewals(LeaseKeeper keeper) {
         return keeper.renewals();
+    }
+
+    public static JobSchema schema(JobTable table) {
+        return table.schema();
     }
 
     public static NameRows rows(LeaseKeeper keeper) {

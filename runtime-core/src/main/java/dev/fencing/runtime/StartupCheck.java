@@ -5,6 +5,9 @@ import dev.fencing.runtime.internal.jdbc.Failures;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.JobSchema;
 import dev.fencing.runtime.internal.jdbc.OwnWork;
+import dev.fencing.runtime.internal.rows.Writers;
+import dev.fencing.runtime.internal.startup.CounterLag;
+import dev.fencing.runtime.internal.startup.CounterLag.Epochs;
 import dev.fencing.runtime.internal.startup.ServerCheck;
 import dev.fencing.runtime.internal.startup.StorageEngines;
 import java.lang.System.Logger;
@@ -27,11 +30,16 @@ import javax.sql.DataSource;
  * Run it at startup. It tests the driver's update counts on a temporary table, if the user may create one.
  *
  * <p>It warns if the job table has no index on {@code lease_expires_at}, because paused workers are then found more
- * slowly.
+ * slowly. It also warns if the shared counter is below the epochs in a sample of the rows.
  */
 public final class StartupCheck {
 
     private static final Logger LOGGER = System.getLogger(StartupCheck.class.getName());
+
+    /** The rows that are read of each table. If a counter has been lost, nearly any written row shows it. */
+    private static final String SAMPLE = "LIMIT 10000";
+
+    private static final int SAMPLE_TIMEOUT_SECONDS = 5;
 
     private StartupCheck() {}
 
@@ -74,6 +82,9 @@ public final class StartupCheck {
         }
         for (FencedRows rows : fenced) {
             findings.addAll(fenced(connection, dialect, rows));
+        }
+        if (counter.isPresent() && findings.stream().noneMatch(StartupFinding.MissingTable.class::isInstance)) {
+            warnIfBehind(connection, counter.get(), jobs, fenced);
         }
         Optional<String> engines = dialect.nonTransactionalTables();
         if (engines.isPresent()) {
@@ -178,6 +189,26 @@ public final class StartupCheck {
                         dialect.unorderedCounter(),
                         List.of(counter),
                         row -> new StartupFinding.UnorderedCounter(counter, row.getString(1)));
+    }
+
+    /** This is no finding, which would stop an application whose other work is healthy. */
+    private static void warnIfBehind(Connection connection, String counter, JobSchema jobs, List<FencedRows> fenced) {
+        List<Epochs> samples = new ArrayList<>();
+        for (FencedRows rows : fenced) {
+            if (!(rows.target().writers() instanceof Writers.Sharing other)
+                    || other.counterName().equals(counter)) {
+                samples.add(new Epochs(rows.table(), rows.epochColumn(), SAMPLE));
+            }
+        }
+        // The newest jobs show a small lag, but in a long queue none of them has been claimed yet.
+        samples.add(new Epochs(jobs.name(), jobs.epochColumn(), "ORDER BY " + jobs.idColumn() + " DESC " + SAMPLE));
+        samples.add(new Epochs(jobs.name(), jobs.epochColumn(), SAMPLE));
+        try {
+            CounterLag.find(connection, counter, samples, SAMPLE_TIMEOUT_SECONDS)
+                    .ifPresent(lag -> LOGGER.log(Level.WARNING, lag.problem() + " " + lag.remedy()));
+        } catch (SQLException e) {
+            LOGGER.log(Level.INFO, counter + " was not compared with the stored epochs: " + e.getMessage());
+        }
     }
 
     private static List<StartupFinding> forgetfulCommits(Connection connection, Dialect dialect) throws SQLException {

@@ -136,7 +136,7 @@ final class OperatorCommandsTest {
                     pool(server),
                     JobTable.newBuilder("jobs").sharedCounter("job_epoch").build());
             assertThat(queue.claim(JobId.of(1), "w", HOUR).orElseThrow().token().epoch())
-                    .isEqualTo(1010);
+                    .isEqualTo(2010);
         }
     }
 

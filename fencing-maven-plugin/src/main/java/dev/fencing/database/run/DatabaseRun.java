@@ -10,6 +10,7 @@ import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.DeclaredNames;
 import dev.fencing.driver.MissingEpochColumns;
 import dev.fencing.driver.ModuleConfig;
+import dev.fencing.driver.NamedCounters;
 import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.ObservedWrites;
 import dev.fencing.report.Counted;
@@ -77,7 +78,7 @@ public final class DatabaseRun {
 
     static Report of(List<ModuleConfig> modules, Connection connection) throws SQLException {
         try (Build build = Build.complete(modules)) {
-            return of(build.checked().get(0).config(), declarations(build), connection);
+            return of(build.checked().get(0).config(), declarations(build), counters(build), connection);
         }
     }
 
@@ -87,23 +88,31 @@ public final class DatabaseRun {
                 .reduce(Declarations.none(), (all, next) -> all.and(next.without(all)));
     }
 
-    private static Report of(CheckConfig config, Declarations declarations, Connection connection) throws SQLException {
+    static NamedCounters counters(Build build) {
+        return NamedCounters.in(build, build.checked().get(0).module().tableGroup());
+    }
+
+    private static Report of(CheckConfig config, Declarations declarations, NamedCounters named, Connection connection)
+            throws SQLException {
         if (declarations.isEmpty() && !config.allowEmpty()) {
             throw new ConfigurationException(frontEnd -> DeclaredNames.nothingDeclared(frontEnd) + ".");
         }
         LiveSchema live = LiveSchema.read(connection, declarations);
+        LiveCounters counters = LiveCounters.read(connection, live, declarations, named);
         // The definitions have no order, so they are checked as one migration, in their final state.
         List<Migration> all = List.of(new Migration("database", live.sources()));
         FenceChecker checker = new FenceChecker(declarations);
         Schema schema = checker.schemaAfter(all);
         CheckResult result = checker.history(all)
                 .and(new CheckResult(EpochColumns.check(live, schema), List.of()))
+                .and(new CheckResult(counters.findings(), List.of()))
                 .and(new CheckResult(live.brokenGuards(), List.of()))
                 .and(new CheckResult(live.nonTransactionalTables(), List.of()))
                 .and(new CheckResult(live.unreadableDefinitions(), List.of()));
 
         List<String> notes = new ArrayList<>(ClaimColumns.unknown(declarations, schema, config.frontEnd()));
         notes.addAll(live.guardNotes());
+        notes.addAll(counters.notes());
         Coverage coverage = new Coverage(
                 DeclaredNames.sorted(declarations),
                 MissingEpochColumns.in(result, declarations, schema, List.of()),

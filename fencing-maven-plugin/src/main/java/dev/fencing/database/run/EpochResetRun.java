@@ -3,9 +3,11 @@ package dev.fencing.database.run;
 import dev.fencing.driver.Build;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.ModuleConfig;
+import dev.fencing.driver.NamedCounters;
 import dev.fencing.runtime.Arbiter;
 import dev.fencing.runtime.EpochReset;
 import dev.fencing.runtime.FencedRows;
+import dev.fencing.runtime.JobAccess;
 import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.JobOperations;
 import dev.fencing.runtime.JobStatus;
@@ -21,10 +23,12 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Resets the epochs of the lease table and of the declared job tables, after a restore. */
 public final class EpochResetRun {
@@ -34,20 +38,26 @@ public final class EpochResetRun {
     /** A table that the user may not read is not a missing one, although its SQLSTATE has the same class. */
     private static final Set<Integer> MYSQL_DENIED = Set.of(1044, 1142, 1143);
 
+    private static final String USUAL_COUNTER = "job_epoch";
+
     private static final int MAX_NAMES = 100;
     private static final Set<JobStatus.State> MAY_RESUME =
             Set.of(JobStatus.State.RUNNING, JobStatus.State.UNFINISHED, JobStatus.State.BLOCKED);
 
     private final LiveDatabase database;
     private final ConfiguredTables tables;
+    private final ResetPrivileges privileges;
     private final List<String> lines = new ArrayList<>();
     private final List<JobTable> jobTables = new ArrayList<>();
     private final List<FencedRows> rows = new ArrayList<>();
+    private final Set<String> otherCounters = new LinkedHashSet<>();
+    private final Set<String> missingPrivileges = new LinkedHashSet<>();
     private boolean isComplete = true;
 
     private EpochResetRun(ConfiguredTables tables) {
         this.database = tables.database();
         this.tables = tables;
+        this.privileges = new ResetPrivileges(database);
     }
 
     /**
@@ -65,21 +75,36 @@ public final class EpochResetRun {
         EpochResetRun run = new EpochResetRun(ConfiguredTables.of(modules, database));
         try (Build build = Build.complete(modules)) {
             long distance = gap.map(Long::valueOf).orElse(GAP);
-            JobTable leases = settings.leaseTable(run.tables);
-            run.plan(DatabaseRun.declarations(build), leases, settings);
-            if (applies) {
+            NamedCounters named = DatabaseRun.counters(build);
+            if (named.hasUnknown() && settings.counters().isEmpty()) {
+                throw new ConfigurationException("The name of a shared counter is known only at run time, so nothing"
+                        + " has been changed. Name it in the option for shared counters, as in jobs:job_epoch.");
+            }
+            JobTable leases = settings.leaseTable(run.tables, named::of);
+            run.plan(DatabaseRun.declarations(build), leases, settings, named);
+            run.planOtherCounters(named);
+            run.checkPrivileges(leases);
+            if (!run.missingPrivileges.isEmpty()) {
+                run.missingPrivileges.forEach(run::skip);
+                run.lines.add("Nothing has been changed.");
+            } else if (applies) {
                 run.apply(leases, distance);
             } else {
                 run.lines.add("A reset frees the claimed jobs, and sets their epochs " + distance
                         + " above the greatest. Nothing has been changed: repeat this with the option apply.");
             }
             return new JobsRun.Result(run.isComplete, run.lines);
-        } catch (SQLException | IllegalArgumentException | IllegalStateException | UnsupportedDatabaseException e) {
+        } catch (SQLException
+                | ArithmeticException
+                | IllegalArgumentException
+                | IllegalStateException
+                | UnsupportedDatabaseException e) {
             throw database.refusal(String.join(" ", run.lines) + " The reset is not complete, and can be repeated", e);
         }
     }
 
-    private void plan(Declarations declared, JobTable leases, LeaseSettings settings) throws SQLException {
+    private void plan(Declarations declared, JobTable leases, LeaseSettings settings, NamedCounters named)
+            throws SQLException {
         List<ClaimTable> claims = declared.claims().stream()
                 .filter(table -> !isNamed(leases, table.name().toString()))
                 .toList();
@@ -93,7 +118,7 @@ public final class EpochResetRun {
         for (ClaimTable table : claims) {
             if (!table.claimedStatuses().equals(List.of("claimed"))
                     || !add(
-                            jobTable(table, settings),
+                            jobTable(table, settings, named),
                             table.epochColumn(),
                             table.statusColumn(),
                             table.leaseColumn())) {
@@ -126,6 +151,51 @@ public final class EpochResetRun {
         }
     }
 
+    /** A table that seems to have no shared counter may get one from a setting that this command cannot see. */
+    private void planOtherCounters(NamedCounters named) throws SQLException {
+        if (jobTables.stream().allMatch(table -> table.sharedCounter().isPresent())) {
+            return;
+        }
+        jobTables.forEach(table -> table.sharedCounter().ifPresent(otherCounters::add));
+        Set<String> names = new LinkedHashSet<>(named.ofRuntime());
+        names.addAll(named.ofClaims());
+        for (String name :
+                Stream.concat(names.stream(), Stream.of(USUAL_COUNTER)).toList()) {
+            String counter = tables.find(name);
+            Optional<Long> value = new CounterReset(database, counter).value();
+            // The runtime's schema files create the usual counter even for an application that never uses it.
+            if (value.isPresent()
+                    && (names.contains(name)
+                            || value.get() > 1
+                            || privileges.toMove(counter).isEmpty())) {
+                otherCounters.add(counter);
+            } else if (names.remove(name)) {
+                skip("The counter " + name
+                        + " cannot be moved in this database. Raise it above the new epochs yourself.");
+            }
+        }
+        otherCounters.forEach(counter -> lines.add("The counter " + counter + " ends above the epochs of all tables."));
+    }
+
+    private void checkPrivileges(JobTable leases) throws SQLException {
+        for (JobTable table : jobTables) {
+            privileges
+                    .toUpdate(table.name(), JobAccess.schema(table).epochColumn())
+                    .ifPresent(missingPrivileges::add);
+            if (table.sharedCounter().isPresent()) {
+                privileges.toMove(table.sharedCounter().get()).ifPresent(missingPrivileges::add);
+            } else if (table.equals(leases)) {
+                privileges.toInsert(table.name()).ifPresent(missingPrivileges::add);
+            }
+        }
+        for (String counter : otherCounters) {
+            privileges.toMove(counter).ifPresent(missingPrivileges::add);
+        }
+        for (FencedRows each : rows) {
+            privileges.toUpdate(each.table(), each.epochColumn()).ifPresent(missingPrivileges::add);
+        }
+    }
+
     /** A backup knows nothing of a later stop or pause, so a run that did damage may start again. */
     private void listUnfinished(JobTable leases) throws SQLException {
         try (LeaseKeeper keeper = LeaseKeeper.of(Arbiter.of(database, leases))) {
@@ -149,9 +219,9 @@ public final class EpochResetRun {
         return ("." + table.name()).toLowerCase(Locale.ROOT).endsWith("." + name.toLowerCase(Locale.ROOT));
     }
 
-    private JobTable jobTable(ClaimTable table, LeaseSettings settings) throws SQLException {
+    private JobTable jobTable(ClaimTable table, LeaseSettings settings, NamedCounters named) throws SQLException {
         String name = table.name().toString();
-        return LeaseSettings.located(name, settings.counterOf(name), tables)
+        return LeaseSettings.located(name, settings.counterOf(name).or(() -> named.of(name)), tables)
                 .epochColumn(table.epochColumn())
                 .statusColumn(table.statusColumn())
                 .leaseColumn(table.leaseColumn())
@@ -182,13 +252,25 @@ public final class EpochResetRun {
     private void apply(JobTable leases, long gap) throws SQLException {
         List<JobTable> ordered = new ArrayList<>(jobTables);
         ordered.sort(Comparator.comparing(table -> table.sharedCounter().isEmpty()));
+        long greatest = 0;
+        for (String counter : otherCounters) {
+            greatest = Math.max(
+                    greatest,
+                    Math.addExact(new CounterReset(database, counter).value().orElse(0L), gap));
+        }
         for (JobTable table : ordered) {
             Arbiter arbiter = Arbiter.of(database, table);
             EpochReset reset = (table.equals(leases) ? EpochReset.ofLeases(arbiter) : EpochReset.of(arbiter)).gap(gap);
             for (FencedRows each : rows) {
                 reset = reset.rows(each);
             }
-            lines.add("The table " + table + " has been reset to the epoch " + reset.runAll() + ".");
+            long epoch = reset.runAll();
+            greatest = Math.max(greatest, epoch);
+            lines.add("The table " + table + " has been reset to the epoch " + epoch + ".");
+        }
+        for (String counter : otherCounters) {
+            long epoch = new CounterReset(database, counter).moveTo(greatest, ordered.get(0));
+            lines.add("The counter " + counter + " has been moved to the epoch " + epoch + ".");
         }
     }
 

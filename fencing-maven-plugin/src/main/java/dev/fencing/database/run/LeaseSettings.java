@@ -21,13 +21,19 @@ import java.util.stream.Stream;
 public record LeaseSettings(Optional<String> table, Optional<String> counters) {
 
     JobTable leaseTable(ConfiguredTables tables) throws SQLException {
+        return leaseTable(tables, name -> Optional.empty());
+    }
+
+    /** @param inSources finds the counter with which the sources build a job table */
+    JobTable leaseTable(ConfiguredTables tables, Function<String, Optional<String>> inSources) throws SQLException {
         List<MigrationTools> tools =
                 tables.modules().stream().map(Inputs::tools).toList();
         String name = table.or(() -> configured(tools, "lease-table", MigrationTools::leaseTable))
                 .orElse(LeaseTable.DEFAULT_NAME);
         Optional<String> counter = counterOf(name)
                 .or(() -> entries().filter(entry -> !entry.contains(":")).findFirst())
-                .or(() -> configured(tools, "shared-counter", MigrationTools::sharedCounter));
+                .or(() -> configured(tools, "shared-counter", MigrationTools::sharedCounter))
+                .or(() -> inSources.apply(name));
         return located(name, counter, tables).build();
     }
 

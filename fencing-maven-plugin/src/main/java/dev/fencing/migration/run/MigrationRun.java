@@ -6,6 +6,7 @@ import dev.fencing.driver.DeclaredNames;
 import dev.fencing.driver.ForeignDeclarations;
 import dev.fencing.driver.FrontEnd;
 import dev.fencing.driver.LoadedModule;
+import dev.fencing.driver.NamedCounters;
 import dev.fencing.driver.RefusedWrites;
 import dev.fencing.driver.Shown;
 import dev.fencing.guard.GuardState;

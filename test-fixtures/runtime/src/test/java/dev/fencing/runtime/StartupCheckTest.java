@@ -2,13 +2,18 @@ package dev.fencing.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.runtime.internal.jdbc.Jdbc;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -227,6 +232,57 @@ class StartupCheckTest {
                         missing -> assertThat(missing.table()).isEqualTo("job_epoch"));
         service.createSharedCounter();
         assertThat(StartupCheck.run(service.dataSource, jobs, FENCED)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aCounterThatIsBehindIsLoggedWithItsRepairAndStopsNothing(TestDatabase database) throws Exception {
+        JobService service = durable(database);
+        JobTable jobs = service.sharedCounter();
+        service.stock("A", 0);
+        assertThat(counterWarnings(service, jobs, FENCED)).isEmpty();
+
+        service.execute("UPDATE inventory SET writer_epoch = 70");
+        assertThat(counterWarnings(
+                        service, jobs, List.of(FencedRows.of("inventory").sharedCounter("other"))))
+                .isEmpty();
+        List<String> warnings = counterWarnings(service, jobs, FENCED);
+        assertThat(warnings).singleElement().asString().contains("job_epoch", "inventory holds the epoch 70");
+
+        try (Connection connection = service.dataSource.getConnection()) {
+            for (String repair : warnings.get(0).split("run: ", 2)[1].split(";", 0)) {
+                Jdbc.execute(connection, repair);
+            }
+        }
+        assertThat(counterWarnings(service, jobs, FENCED)).isEmpty();
+    }
+
+    @Test
+    void onlyASampleOfALargeTableIsRead() throws Exception {
+        JobService service = durable(TestDatabase.POSTGRESQL);
+        JobTable jobs = service.sharedCounter();
+        service.execute("CREATE VIEW endless AS SELECT generate_series(1, 1e15::bigint) * 0 AS writer_epoch");
+        service.execute("INSERT INTO jobs (id, status, run_at, lease_epoch)"
+                + " SELECT n, 'done', now(), CASE WHEN n = 30000 THEN 9 ELSE 0 END FROM generate_series(1, 30000) n");
+
+        assertThat(counterWarnings(service, jobs, List.of(FencedRows.of("endless"))))
+                .singleElement()
+                .asString()
+                .contains("jobs holds the epoch 9");
+    }
+
+    private static List<String> counterWarnings(JobService service, JobTable jobs, List<FencedRows> fenced)
+            throws SQLException {
+        List<String> warnings = new ArrayList<>();
+        Logger logger = Logger.getLogger(StartupCheck.class.getName());
+        logger.setFilter(record -> record.getLevel().equals(Level.WARNING) && warnings.add(record.getMessage()));
+        try {
+            assertThat(StartupCheck.run(service.dataSource, jobs, fenced))
+                    .allMatch(finding -> finding.message().startsWith("endless"));
+        } finally {
+            logger.setFilter(null);
+        }
+        return warnings.stream().filter(warning -> warning.contains("counter")).toList();
     }
 
     @Test
