@@ -265,7 +265,8 @@ public final class Arbiter {
     }
 
     /**
-     * Releases the job for a later retry under a new claim.
+     * Releases the job for a later retry under a new claim. That claim has a newer epoch, so the retry must read its
+     * inputs again, or it can overwrite newer data.
      *
      * @param delay the time until the job is due, by the database's clock; not negative
      */

@@ -15,7 +15,7 @@ public sealed interface WriteOutcome {
     record Applied(FencingToken token, long rows) implements WriteOutcome {}
 
     /**
-     * The write was rejected. Do not retry it with this token.
+     * The write was rejected. Do not retry it with this token, or with the same inputs under a new claim.
      *
      * @param row a description of the target rows
      * @param storedEpoch the greatest epoch in those rows: newer than the token's, or equal under strict comparison

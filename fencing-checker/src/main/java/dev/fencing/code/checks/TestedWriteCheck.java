@@ -111,7 +111,7 @@ final class TestedWriteCheck {
                 Rule.WorkAfterRejection,
                 write.span(),
                 "This write is repeated with the same epoch, which a row that has rejected it once never accepts.",
-                "Return or throw if no row was written. Only a new claim has a newer epoch.");
+                "Return or throw if no row was written. A retry needs a new claim, and must read its inputs again.");
     }
 
     private static Problem continued(Expression write, Expression next) {
