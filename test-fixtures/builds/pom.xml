@@ -127,6 +127,25 @@
                         </configuration>
                         <executions>
                             <execution>
+                                <!-- Getting started and Scheduled jobs, copied from their pages into empty projects. -->
+                                <id>guides</id>
+                                <goals>
+                                    <goal>run</goal>
+                                </goals>
+                                <configuration>
+                                    <projectsDirectory>src/guides</projectsDirectory>
+                                    <cloneProjectsTo>${project.build.directory}/guides</cloneProjectsTo>
+                                    <cloneClean>true</cloneClean>
+                                    <preBuildHookScript>prebuild</preBuildHookScript>
+                                    <scriptVariables>
+                                        <docs>${project.basedir}/../../docs</docs>
+                                        <guides>${project.basedir}/src/guides</guides>
+                                    </scriptVariables>
+                                    <failIfNoProjects>true</failIfNoProjects>
+                                    <skipInvocation>${invoker.skip}</skipInvocation>
+                                </configuration>
+                            </execution>
+                            <execution>
                                 <!-- The Actuator endpoint over HTTP, on each supported line of Boot. -->
                                 <id>endpoint</id>
                                 <goals>

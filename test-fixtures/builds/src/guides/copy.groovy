@@ -1,0 +1,49 @@
+// Copies the code blocks of a guide into an empty Boot project, as a reader would. It adds only the imports.
+
+def blocks = { String page, String heading, String language ->
+    def section = new File(docs, page + '.md').getText('UTF-8').split(/(?m)^## /).find { it.startsWith(heading) }
+    def found = (section =~ /(?ms)^```(\w*)\n(.*?)^```/).findAll { it[1] == language }.collect { it[2] }
+    assert found : "$page has no $language block under $heading"
+    found
+}
+def write = { String path, String text ->
+    def file = new File(basedir, path)
+    file.parentFile.mkdirs()
+    file.setText(text, 'UTF-8')
+}
+def imports = '''
+    dev.fencing.annotations.* dev.fencing.runtime.* dev.fencing.runtime.spring.* java.sql.SQLException java.time.Duration java.util.*
+    javax.sql.DataSource org.springframework.beans.factory.annotation.Autowired org.springframework.jdbc.core.JdbcTemplate
+    org.springframework.scheduling.annotation.* org.springframework.stereotype.* org.springframework.transaction.PlatformTransactionManager
+    org.springframework.transaction.annotation.Transactional'''.tokenize()
+def testImports = ['static org.assertj.core.api.Assertions.*', 'static org.junit.jupiter.api.Assertions.*', 'org.junit.jupiter.api.*',
+        'dev.fencing.runtime.testing.TestClaims', 'org.springframework.boot.test.context.SpringBootTest']
+def writeJava = { String sourceSet, String code ->
+    def name = (code =~ /(?m)^(?:public )?(?:class|interface) (\w+)/)[0][1]
+    def header = (sourceSet == 'test' ? imports + testImports : imports).collect { "import $it;\n" }.join()
+    write("src/$sourceSet/java/shop/${name}.java", "package shop;\n$header$code")
+}
+
+def setUp = blocks('getting-started', '1. ', 'xml')
+assert setUp.every { it.startsWith('<dependency>') || it.startsWith('<plugin>') }
+def pom = new File(basedir, 'pom.xml')
+pom.text = pom.text
+        .replace('</dependencies>', setUp.findAll { it.startsWith('<dependency>') }.join() + '</dependencies>')
+        .replace('</plugins>', setUp.findAll { it.startsWith('<plugin>') }.join() + '</plugins>')
+write('.mvn/jvm.config', blocks('getting-started', '1. ', '').join())
+writeJava('main', '@org.springframework.boot.autoconfigure.SpringBootApplication\npublic class Shop {}')
+
+if (basedir.name == 'getting-started') {
+    imports += '''
+        jakarta.persistence.* org.hibernate.annotations.ColumnTransformer org.hibernate.annotations.DynamicUpdate
+        org.springframework.data.jpa.repository.* org.springframework.data.jpa.repository.Query
+        org.springframework.web.bind.annotation.*'''.tokenize()
+    write('src/main/resources/db/migration/V1__shop.sql', blocks('getting-started', '2. ', 'sql').join())
+    blocks('getting-started', '2. ', 'java').each { writeJava('main', it) }
+    blocks('getting-started', '4. ', 'java').each { writeJava('test', it) }
+} else {
+    blocks('scheduled-jobs', 'Spring Boot', 'java').each { writeJava('main', it) }
+    write('src/test/resources/config/application.properties', blocks('scheduled-jobs', 'Spring Boot', 'properties').join())
+    blocks('scheduled-jobs', 'Testing', 'java').each { writeJava('test', it) }
+}
+true

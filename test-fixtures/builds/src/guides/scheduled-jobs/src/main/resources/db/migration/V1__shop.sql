@@ -1,0 +1,2 @@
+CREATE TABLE product (id BIGINT PRIMARY KEY, price BIGINT NOT NULL);
+CREATE TABLE supplier_cost (product_id BIGINT PRIMARY KEY, cents BIGINT NOT NULL);
