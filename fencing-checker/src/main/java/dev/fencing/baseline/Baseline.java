@@ -1,19 +1,19 @@
 package dev.fencing.baseline;
 
-import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Accepted findings. They are identified by content and counted, so a new violation cannot replace an old one. */
 public record Baseline(List<BaselineEntry> entries) {
 
     private static final Comparator<BaselineEntry> ORDER = Comparator.comparing(BaselineEntry::path)
+            .thenComparing(each -> each.owner().job())
+            .thenComparing(each -> each.owner().writer())
             .thenComparing(BaselineEntry::rule)
             .thenComparing(BaselineEntry::fingerprint)
             .thenComparingInt(BaselineEntry::version);
@@ -37,31 +37,20 @@ public record Baseline(List<BaselineEntry> entries) {
         return entries.stream().mapToLong(BaselineEntry::count).sum();
     }
 
-    /** Starts matching the findings of one run. */
-    public BaselineMatcher matcher() {
-        return matcher(UnaryOperator.identity());
+    public Baseline filter(Predicate<BaselineEntry> wanted) {
+        return new Baseline(entries.stream().filter(wanted).toList());
     }
 
-    /** The same for findings with other paths. {@code names} converts them to those of the baseline. */
-    public BaselineMatcher matcher(UnaryOperator<String> names) {
-        return new BaselineMatcher(this, names);
+    public Baseline plus(Baseline other) {
+        return new Baseline(
+                Stream.concat(entries.stream(), other.entries.stream()).toList());
     }
 
-    /** Returns this baseline without the outdated entries and with those of another. */
-    public Baseline replaced(Predicate<BaselineEntry> outdated, Baseline other) {
-        List<BaselineEntry> all = new ArrayList<>(other.entries);
-        // Two modules can read the same file. Keeping the entries of both would suppress a new copy of the statement.
-        Set<BaselineEntry.Key> keys =
-                other.entries.stream().map(BaselineEntry::key).collect(Collectors.toSet());
-        Set<List<String>> lines = other.entries.stream()
-                .map(e -> List.of(e.path(), e.rule(), e.text()))
-                .collect(Collectors.toSet());
-        entries.stream()
-                .filter(outdated.negate())
-                .filter(e -> e.version() == BaselineEntry.LEGACY
-                        ? !lines.contains(List.of(e.path(), e.rule(), e.text()))
-                        : !keys.contains(e.key()))
-                .forEach(all::add);
-        return new Baseline(all);
+    /** Returns what either baseline accepts. An entry of both is not counted twice, which would accept a copy. */
+    public Baseline or(Baseline other) {
+        Map<BaselineEntry.Key, BaselineEntry> all = new HashMap<>();
+        Stream.concat(entries.stream(), other.entries.stream())
+                .forEach(each -> all.merge(each.key(), each, (one, next) -> one.count() < next.count() ? next : one));
+        return new Baseline(List.copyOf(all.values()));
     }
 }

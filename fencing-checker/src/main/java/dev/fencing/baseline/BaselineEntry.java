@@ -1,21 +1,23 @@
 package dev.fencing.baseline;
 
+import dev.fencing.rule.Rule;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Identical findings in one file that a baseline suppresses.
+ * Identical findings of one owner that a baseline accepts. An entry of version 1 or 2 has no table and no owner.
  *
- * @param path the file, relative to the root of the build, with forward slashes
+ * @param path the owner's file, relative to the root of the build, with forward slashes
  * @param rule the rule id
- * @param fingerprint a hash that does not change when lines move
- * @param count how many findings are suppressed; a further one is reported
- * @param text the source line of the first finding or write
- * @param version how the fingerprint was computed: {@link #LEGACY} or {@link #CURRENT}
+ * @param fingerprint a hash of what is written
+ * @param count how many findings are accepted; a further one is reported
+ * @param text the statement, or else its source line, for people to read
+ * @param version the format in which it was recorded
  */
-public record BaselineEntry(String path, String rule, String fingerprint, int count, String text, int version) {
+public record BaselineEntry(
+        String path, String rule, String fingerprint, int count, String text, int version, String table, Owner owner) {
 
-    public static final int LEGACY = 1;
-    public static final int CURRENT = 2;
+    public static final int CURRENT = 3;
 
     private static final int LONGEST_TEXT = 120;
 
@@ -24,11 +26,61 @@ public record BaselineEntry(String path, String rule, String fingerprint, int co
 
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}&&[^\\t\\p{Co}]]");
 
-    /** What a finding must have in common with an entry. */
-    record Key(String path, String rule, String fingerprint, int version) {}
+    /**
+     * Who makes a write.
+     *
+     * @param job the job that reaches it, {@link #NO_JOB} or {@link #ANY_CALLER}
+     * @param evidence a hash by which the job is recognised under another name
+     * @param writer the member that contains the write; empty outside Java and Kotlin
+     * @param source the file that contains the statement; empty for compiled code
+     */
+    public record Owner(String job, String evidence, String writer, String source) {
+
+        /** All code that is not a job. */
+        public static final String NO_JOB = "-";
+
+        /** The finding does not depend on who runs its code. */
+        public static final String ANY_CALLER = "*";
+
+        static final Owner NONE = new Owner(ANY_CALLER, "", "", "");
+
+        public boolean isJob() {
+            return !job.equals(NO_JOB) && !job.equals(ANY_CALLER);
+        }
+
+        /** Returns the method that is the job or registers it, such as {@code Nightly.run}. */
+        String method() {
+            return job.replaceFirst("[(/].*", "");
+        }
+    }
+
+    /** Creates an entry of version 1 or 2. */
+    public BaselineEntry(String path, String rule, String fingerprint, int count, String text, int version) {
+        this(path, rule, fingerprint, count, text, version, "", Owner.NONE);
+    }
+
+    /** Entries with the same key are counted together. */
+    record Key(String path, String job, String writer, String rule, String fingerprint, int version) {}
 
     Key key() {
-        return new Key(path, rule, fingerprint, version);
+        return new Key(path, owner.job(), owner.writer(), rule, fingerprint, version);
+    }
+
+    /** Whether it is of version 1 or 2. */
+    public boolean isLegacy() {
+        return version < CURRENT;
+    }
+
+    /**
+     * Returns what is written. The rule of a finding about paths is left out, because it depends on where it is shown.
+     */
+    List<String> identity() {
+        return List.of(fingerprint, owner.job().equals(Owner.ANY_CALLER) ? rule : "", String.valueOf(owner.isJob()));
+    }
+
+    /** Whether it is only about the warning that a caller is unknown, which does not do for an error. */
+    boolean isWarning() {
+        return rule.equals(Rule.UnknownEntryPoint.id());
     }
 
     /** Returns the line at a position as an entry records it. */
@@ -43,9 +95,11 @@ public record BaselineEntry(String path, String rule, String fingerprint, int co
             end++;
         }
         String line = source.subSequence(start, end).toString().strip();
-        return UNPRINTABLE
-                .matcher(line.length() > LONGEST_TEXT ? line.substring(0, LONGEST_TEXT) + "…" : line)
-                .replaceAll("\uFFFD");
+        return printable(line.length() > LONGEST_TEXT ? line.substring(0, LONGEST_TEXT) + "…" : line);
+    }
+
+    static String printable(String text) {
+        return UNPRINTABLE.matcher(text).replaceAll("\uFFFD");
     }
 
     private static boolean isLineEnd(char c) {
@@ -53,6 +107,10 @@ public record BaselineEntry(String path, String rule, String fingerprint, int co
     }
 
     public BaselineEntry withCount(int newCount) {
-        return new BaselineEntry(path, rule, fingerprint, newCount, text, version);
+        return new BaselineEntry(path, rule, fingerprint, newCount, text, version, table, owner);
+    }
+
+    BaselineEntry withRule(String newRule) {
+        return new BaselineEntry(path, newRule, fingerprint, count, text, version, table, owner);
     }
 }

@@ -1,5 +1,7 @@
 package dev.fencing.baseline;
 
+import dev.fencing.baseline.BaselineEntry.Owner;
+import dev.fencing.sql.StatementDigest;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
@@ -7,29 +9,91 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** The format of {@code fencing-baseline.json}: one object per entry, sorted so that diffs are readable. */
+/** The format of {@code fencing-baseline.json}: one line for each entry, in an order that lets git merge them. */
 public final class BaselineFile {
 
     public static final String DEFAULT_NAME = "fencing-baseline.json";
+
+    /**
+     * Git reports a conflict if two branches change neighbouring lines, or add lines at the same place. So the entries
+     * are spread over a fixed number of sections by a hash, with an empty line after each section, even an empty one.
+     */
+    private static final int SECTIONS = 32;
+
+    private static final Pattern CONFLICT_MARKER = Pattern.compile("([<|=>])\\1{6,}(?: .*)?");
 
     private BaselineFile() {}
 
     /**
      * Loads a baseline.
      *
-     * @throws BaselineException if the file is unreadable or malformed
+     * @param pruneCommand how the user prunes it
+     * @throws BaselineException if the file is unreadable or malformed, or has a merge conflict
      */
-    public static Baseline load(Path file) {
+    public static Baseline load(Path file, String pruneCommand) {
+        return load(file, text -> {
+            OptionalInt marker = firstMarker(text);
+            if (marker.isPresent()) {
+                throw new BaselineException("The baseline " + file + " has a merge conflict at line "
+                        + (marker.getAsInt() + 1) + ". Resolve the other files, and then run " + pruneCommand
+                        + ", which keeps what either side accepts. Do not create a new baseline, because that would"
+                        + " also accept every new finding.");
+            }
+            return read(text);
+        });
+    }
+
+    /** Loads a baseline. If it has a merge conflict, the result accepts what either side does. */
+    public static Baseline loadMerged(Path file) {
+        return load(
+                file,
+                text -> firstMarker(text).isEmpty()
+                        ? read(text)
+                        : read(side(text, '<')).or(read(side(text, '='))));
+    }
+
+    private static OptionalInt firstMarker(String text) {
+        List<String> lines = text.lines().toList();
+        return IntStream.range(0, lines.size())
+                .filter(i -> CONFLICT_MARKER.matcher(lines.get(i)).matches())
+                .findFirst();
+    }
+
+    /**
+     * Keeps of each conflict the lines after one kind of marker. The others become empty, so that errors name the right
+     * line.
+     */
+    private static String side(String text, char marker) {
+        StringBuilder kept = new StringBuilder();
+        char last = '>';
+        for (String line : text.lines().toList()) {
+            if (CONFLICT_MARKER.matcher(line).matches()) {
+                last = line.charAt(0);
+            } else if (last == marker || last == '>') {
+                kept.append(line);
+            }
+            kept.append('\n');
+        }
+        return kept.toString();
+    }
+
+    private static Baseline load(Path file, Function<String, Baseline> parser) {
         String problem;
         try {
-            return read(Files.readString(file));
+            return parser.apply(Files.readString(file));
         } catch (CharacterCodingException e) {
             problem = "it is not UTF-8 text";
         } catch (IOException e) {
@@ -44,7 +108,7 @@ public final class BaselineFile {
     }
 
     /**
-     * Parses version 1 or 2.
+     * Parses any version.
      *
      * @throws IllegalArgumentException if the text is malformed
      */
@@ -64,10 +128,26 @@ public final class BaselineFile {
     }
 
     public static String write(Baseline baseline) {
-        return baseline.entries().stream()
-                .map(BaselineFile::object)
-                .collect(Collectors.joining(
-                        ",", "{\n  \"version\" : " + BaselineEntry.CURRENT + ",\n  \"findings\" : [", " ]\n}\n"));
+        Map<Integer, List<BaselineEntry>> sections =
+                baseline.entries().stream().collect(Collectors.groupingBy(BaselineFile::section));
+        StringBuilder text = new StringBuilder("{\"version\": " + BaselineEntry.CURRENT + ", \"findings\": [\n");
+        int left = baseline.entries().size();
+        for (int section = 0; section < SECTIONS; section++) {
+            for (BaselineEntry entry : sections.getOrDefault(section, List.of())) {
+                text.append(line(entry)).append(--left > 0 ? ",\n" : "\n");
+            }
+            text.append('\n');
+        }
+        return text.append("]}\n").toString();
+    }
+
+    /** The entries of a job stay together. */
+    private static int section(BaselineEntry entry) {
+        Owner owner = entry.owner();
+        String hash = StatementDigest.of(
+                        owner.isJob() ? Stream.of(owner.job()) : Stream.of(owner.writer(), entry.fingerprint()))
+                .hash();
+        return HexFormat.fromHexDigits(hash, 0, 2) % SECTIONS;
     }
 
     private static int fileVersion(JsonReader json) {
@@ -92,8 +172,9 @@ public final class BaselineFile {
 
     private static int version(JsonReader json) {
         int version = json.count();
-        if (version < BaselineEntry.LEGACY || version > BaselineEntry.CURRENT) {
-            throw json.error("unsupported version " + version + " (upgrade Fencing to read versions above 2)");
+        if (version < 1 || version > BaselineEntry.CURRENT) {
+            throw json.error("unsupported version " + version + " (upgrade Fencing to read versions above "
+                    + BaselineEntry.CURRENT + ")");
         }
         return version;
     }
@@ -103,7 +184,8 @@ public final class BaselineFile {
         Map<String, Integer> numbers = new HashMap<>();
         json.object(name -> {
             switch (name) {
-                case "path", "rule", "fingerprint", "text" -> strings.put(name, json.string());
+                case "path", "rule", "fingerprint", "text", "table", "job", "evidence", "writer", "source" ->
+                    strings.put(name, json.string());
                 case "count" -> numbers.put(name, json.count());
                 case "version" -> numbers.put(name, version(json));
                 default -> json.skipValue();
@@ -111,27 +193,47 @@ public final class BaselineFile {
         });
         UnaryOperator<String> required = name -> Optional.ofNullable(strings.get(name))
                 .orElseThrow(() -> json.error("an entry has no \"" + name + "\""));
+        String path = required.apply("path");
+        int version = numbers.getOrDefault("version", fileVersion);
         return new BaselineEntry(
-                required.apply("path"),
+                path,
                 required.apply("rule"),
                 required.apply("fingerprint"),
                 numbers.getOrDefault("count", 1),
                 strings.getOrDefault("text", ""),
-                numbers.getOrDefault("version", fileVersion));
+                version,
+                strings.getOrDefault("table", ""),
+                version < BaselineEntry.CURRENT
+                        ? Owner.NONE
+                        : new Owner(
+                                required.apply("job"),
+                                strings.getOrDefault("evidence", ""),
+                                strings.getOrDefault("writer", ""),
+                                strings.getOrDefault("source", path)));
     }
 
-    private static String object(BaselineEntry entry) {
-        List<String> members = new ArrayList<>(List.of(
-                "\"path\" : " + quoted(entry.path()),
-                "\"rule\" : " + quoted(entry.rule()),
-                "\"fingerprint\" : " + quoted(entry.fingerprint()),
-                "\"count\" : " + entry.count(),
-                "\"text\" : " + quoted(entry.text())));
-        // Entries that were not rewritten keep their version.
-        if (entry.version() != BaselineEntry.CURRENT) {
-            members.add("\"version\" : " + entry.version());
-        }
-        return " {\n    " + String.join(",\n    ", members) + "\n  }";
+    /** What a reviewer needs comes first, and a member that has its default value is left out. */
+    private static String line(BaselineEntry entry) {
+        Owner owner = entry.owner();
+        return Stream.of(
+                        entry.isLegacy() ? "\"version\": " + entry.version() : member("job", owner.job()),
+                        member("table", entry.table()),
+                        member("text", entry.text()),
+                        entry.count() == 1 ? "" : "\"count\": " + entry.count(),
+                        member("writer", owner.writer()),
+                        member("rule", entry.rule()),
+                        member("path", entry.path()),
+                        entry.isLegacy() || owner.source().equals(entry.path())
+                                ? ""
+                                : "\"source\": " + quoted(owner.source()),
+                        member("fingerprint", entry.fingerprint()),
+                        member("evidence", owner.evidence()))
+                .filter(each -> !each.isEmpty())
+                .collect(Collectors.joining(", ", "{", "}"));
+    }
+
+    private static String member(String name, String value) {
+        return value.isEmpty() ? "" : quoted(name) + ": " + quoted(value);
     }
 
     private static String quoted(String text) {

@@ -1,108 +1,183 @@
 package dev.fencing.baseline;
 
 import dev.fencing.rule.CallPaths;
+import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
-import dev.fencing.rule.Rule;
-import dev.fencing.sql.Chars;
-import dev.fencing.sql.StatementDigest;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Matches the findings of one run against a baseline. Each match uses up one count of its entry.
- *
- * <p>A finding about call paths is suppressed if each of its {@linkplain PathIdentity writes and jobs} is. Releases up
- * to 0.3.0 recorded the statement at which they showed a finding, and each showed it at another place on the path. Such
- * an entry therefore suppresses every path through its statement.
+ * Matches the findings of one run against a baseline. A finding is accepted if each of its {@linkplain Occurrence
+ * occurrences} is.
  */
 public final class BaselineMatcher {
 
-    private static final List<Rule> ERRORS = List.of(Rule.UnfencedWrite, Rule.UnverifiableWrite, Rule.IndirectWrite);
+    private static final int MAX_NAMED = 3;
 
-    private static final Pattern BUILDERS =
-            Pattern.compile("baomidou|(?:Update|Query)Wrapper|lambdaUpdate|mybatis\\.dynamic");
+    private final Baseline baseline;
+    private final SourceView view;
+    private final Occurrences occurrences;
+    private final Pairing pairing;
+    private final LegacyMatcher legacy;
+    private final Map<List<String>, List<BaselineEntry>> byJobAndTable;
+    private final Map<List<String>, List<BaselineEntry>> byWriter;
 
-    private final Map<BaselineEntry.Key, Integer> unused = new HashMap<>();
-    private final Map<String, List<BaselineEntry>> byPath;
-    private final Map<String, List<BaselineEntry>> byFileName;
-    private final Map<String, List<BaselineEntry>> byWrite;
-    private final Map<BaselineEntry.Key, BaselineEntry> byKey = new HashMap<>();
-    private final Set<String> legacyPaths = new HashSet<>();
-    private final UnaryOperator<String> names;
-    private final Recorder needed = new Recorder();
+    /** The entries that were trusted although their statement or job is out of view. */
+    private final Set<BaselineEntry.Key> trusted = new HashSet<>();
 
-    private final Set<List<Object>> listedPlaces = new HashSet<>();
-    private final Set<BaselineEntry> kept = new HashSet<>();
+    private final List<Occurrence> ofLegacy = new ArrayList<>();
 
-    /** The entry that each place or identity has used up, because many paths ask about the same one. */
-    private final Map<List<Object>, Optional<BaselineEntry>> taken = new HashMap<>();
+    /** What is not accepted of each finding that has been matched. */
+    private final IdentityHashMap<Finding, List<Occurrence>> open = new IdentityHashMap<>();
 
-    BaselineMatcher(Baseline baseline, UnaryOperator<String> names) {
-        this.names = names;
-        this.byPath = baseline.entries().stream().collect(Collectors.groupingBy(BaselineEntry::path));
-        this.byFileName = baseline.entries().stream()
-                .collect(Collectors.groupingBy(
-                        each -> each.path().substring(each.path().lastIndexOf('/') + 1)));
-        this.byWrite = baseline.entries().stream()
-                .collect(Collectors.groupingBy(each -> each.fingerprint().replaceFirst("@.*", "")));
-        for (BaselineEntry entry : baseline.entries()) {
-            unused.put(entry.key(), entry.count());
-            byKey.put(entry.key(), entry);
-            if (entry.version() == BaselineEntry.LEGACY) {
-                legacyPaths.add(entry.path());
-            }
-        }
+    private final Set<Finding> partlyAccepted = new HashSet<>();
+
+    /** @param names converts the paths of findings to those of the baseline */
+    public BaselineMatcher(Baseline baseline, UnaryOperator<String> names, SourceView view) {
+        List<BaselineEntry> current = baseline.filter(each -> !each.isLegacy()).entries();
+        this.baseline = baseline;
+        this.view = view;
+        this.occurrences = new Occurrences(names);
+        this.pairing = new Pairing(current, view);
+        this.legacy = new LegacyMatcher(baseline.filter(BaselineEntry::isLegacy), names, occurrences::file);
+        this.byWriter = current.stream().collect(Collectors.groupingBy(BaselineMatcher::writer));
+        this.byJobAndTable = current.stream().collect(Collectors.groupingBy(BaselineMatcher::jobAndTable));
     }
 
-    /**
-     * Returns the findings that the baseline does not suppress. Equal statements compete for one entry, so the places
-     * at which a finding was most likely recorded are served first: its own, then the ends of its paths, then the
-     * others.
-     */
+    /** Returns the findings that the baseline does not accept. Each finding must be passed only once. */
     public <T> List<T> remaining(List<T> findings, Function<T, Fingerprint> fingerprints) {
-        if (byKey.isEmpty()) {
+        if (baseline.entries().isEmpty()) {
             return findings;
         }
-        List<T> open = findings.stream()
-                .filter(each -> !takeOwn(fingerprints.apply(each)))
-                .toList();
-        Function<T, Stream<PathIdentity>> identities = each -> {
-            Finding finding = fingerprints.apply(each).finding();
-            return finding.paths().stream().flatMap(paths -> PathIdentity.of(finding, paths).stream());
-        };
-        open.stream().flatMap(identities).forEach(each -> {
-            each.write().indirection().ifPresent(how -> how.setUps().forEach(this::isListed));
-            List<CallPaths.Place> toWrite = each.write().calls();
-            at(Stream.of(each.entry().first(), toWrite.get(toWrite.size() - 1)), rules(each.finding()));
-        });
-        // Every identity is asked about, so that pruning keeps those that are suppressed.
-        return open.stream()
-                .filter(each -> fingerprints.apply(each).finding().paths().isEmpty()
-                        || identities.apply(each).map(this::suppress).toList().contains(false))
-                .toList();
+        List<Fingerprint> all = findings.stream().map(fingerprints).toList();
+        List<List<Occurrence>> parts =
+                all.stream().map(each -> occurrences.of(each).toList()).toList();
+        legacy.match(all);
+        List<Occurrence> distinct = Occurrences.distinct(parts.stream().flatMap(List::stream));
+        pairing.pair(distinct, each -> !legacy.accepts(each));
+        List<T> remaining = new ArrayList<>();
+        for (int i = 0; i < all.size(); i++) {
+            List<Occurrence> own =
+                    parts.get(i).stream().filter(each -> !accept(each)).toList();
+            open.put(all.get(i).finding(), own);
+            if (!own.isEmpty()) {
+                remaining.add(findings.get(i));
+            }
+            if (own.size() < parts.get(i).size()) {
+                partlyAccepted.add(all.get(i).finding());
+            }
+        }
+        return remaining;
     }
 
-    /** Returns the writes for which {@link #remaining} has kept a finding about call paths. */
-    private List<CallPaths.Write> unsuppressed(Finding finding, CallPaths paths) {
-        return byKey.isEmpty()
-                ? paths.writes()
-                : PathIdentity.of(finding, paths).stream()
-                        .filter(each -> !suppress(each))
-                        .map(PathIdentity::write)
-                        .toList();
+    private boolean accept(Occurrence occurrence) {
+        if (legacy.accepts(occurrence)) {
+            return ofLegacy.add(occurrence);
+        }
+        Predicate<BaselineEntry> covers =
+                entry -> !entry.isWarning() || occurrence.entry().isWarning();
+        Optional<BaselineEntry> own = pairing.entry(occurrence);
+        if (own.isPresent()) {
+            return covers.test(own.get());
+        }
+        List<BaselineEntry> wider = occurrence.path().stream()
+                .flatMap(path -> ofWiderView(occurrence.entry(), path))
+                .filter(covers)
+                .toList();
+        wider.forEach(each -> trusted.add(each.key()));
+        return !wider.isEmpty();
+    }
+
+    /** A run may see only one end of a path whose entry was recorded for the whole build. The other end is trusted. */
+    private Stream<BaselineEntry> ofWiderView(BaselineEntry found, PathIdentity path) {
+        boolean callersUnseen = path.entry().origin() == CallPaths.Origin.UNSEEN;
+        // A part of the statement, and thus its fingerprint, may come from a caller in another module.
+        boolean partUnseen = (callersUnseen || found.isWarning())
+                && path.write().sql().filter(sql -> !sql.complete()).isPresent()
+                && view.isUnread(found.owner().source());
+        Stream<BaselineEntry> ofCallers = byWriter.getOrDefault(writer(found), List.of()).stream()
+                .filter(each -> partUnseen
+                        ? each.text().equals(found.text())
+                        : callersUnseen
+                                && each.owner().isJob()
+                                && each.fingerprint().equals(found.fingerprint()));
+        Optional<CodeSummary> opaque = path.write().write().at().code().filter(CodeSummary::opaque);
+        if (opaque.isEmpty()) {
+            return ofCallers;
+        }
+        boolean isGuess = !opaque.get().sql().isEmpty();
+        // Bytecode may show the write in another method of its class.
+        Set<String> classes = path.write().calls().stream()
+                .filter(CallPaths.Place::isCompiled)
+                .map(each -> className(each.member()))
+                .collect(Collectors.toSet());
+        Stream<BaselineEntry> ofStatements = byJobAndTable.getOrDefault(jobAndTable(found), List.of()).stream()
+                .filter(each -> each.owner().writer().equals(found.owner().writer())
+                        || classes.contains(className(each.owner().writer())))
+                .filter(each -> !each.owner().source().isEmpty()
+                        && (isGuess
+                                || !each.owner().source().equals(found.owner().source()))
+                        && view.isUnread(each.owner().source()));
+        return Stream.concat(ofCallers, ofStatements);
+    }
+
+    private static List<String> writer(BaselineEntry entry) {
+        return List.of(entry.owner().source(), entry.owner().writer(), entry.table());
+    }
+
+    private static String className(String member) {
+        return member.replaceFirst("\\..*", "");
+    }
+
+    private static List<String> jobAndTable(BaselineEntry entry) {
+        return List.of(entry.owner().isJob() ? entry.path() : "", entry.owner().job(), entry.table());
+    }
+
+    /** Returns a remaining finding with a sentence on what is new, if its message may be about what is accepted. */
+    public Finding explained(Finding finding) {
+        List<BaselineEntry> missing = open(finding).stream()
+                .filter(each -> each.path().isPresent())
+                .map(Occurrence::entry)
+                .toList();
+        if (!partlyAccepted.contains(finding)
+                && missing.stream()
+                        .map(BaselineEntry::owner)
+                        .allMatch(each -> !each.isJob() || finding.message().contains(each.method()))) {
+            return finding;
+        }
+        List<String> paths = missing.stream()
+                .map(each -> (each.owner().isJob() ? "the job " + each.owner().job() : "code outside jobs")
+                        + " reaching " + each.owner().writer() + " ("
+                        + each.text().replaceFirst("(?s)^(.{60}).+", "$1…") + ")")
+                .distinct()
+                .toList();
+        return finding.adding("Not in the baseline: "
+                + paths.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
+                + (paths.size() > MAX_NAMED ? " and " + (paths.size() - MAX_NAMED) + " more." : "."));
+    }
+
+    /** Whether a remaining finding has the statement of an unused entry, whose owner may have been renamed. */
+    public boolean mayHaveMoved(Finding finding) {
+        return open(finding).stream()
+                .flatMap(each -> pairing.entries(each.entry().identity()))
+                .anyMatch(each -> pairing.unused(each) > 0);
+    }
+
+    private List<Occurrence> open(Finding finding) {
+        return open.getOrDefault(finding, List.of());
     }
 
     /**
@@ -111,233 +186,78 @@ public final class BaselineMatcher {
      */
     public boolean isAcceptedElsewhere(Finding finding, Set<String> failing) {
         List<Optional<Indirection>> writes = finding.paths()
-                .map(paths -> paths.writes().stream()
-                                .allMatch(each -> each.indirection().isEmpty())
-                        ? paths.writes()
-                        : unsuppressed(finding, paths))
-                .map(open -> open.stream().map(CallPaths.Write::indirection).toList())
+                .map(paths -> open.containsKey(finding)
+                        ? open(finding).stream()
+                                .flatMap(each -> each.path().stream())
+                                .map(PathIdentity::write)
+                        : paths.writes().stream())
+                .map(all -> all.map(CallPaths.Write::indirection).toList())
                 .orElseGet(() -> List.of(finding.indirection()));
         return !writes.isEmpty()
                 && writes.stream()
                         .allMatch(each -> each.filter(Indirection::isWrite)
                                 .filter(how -> ((how.links().isEmpty()
                                                         || !how.setUps().isEmpty())
-                                                && how.setUps().stream().allMatch(this::isListed))
+                                                && how.setUps().stream().allMatch(legacy::isListed))
                                         || (!how.links().isEmpty() && Collections.disjoint(how.links(), failing)))
                                 .isPresent());
     }
 
-    /** Keeps the entries for the place at which a statement is set up, and returns whether there are any. */
-    private boolean isListed(CallPaths.Write setUp) {
-        return listedPlaces.contains(place(setUp.write().at()))
-                || keep(byWrite.getOrDefault(PathIdentity.hash(setUp, needed::file), List.of()))
-                || keep(at(Stream.of(setUp.write()), ERRORS));
+    /** Returns the entries that match nothing, each with its unused count. */
+    public Baseline stale() {
+        return new Baseline(baseline.entries().stream()
+                .filter(each -> !isHeld(each))
+                .map(each -> each.withCount(each.isLegacy() ? legacy.unused(each) : pairing.unused(each)))
+                .toList());
     }
 
-    /** Takes the entry for the place at which a finding is shown, and returns whether that settles the finding. */
-    private boolean takeOwn(Fingerprint fingerprint) {
-        Finding finding = fingerprint.finding();
-        Optional<BaselineEntry> entry = take(fingerprint)
-                .or(() -> takeOfKotlinString(finding))
-                .or(() -> finding.paths().isEmpty()
-                                && finding.statement().isPresent()
-                                && wasMisread(finding, finding.statement().get(), fingerprint.text())
-                        ? takeByLine(
-                                names.apply(finding.path()),
-                                List.of(finding.rule(), Rule.MissingEpochPredicate, Rule.UnverifiableWrite),
-                                fingerprint.line(),
-                                "")
-                        : Optional.empty());
-        if (finding.paths().isPresent()) {
-            entry.ifPresent(each -> taken.put(List.of(place(finding), rules(finding)), entry));
-            return false;
-        }
-        entry.ifPresent(each -> needed.add(each.withCount(1)));
-        entry.ifPresent(each -> listedPlaces.add(place(finding)));
-        return entry.isPresent();
+    /** Returns the entries that have been matched under another name or in another file, as they were recorded. */
+    public Baseline moved() {
+        return new Baseline(pairing.pairs()
+                .filter(each ->
+                        !place(each.entry()).equals(place(each.occurrence().entry())))
+                .map(each -> each.entry().withCount(1))
+                .toList());
     }
 
-    /** Without its classes, a Kotlin string is reported for what its SQL lacks, and not for where it runs. */
-    private Optional<BaselineEntry> takeOfKotlinString(Finding finding) {
-        if (!finding.path().endsWith(".kt")
-                || finding.rule() != Rule.UnfencedWrite
-                || finding.statement().isEmpty()
-                || finding.paths().isPresent()) {
-            return Optional.empty();
-        }
-        Fingerprints file = new Fingerprints(finding.path(), Chars.of(""));
-        return Stream.of(Rule.values())
-                .flatMap(
-                        rule -> take(
-                                names.apply(finding.path()),
-                                rule,
-                                file.of(finding.as(rule)).current(),
-                                BaselineEntry.CURRENT)
-                                .stream())
-                .findFirst();
+    private static List<String> place(BaselineEntry entry) {
+        return List.of(
+                entry.path(),
+                entry.owner().job(),
+                entry.owner().writer(),
+                entry.owner().source());
     }
 
-    /** Returns how many of an entry's findings have not been matched. */
-    public int unused(BaselineEntry entry) {
-        return unused.getOrDefault(entry.key(), 0);
-    }
-
-    /** Returns the entries that suppress exactly what has been suppressed so far, with paths in today's form. */
-    public Baseline needed() {
-        return needed.toBaseline().replaced(entry -> false, new Baseline(List.copyOf(kept)));
-    }
-
-    private boolean suppress(PathIdentity identity) {
-        List<Rule> rules = rules(identity.finding());
-        String path = names.apply(identity.path());
-        String hash = identity.hash(needed::file);
-        boolean listed = once(
-                        identity.occurrence(),
-                        rules,
-                        () -> rules.stream()
-                                .flatMap(rule ->
-                                        take(path, rule, hash + identity.origin(), BaselineEntry.CURRENT).stream())
-                                .findFirst()
-                                .or(() -> identity.write().sql().isPresent()
-                                                && wasMisread(
-                                                        identity.write().write().at(),
-                                                        identity.write().sql().get(),
-                                                        Chars.of(identity.write()
-                                                                .write()
-                                                                .text()))
-                                        ? takeByLine(path, rules, identity.text(), identity.origin())
-                                        : Optional.empty()))
-                .isPresent();
-        List<BaselineEntry> onPath = listed ? List.of() : onPath(identity, rules);
-        if (!listed && onPath.isEmpty()) {
-            return isListedByWiderView(identity, path, hash);
-        } else if (!listed && identity.entry().origin() == CallPaths.Origin.UNSEEN) {
-            // The job has no name here, so its entry cannot be rewritten.
-            keep(onPath);
-        } else {
-            needed.add(identity, path);
-        }
-        return true;
-    }
-
-    /** Returns the rules whose entries may suppress a finding about paths. */
-    private static List<Rule> rules(Finding finding) {
-        return finding.rule() == Rule.UnknownEntryPoint
-                ? Stream.concat(Stream.of(Rule.UnknownEntryPoint), ERRORS.stream())
-                        .toList()
-                : ERRORS;
-    }
-
-    private static List<Object> place(Finding finding) {
-        return List.of(finding.path(), finding.start());
-    }
-
-    /** Asks about every place, so that no entry on the path is called stale. */
-    private List<BaselineEntry> onPath(PathIdentity identity, List<Rule> rules) {
-        CallPaths.Entry entry = identity.entry();
-        CallPaths.Write write = identity.write();
-        return at(
-                Stream.of(entry.calls(), write.calls(), entry.others(), write.others())
-                        .flatMap(List::stream),
-                rules);
-    }
-
-    private List<BaselineEntry> at(Stream<CallPaths.Place> places, List<Rule> rules) {
-        return places.filter(place -> !place.isCompiled()
-                        && byPath.containsKey(names.apply(place.at().path())))
-                .flatMap(place -> once(place(place.at()), rules, () -> take(place, rules)).stream())
-                .toList();
-    }
-
-    /** javac may see only one end of a path whose entry was recorded for the whole build. The other end is trusted. */
-    private boolean isListedByWiderView(PathIdentity identity, String path, String hash) {
-        CallPaths.Place write = identity.write().write();
-        if (!write.isCompiled()) {
-            return identity.entry().origin() == CallPaths.Origin.UNSEEN && keep(byWrite.getOrDefault(hash, List.of()));
-        }
-        String file = write.type().replaceFirst("^(?:[^A-Z][^.]*\\.)*([^.$]*).*", "$1") + ".java";
-        Stream<BaselineEntry> atWrite = byFileName.getOrDefault(file, List.of()).stream()
-                .filter(each -> !identity.isOfJob() || !PathIdentity.isOne(each.fingerprint()));
-        Stream<BaselineEntry> ofJob = byPath.getOrDefault(path, List.of()).stream()
-                .filter(each -> identity.isOfJob() && each.fingerprint().endsWith(identity.origin()));
-        return keep(Stream.concat(atWrite, ofJob).toList());
-    }
-
-    /** Keeps entries as they are, and returns whether there are any. */
-    private boolean keep(List<BaselineEntry> entries) {
-        entries.stream().filter(kept::add).forEach(entry -> unused.put(entry.key(), 0));
-        return !entries.isEmpty();
+    private boolean isHeld(BaselineEntry entry) {
+        return legacy.isKept(entry) || trusted.contains(entry.key()) || pairing.isContested(entry);
     }
 
     /**
-     * Takes an entry for a place or identity, unless it has one already. That of a warning does not do for an error.
+     * Returns a part of the baseline in today's form, with its moves recorded and without its stale entries.
+     *
+     * @param checked whether an entry would have been matched if its finding still existed
+     * @param added the findings to accept as well
      */
-    private Optional<BaselineEntry> once(List<Object> what, List<Rule> rules, Supplier<Optional<BaselineEntry>> take) {
-        return taken.getOrDefault(List.of(what, ERRORS), Optional.empty())
-                .or(() -> taken.computeIfAbsent(List.of(what, rules), key -> take.get()));
-    }
-
-    /**
-     * Takes the entry of a finding that was shown at a place. Its rule, table and SQL depend on the release that wrote
-     * it, so if no fingerprint matches, the recorded line decides.
-     */
-    private Optional<BaselineEntry> take(CallPaths.Place place, List<Rule> rules) {
-        Finding at = place.at();
-        Fingerprints file = needed.file(place);
-        String line = file.of(at).line();
-        // Releases up to 0.4.0 reported a statement that they could not parse instead of its paths.
-        return Stream.concat(Stream.of(at.rule(), Rule.UnparsableSql), rules.stream())
-                .flatMap(rule -> take(file.of(at.as(rule))).stream())
-                .findFirst()
-                .or(() -> takeByLine(names.apply(at.path()), rules, line, ""));
-    }
-
-    /**
-     * Whether release 0.5.0 may have hashed other SQL for a statement. It misread the raw text and some steps of
-     * builders, did not know the columns of jOOQ's Kotlin tables, and garbled emoji in Kotlin.
-     */
-    private static boolean wasMisread(Finding at, StatementDigest sql, Chars file) {
-        Predicate<String> has = text -> file.indexOf(text, 0) >= 0;
-        if (at.path().endsWith(".kt")
-                && (has.test("jooq") || file.codePoints().anyMatch(Character::isSupplementaryCodePoint))) {
-            return true;
-        }
-        boolean hasBuilder =
-                BUILDERS.matcher(file).find() || (!sql.complete() && (has.test("jooq") || has.test("querydsl")));
-        return hasBuilder
-                && (at.path().endsWith(".kt")
-                        || (at.path().endsWith(".java") && !new JavaTokens(file).isLiteral(at.start())));
-    }
-
-    /** @param origin the job of an entry about paths, or nothing for another entry */
-    private Optional<BaselineEntry> takeByLine(String path, List<Rule> rules, String line, String origin) {
-        return byPath.getOrDefault(path, List.of()).stream()
-                .filter(each -> each.text().equals(line)
-                        && each.fingerprint().replaceFirst("^[^@]*", "").equals(origin))
-                .flatMap(each -> rules.stream()
-                        .filter(rule -> rule.id().equals(each.rule()))
-                        .flatMap(rule -> take(each.path(), rule, each.fingerprint(), each.version()).stream()))
-                .findFirst();
-    }
-
-    private Optional<BaselineEntry> take(Fingerprint finding) {
-        String path = names.apply(finding.finding().path());
-        return take(path, finding.finding().rule(), finding.current(), BaselineEntry.CURRENT)
-                .or(() -> !legacyPaths.contains(path)
-                        ? Optional.empty()
-                        : finding.legacyCandidates().entrySet().stream()
-                                .flatMap(each ->
-                                        take(path, each.getValue(), each.getKey(), BaselineEntry.LEGACY).stream())
-                                .findFirst());
-    }
-
-    private Optional<BaselineEntry> take(String path, Rule rule, String hash, int version) {
-        BaselineEntry.Key key = new BaselineEntry.Key(path, rule.id(), hash, version);
-        int remaining = unused.getOrDefault(key, 0);
-        if (remaining == 0) {
-            return Optional.empty();
-        }
-        unused.put(key, remaining - 1);
-        return Optional.ofNullable(byKey.get(key));
+    public Baseline updated(Baseline part, Predicate<BaselineEntry> checked, List<Fingerprint> added) {
+        Set<BaselineEntry.Key> own =
+                part.entries().stream().map(BaselineEntry::key).collect(Collectors.toSet());
+        legacy.keepUnless(checked);
+        Map<List<Object>, BaselineEntry> entries = new HashMap<>();
+        Occurrences.distinct(ofLegacy.stream().filter(legacy::isConvertible))
+                .forEach(each -> entries.put(each.id(), each.entry()));
+        pairing.pairs()
+                .filter(each -> own.contains(each.entry().key()))
+                .forEach(each -> entries.put(
+                        each.occurrence().id(),
+                        each.occurrence().entry().withRule(each.entry().rule())));
+        Occurrences.distinct(added.stream().flatMap(occurrences::of).filter(each -> !accept(each)))
+                .forEach(each -> entries.put(each.id(), each.entry()));
+        Stream<BaselineEntry> unchanged = baseline.entries().stream()
+                .filter(each -> own.contains(each.key()))
+                .filter(each -> each.isLegacy()
+                        ? legacy.isKept(each)
+                        : !checked.test(each) || (added.isEmpty() ? isHeld(each) : trusted.contains(each.key())))
+                .map(each -> each.isLegacy() ? each : each.withCount(pairing.unused(each)));
+        return new Baseline(Stream.concat(entries.values().stream(), unchanged).toList());
     }
 }

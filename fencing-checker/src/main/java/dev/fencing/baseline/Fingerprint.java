@@ -5,7 +5,10 @@ import dev.fencing.rule.Rule;
 import dev.fencing.sql.Chars;
 import java.util.Map;
 
-/** Identifies a finding in each baseline version. Version 1 is computed on demand, because few runs need it. */
+/**
+ * A finding with its hashes of versions 1 and 2, which SARIF also uses. Version 1 is computed on demand, because few
+ * runs need it.
+ */
 public final class Fingerprint {
 
     private final Finding finding;

@@ -39,6 +39,13 @@ final class JavaTokens {
         }
     }
 
+    /** Returns each token with its start. */
+    List<Map.Entry<Integer, String>> all() {
+        return tokens.entrySet().stream()
+                .map(each -> Map.entry(each.getKey(), text.substring(each.getKey(), each.getValue())))
+                .toList();
+    }
+
     /** Whether the position is in a string literal. */
     boolean isLiteral(int position) {
         Map.Entry<Integer, Integer> token = tokens.floorEntry(position);

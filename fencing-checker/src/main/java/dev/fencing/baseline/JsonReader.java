@@ -23,16 +23,29 @@ final class JsonReader {
 
     /** Reads an object. The callback gets each name and must read or skip its value. */
     void object(Consumer<String> member) {
-        sequence('{', '}', () -> {
+        open('{');
+        for (boolean first = true; !isNext('}'); first = false) {
+            if (!first) {
+                expect(',');
+            }
             String name = string();
             expect(':');
             member.accept(name);
-        });
+        }
+        close('}');
     }
 
-    /** Reads an array. The callback must read or skip one value. */
+    /** Reads an array. The callback must read or skip one value. Commas are optional, because git can lose one. */
     void array(Runnable element) {
-        sequence('[', ']', element);
+        open('[');
+        while (!isNext(']')) {
+            if (isNext(',')) {
+                at++;
+            } else {
+                element.run();
+            }
+        }
+        close(']');
     }
 
     String string() {
@@ -79,19 +92,15 @@ final class JsonReader {
                 problem + " at line " + line + ", column " + (at - text.lastIndexOf('\n', at - 1)));
     }
 
-    private void sequence(char open, char close, Runnable element) {
-        expect(open);
+    private void open(char bracket) {
+        expect(bracket);
         if (++depth > MAX_DEPTH) {
             throw error("nested too deeply");
         }
-        if (!isNext(close)) {
-            element.run();
-            while (isNext(',')) {
-                at++;
-                element.run();
-            }
-        }
-        expect(close);
+    }
+
+    private void close(char bracket) {
+        expect(bracket);
         depth--;
     }
 

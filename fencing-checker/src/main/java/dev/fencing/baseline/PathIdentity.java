@@ -8,8 +8,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Identifies one write, as reached by one job or by other code, wherever the finding about it is shown. Its fingerprint
- * is the hash of the write, followed by the job, as in {@code 0fc66e4a…@Depot.tidy}, or by {@code @-} for other code.
+ * One write, as reached by one job or by other code, wherever the finding about it is shown. Its fingerprint of version
+ * 2 is the hash of the write, followed by the job, as in {@code 0fc66e4a…@Depot.tidy}, or by {@code @-} for other code.
  *
  * <p>The entry of a job is listed under the job's file, so that a check of that file decides whether it is still
  * needed.

@@ -1,4 +1,4 @@
-/** The baseline file and the fingerprints of findings, shared by javac, the Maven plugin and the command line. */
+/** The baseline file and its matching with findings, shared by javac, the Maven plugin and the command line. */
 @NullMarked
 package dev.fencing.baseline;
 

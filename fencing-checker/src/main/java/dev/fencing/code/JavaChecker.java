@@ -19,6 +19,7 @@ import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.View;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.orm.EntityQueries;
+import dev.fencing.code.paths.CodeSummaries;
 import dev.fencing.code.paths.DeclaredWrites;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.paths.StoredStatements;
@@ -165,7 +166,7 @@ public final class JavaChecker {
                         new UpdateCountRules(queries.declarations())));
         this.demand = new Demand(module, summaries, answering, declarations);
         this.orm = new OrmAnalysis(module, declarations, this.checker.indirect(), surroundings.otherFiles());
-        this.declaredWrites = new DeclaredWrites(orm, surroundings.statements(), queries);
+        this.declaredWrites = new DeclaredWrites(orm, surroundings.statements(), mapperSql, queries);
         this.unexplained = new UnexplainedCalls(orm, mapperSql.keySet());
         this.followsPaths = orm.isNeeded()
                 || module.files().stream().anyMatch(file -> file.text().contains("NonJobWriter"));
@@ -252,7 +253,8 @@ public final class JavaChecker {
                 .forEach(call -> local.findings().withdraw(Rule.UnverifiableSql, call));
         jobStarts.check(file, local.findings());
         CheckResult result = requestAdvice.apply(file, local.findings().result(local.allowances()));
-        return suppressions ? Suppressions.in(file).apply(result) : result;
+        return CodeSummaries.of(orm.graph())
+                .addTo(suppressions ? Suppressions.in(file).apply(result) : result, file);
     }
 
     StoredStatements stored() {

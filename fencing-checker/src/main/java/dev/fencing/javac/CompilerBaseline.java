@@ -7,6 +7,7 @@ import dev.fencing.baseline.BaselineFile;
 import dev.fencing.baseline.BaselineMatcher;
 import dev.fencing.baseline.Fingerprint;
 import dev.fencing.baseline.Fingerprints;
+import dev.fencing.baseline.SourceView;
 import dev.fencing.rule.Finding;
 import dev.fencing.sql.Chars;
 import java.io.IOException;
@@ -31,6 +32,25 @@ import java.util.stream.Stream;
  */
 final class CompilerBaseline {
 
+    private static final String PRUNE =
+            "mvn fencing:baseline -Dfencing.prune (or gradle fencingBaseline -Pfencing.prune)";
+
+    /**
+     * javac reads no mapper or script, and asks about one file at a time, so it cannot tell that an owner is gone. The
+     * entries of a job still count its statements, wherever they are.
+     */
+    private static final SourceView VIEW = new SourceView() {
+        @Override
+        public boolean isUnread(String path) {
+            return true;
+        }
+
+        @Override
+        public boolean hasLostWrite(BaselineEntry entry) {
+            return entry.owner().isJob();
+        }
+    };
+
     private final BaselineMatcher matcher;
 
     /** The path that the baseline uses for each source file. */
@@ -39,9 +59,9 @@ final class CompilerBaseline {
     private final Map<String, String> names = new HashMap<>();
 
     private CompilerBaseline(Baseline baseline, List<Path> roots) {
-        this.matcher = baseline.matcher(this::nameInBaseline);
+        this.matcher = new BaselineMatcher(baseline, this::nameInBaseline, VIEW);
         baseline.entries().stream()
-                .map(BaselineEntry::path)
+                .flatMap(entry -> Stream.of(entry.path(), entry.owner().source()))
                 .filter(path -> path.endsWith(".java"))
                 .distinct()
                 .forEach(path -> find(path, roots)
@@ -69,7 +89,7 @@ final class CompilerBaseline {
                 .map(name -> require(Options.BASELINE, name, folders))
                 .or(() -> find(BaselineFile.DEFAULT_NAME, folders))
                 .map(file -> new CompilerBaseline(
-                        BaselineFile.load(file),
+                        BaselineFile.load(file, PRUNE),
                         roots.orElseGet(() -> ancestors(file).toList())))
                 .orElseGet(CompilerBaseline::none);
     }
@@ -84,6 +104,11 @@ final class CompilerBaseline {
                 .map(Fingerprint::finding)
                 // A check has one severity, so only the plugin can show these as warnings.
                 .filter(finding -> !matcher.isAcceptedElsewhere(finding, Set.of()))
+                .map(finding -> matcher.mayHaveMoved(finding)
+                        ? matcher.explained(finding)
+                                .adding("If accepted code was only renamed or moved, run " + PRUNE
+                                        + ", which accepts nothing new.")
+                        : matcher.explained(finding))
                 .toList();
     }
 

@@ -50,12 +50,27 @@ public record CallPaths(List<Entry> entries, List<Write> writes) {
     }
 
     /**
+     * A job, as a baseline knows it.
+     *
+     * @param name such as {@code Nightly.run()}
+     * @param evidence a hash by which it is recognised under another name: of its trigger, or else of its code
+     * @param start tells it from other tasks of the same name in its file
+     */
+    public record Job(String name, String evidence, int start) {}
+
+    /**
      * A shortest path from an entry point, which ends at the finding.
      *
      * @param table the table that it is rejected for
      * @param others further places at which a release has reported the same entry point
+     * @param jobs the jobs that begin here. A method that registers tasks can begin several.
      */
-    public record Entry(Origin origin, String table, List<Place> calls, List<Place> others) {
+    public record Entry(Origin origin, String table, List<Place> calls, List<Place> others, List<Job> jobs) {
+
+        /** Creates an entry that names no job. */
+        public Entry(Origin origin, String table, List<Place> calls, List<Place> others) {
+            this(origin, table, calls, others, List.of());
+        }
 
         public Place first() {
             return calls.get(0);

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param paths the entry points and writes of a finding about who runs a write; {@link #equals} ignores them
  * @param indirection the foreign keys and triggers that it concerns, for internal use; {@link #equals} ignores them
  * @param fixKind what the remedy asks for, for internal use; {@link #equals} ignores it
+ * @param code the Java code that it is about, for internal use; {@link #equals} ignores it
  */
 public record Finding(
         Rule rule,
@@ -35,10 +36,41 @@ public record Finding(
         Optional<StatementDigest> statement,
         Optional<CallPaths> paths,
         Optional<Indirection> indirection,
-        FixKind fixKind) {
+        FixKind fixKind,
+        Optional<CodeSummary> code) {
 
     public Finding {
         edits = List.copyOf(edits);
+    }
+
+    /** Creates a finding without a summary of its code. */
+    public Finding(
+            Rule rule,
+            String path,
+            int start,
+            int end,
+            Optional<String> table,
+            String message,
+            Optional<String> remedy,
+            List<Edit> edits,
+            Optional<StatementDigest> statement,
+            Optional<CallPaths> paths,
+            Optional<Indirection> indirection,
+            FixKind fixKind) {
+        this(
+                rule,
+                path,
+                start,
+                end,
+                table,
+                message,
+                remedy,
+                edits,
+                statement,
+                paths,
+                indirection,
+                fixKind,
+                Optional.empty());
     }
 
     /** Creates a finding whose fix is of no special kind. */
@@ -114,13 +146,25 @@ public record Finding(
     /** Returns a copy with another range in the same file. */
     public Finding at(int newStart, int newEnd) {
         return new Finding(
-                rule, path, newStart, newEnd, table, message, remedy, edits, statement, paths, indirection, fixKind);
+                rule,
+                path,
+                newStart,
+                newEnd,
+                table,
+                message,
+                remedy,
+                edits,
+                statement,
+                paths,
+                indirection,
+                fixKind,
+                code);
     }
 
     /** Returns a copy with another rule. */
     public Finding as(Rule other) {
         return new Finding(
-                other, path, start, end, table, message, remedy, edits, statement, paths, indirection, fixKind);
+                other, path, start, end, table, message, remedy, edits, statement, paths, indirection, fixKind, code);
     }
 
     /** Returns a copy for another table. The message and the fix are unchanged. */
@@ -137,13 +181,26 @@ public record Finding(
                 statement,
                 paths,
                 indirection,
-                fixKind);
+                fixKind,
+                code);
     }
 
     /** Returns a copy whose fix is only shown, and cannot be applied automatically. */
     public Finding withoutEdits() {
         return new Finding(
-                rule, path, start, end, table, message, remedy, List.of(), statement, paths, indirection, fixKind);
+                rule,
+                path,
+                start,
+                end,
+                table,
+                message,
+                remedy,
+                List.of(),
+                statement,
+                paths,
+                indirection,
+                fixKind,
+                code);
     }
 
     /**
@@ -167,7 +224,8 @@ public record Finding(
                 statement,
                 paths,
                 indirection,
-                fixKind);
+                fixKind,
+                code);
     }
 
     /**
@@ -197,7 +255,8 @@ public record Finding(
                 statement,
                 paths,
                 indirection,
-                fixKind);
+                fixKind,
+                code);
     }
 
     /** Returns a copy with another message and fix, and no edits. */
@@ -214,17 +273,56 @@ public record Finding(
                 statement,
                 paths,
                 indirection,
-                FixKind.OTHER);
+                FixKind.OTHER,
+                code);
     }
 
     /** Returns a copy whose fix is of this kind. For internal use. */
     public Finding fixedBy(FixKind kind) {
-        return new Finding(rule, path, start, end, table, message, remedy, edits, statement, paths, indirection, kind);
+        return new Finding(
+                rule, path, start, end, table, message, remedy, edits, statement, paths, indirection, kind, code);
     }
 
     /** Returns a copy that concerns these foreign keys and triggers. For internal use. */
     public Finding through(Optional<Indirection> other) {
-        return new Finding(rule, path, start, end, table, message, remedy, edits, statement, paths, other, fixKind);
+        return new Finding(
+                rule, path, start, end, table, message, remedy, edits, statement, paths, other, fixKind, code);
+    }
+
+    /** Returns a copy with a summary of its code. For internal use. */
+    public Finding in(CodeSummary summary) {
+        return new Finding(
+                rule,
+                path,
+                start,
+                end,
+                table,
+                message,
+                remedy,
+                edits,
+                statement,
+                paths,
+                indirection,
+                fixKind,
+                Optional.of(summary));
+    }
+
+    /** Returns a copy with one more sentence in its message. For internal use. */
+    public Finding adding(String sentence) {
+        return new Finding(
+                rule,
+                path,
+                start,
+                end,
+                table,
+                message + " " + sentence,
+                remedy,
+                edits,
+                statement,
+                paths,
+                indirection,
+                fixKind,
+                code);
     }
 
     /** Returns a copy with the call paths that it is about. */
@@ -241,13 +339,26 @@ public record Finding(
                 statement,
                 Optional.of(found),
                 indirection,
-                fixKind);
+                fixKind,
+                code);
     }
 
     /** Returns a copy with another statement digest, the hash by which a baseline recognises the finding. */
     public Finding about(StatementDigest other) {
         return new Finding(
-                rule, path, start, end, table, message, remedy, edits, Optional.of(other), paths, indirection, fixKind);
+                rule,
+                path,
+                start,
+                end,
+                table,
+                message,
+                remedy,
+                edits,
+                Optional.of(other),
+                paths,
+                indirection,
+                fixKind,
+                code);
     }
 
     /**

@@ -3,7 +3,9 @@ package dev.fencing.sql;
 import dev.fencing.sql.lex.Scanner;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -15,19 +17,47 @@ import java.util.stream.Stream;
  *
  * @param hash 128 bits in hexadecimal
  * @param complete whether the whole statement is known before run time
+ * @param text the beginning of the SQL on one line, for people to read; {@link #equals} ignores it
+ * @param holes the source offsets of the parts that are computed at run time; {@link #equals} ignores them
  */
-public record StatementDigest(String hash, boolean complete) {
+public record StatementDigest(String hash, boolean complete, String text, List<Integer> holes) {
 
-    /** Returns the digest of the SQL in a range, in constant memory. */
+    private static final int LONGEST_TEXT = 200;
+
+    public StatementDigest {
+        holes = List.copyOf(holes);
+    }
+
+    /** Creates a digest that has no text. */
+    public StatementDigest(String hash, boolean complete) {
+        this(hash, complete, "", List.of());
+    }
+
+    /** Returns the digest of the SQL in a range. */
     public static StatementDigest of(SqlText text, int from, int to, Dialect dialect) {
         MessageDigest digest = sha256();
         Scanner scanner = new Scanner(text.chars(), from, to, dialect);
         boolean complete = true;
-        while (scanner.next()) {
+        StringBuilder shown = new StringBuilder();
+        List<Integer> holes = new ArrayList<>();
+        for (int last = from; scanner.next(); last = scanner.end) {
             complete &= scanner.kind != TokenKind.HOLE;
             update(digest, text.chars(), scanner.start, scanner.end);
+            if (scanner.start > last && !shown.isEmpty() && shown.length() < LONGEST_TEXT) {
+                shown.append(' ');
+            }
+            for (int at = scanner.start; at < scanner.end; at++) {
+                char c = text.chars().charAt(at);
+                // A hole inside a quoted string is no token of its own.
+                if (c == SqlText.HOLE) {
+                    holes.add(text.sourceOffset(at));
+                }
+                if (shown.length() < LONGEST_TEXT && c != '\r') {
+                    shown.append(c == SqlText.HOLE ? '…' : c);
+                }
+            }
         }
-        return new StatementDigest(hex(digest), complete);
+        return new StatementDigest(hex(digest), complete, shown.toString(), holes);
     }
 
     /** Returns the digest of a sequence of tokens, which need not be SQL. */
@@ -39,7 +69,31 @@ public record StatementDigest(String hash, boolean complete) {
 
     /** Combines the digests of two alternative forms of one statement. */
     public StatementDigest and(StatementDigest other) {
-        return new StatementDigest(of(Stream.of(hash, other.hash)).hash, complete && other.complete);
+        return new StatementDigest(
+                of(Stream.of(hash, other.hash)).hash,
+                complete && other.complete,
+                text.length() < other.text.length() ? other.text : text,
+                Stream.concat(holes.stream(), other.holes.stream()).distinct().toList());
+    }
+
+    /** Returns a copy for SQL that only stands in for what a library generates. */
+    public StatementDigest withoutText() {
+        return new StatementDigest(hash, complete);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof StatementDigest that && hash.equals(that.hash) && complete == that.complete;
+    }
+
+    @Override
+    public int hashCode() {
+        return hash.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return hash;
     }
 
     private static void update(MessageDigest digest, CharSequence text, int from, int to) {

@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides which baseline entries a run has checked. The others must be kept. */
-public final class BaselineScope {
+final class BaselineScope {
 
-    private static final Set<Rule> UNREAD = Set.of(Rule.UnparsableSql, Rule.UnreadInput);
+    static final Set<Rule> UNREAD = Set.of(Rule.UnparsableSql, Rule.UnreadInput);
 
     /** The rules whose entries may name a write whose finding is in another module. */
     private static final Set<String> OF_PATHS = Stream.of(
@@ -33,6 +33,8 @@ public final class BaselineScope {
             .collect(Collectors.toSet());
 
     private final CheckConfig config;
+    private final boolean lacksModules;
+    private final Set<String> tables;
     private final boolean allPaths;
     private final List<Path> moduleFolders;
     private final List<Path> searched;
@@ -45,10 +47,12 @@ public final class BaselineScope {
      * @param allPaths whether every module was judged through which a path to this one's writes can lead
      * @param moduleFolders the folders of the build's modules
      */
-    BaselineScope(CheckConfig config, Report report, boolean allPaths, List<Path> moduleFolders) {
+    BaselineScope(ModuleConfig module, Report report, boolean allPaths, List<Path> moduleFolders) {
+        this.config = module.config();
+        this.lacksModules = module.lacksModules();
+        this.tables = Set.copyOf(report.coverage().tables());
         this.moduleFolders = moduleFolders;
         this.allPaths = allPaths;
-        this.config = config;
         // A project's folder is searched as a whole. Without a project, only the named paths are.
         this.searched = config.usual().isEmpty()
                 ? Stream.concat(
@@ -81,41 +85,74 @@ public final class BaselineScope {
     }
 
     /** Whether the run would have matched the entry if its finding still existed. */
-    public boolean checked(BaselineEntry entry) {
+    boolean checked(BaselineEntry entry) {
         return tablesKnown
+                && (entry.table().isEmpty() || tables.contains(entry.table()))
                 && (allPaths || !OF_PATHS.contains(entry.rule()))
                 && !config.controls().isOff(entry.rule())
-                && !incomplete.contains(entry.path())
-                && (read.contains(entry.path()) || isDeleted(entry));
+                && (hasRead(entry.path()) || isDeleted(entry.path()));
     }
 
     /** Whether, in addition, no other module is responsible for the entry's file. */
-    public boolean owns(BaselineEntry entry) {
-        return checked(entry) && file(entry).filter(this::isInModule).isPresent();
+    boolean owns(BaselineEntry entry) {
+        return checked(entry) && file(entry.path()).filter(this::isInModule).isPresent();
     }
 
-    private boolean isDeleted(BaselineEntry entry) {
-        return file(entry)
+    boolean hasRead(String path) {
+        return read.contains(path) && !incomplete.contains(path);
+    }
+
+    /**
+     * Whether a file is missing, and cannot be in a module that was not read. Its folder may be gone too, as that of a
+     * module that has moved.
+     */
+    boolean isGone(String path) {
+        Path root = config.root().toAbsolutePath().normalize();
+        return isDeleted(path)
+                || file(path)
+                        .filter(file -> !lacksModules
+                                && Files.notExists(file)
+                                && Stream.iterate(
+                                                file.getParent(), at -> at != null && !at.equals(root), Path::getParent)
+                                        .noneMatch(this::isModule))
+                        .isPresent();
+    }
+
+    private boolean isDeleted(String path) {
+        return file(path)
                 .filter(file -> Files.notExists(file)
                         && isInModule(file)
                         && searched.stream()
                                 .anyMatch(folder ->
-                                        file.startsWith(folder.toAbsolutePath().normalize())))
+                                        file.startsWith(folder.toAbsolutePath().normalize()))
+                        // In a partial checkout, the whole folder of a module is missing.
+                        && (!lacksModules || Files.exists(firstBelowModule(file))))
                 .isPresent();
+    }
+
+    private Path firstBelowModule(Path file) {
+        Path folder = config.folder().toAbsolutePath().normalize();
+        return folder.resolve(folder.relativize(file).getName(0));
     }
 
     private boolean isInModule(Path file) {
         Path folder = config.folder().toAbsolutePath().normalize();
-        return config.complete()
+        return (config.complete() && !lacksModules)
                 || (file.startsWith(folder)
                         && Stream.iterate(file, at -> !at.equals(folder), Path::getParent)
-                                .noneMatch(at -> moduleFolders.contains(at) || Files.exists(at.resolve("pom.xml"))));
+                                .noneMatch(this::isModule));
     }
 
-    private Optional<Path> file(BaselineEntry entry) {
+    private boolean isModule(Path folder) {
+        return moduleFolders.contains(folder)
+                || Stream.of("pom.xml", "build.gradle", "build.gradle.kts")
+                        .map(folder::resolve)
+                        .anyMatch(Files::exists);
+    }
+
+    Optional<Path> file(String path) {
         try {
-            return Optional.of(
-                    config.root().resolve(entry.path()).toAbsolutePath().normalize());
+            return Optional.of(config.root().resolve(path).toAbsolutePath().normalize());
         } catch (InvalidPathException notOnThisSystem) {
             return Optional.empty();
         }

@@ -6,6 +6,7 @@ import dev.fencing.baseline.BaselineFile;
 import dev.fencing.driver.FrontEnd.Option;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Finds a module's baseline: the configured file, or else the nearest default file up to the root of the build. */
@@ -28,9 +29,18 @@ public final class Baselines {
     }
 
     /** Reads a baseline, which is empty if the file does not exist. */
-    public static Baseline read(Path file) {
+    public static Baseline read(Path file, FrontEnd frontEnd) {
+        return read(file, each -> BaselineFile.load(each, frontEnd.pruneCommand()));
+    }
+
+    /** The same, but both sides of a merge conflict are read. */
+    public static Baseline readMerged(Path file) {
+        return read(file, BaselineFile::loadMerged);
+    }
+
+    private static Baseline read(Path file, Function<Path, Baseline> loader) {
         try {
-            return Files.exists(file) ? BaselineFile.load(file) : Baseline.empty();
+            return Files.exists(file) ? loader.apply(file) : Baseline.empty();
         } catch (BaselineException malformed) {
             throw new ConfigurationException(String.valueOf(malformed.getMessage()));
         }

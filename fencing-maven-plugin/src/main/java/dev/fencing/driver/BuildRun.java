@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Checks all modules of a build at once, and keeps a report for each. It needs no module to be compiled. */
@@ -42,20 +43,20 @@ public final class BuildRun {
         BuildRun run = new BuildRun();
         Map<Path, Baseline> baselines = run.baselines(modules);
         run.check(modules, progress);
-        Map<Path, Report> byRoot = new HashMap<>();
-        for (CheckedModule module : run.checked) {
-            Report together = byRoot.computeIfAbsent(
-                    module.config().root(),
-                    root -> CheckedModule.together(run.checked.stream()
-                                    .filter(each -> each.config().root().equals(root))
-                                    .toList())
-                            .suppressing(baselines.getOrDefault(root, Baseline.empty())));
-            Report report = module.suppressedAs(together);
-            run.reports.put(
-                    module.module().name(),
-                    report.stale().isEmpty() ? report : report.withStaleOnly(module.scope(together)::owns));
-        }
+        run.checked.stream()
+                .collect(Collectors.groupingBy(each -> each.config().root()))
+                .forEach((root, own) -> run.suppress(own, baselines.getOrDefault(root, Baseline.empty())));
         return run;
+    }
+
+    private void suppress(List<CheckedModule> modules, Baseline baseline) {
+        BuildView view = new BuildView(modules, baseline);
+        Report together = CheckedModule.together(modules).suppressing(baseline, view);
+        modules.forEach(module -> reports.put(
+                module.module().name(), module.suppressedAs(together).withStaleOnly(view.ownedBy(List.of(module)))));
+        // It is said once for the whole build.
+        reports.computeIfPresent(
+                modules.get(0).module().name(), (name, report) -> report.withOutdated(together.outdated()));
     }
 
     /**
@@ -135,7 +136,9 @@ public final class BuildRun {
         for (ModuleConfig module : modules) {
             try {
                 files.computeIfAbsent(module.config().root(), root -> new HashMap<>())
-                        .computeIfAbsent(Baselines.source(module.config()), Baselines::read);
+                        .computeIfAbsent(
+                                Baselines.source(module.config()),
+                                file -> Baselines.read(file, module.config().frontEnd()));
             } catch (ConfigurationException wrong) {
                 if (modules.size() == 1) {
                     throw wrong;

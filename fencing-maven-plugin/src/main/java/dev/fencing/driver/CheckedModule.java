@@ -1,10 +1,10 @@
 package dev.fencing.driver;
 
+import dev.fencing.baseline.Baseline;
 import dev.fencing.report.Report;
 import dev.fencing.report.ReportedFinding;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
-import dev.fencing.rule.Severity;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -51,19 +51,16 @@ public record CheckedModule(
     Report suppressedAs(Report together) {
         Set<Finding> suppressed = new HashSet<>();
         together.baselined().forEach(each -> suppressed.add(each.finding()));
-        Map<Finding, Severity> lowered = new HashMap<>();
+        // A baseline may have lowered the severity of a finding, or added to its message.
+        Map<Finding, ReportedFinding> changed = new HashMap<>();
         together.findings().stream()
                 .filter(each -> each.finding().paths().isPresent()
                         || each.finding().indirection().isPresent())
-                .forEach(each -> lowered.put(each.finding(), each.severity()));
+                .forEach(each -> changed.put(each.fingerprint().finding(), each));
         return new Report(
                 report.shown().stream()
                         .filter(each -> !suppressed.contains(each.finding()))
-                        .map(each -> new ReportedFinding(
-                                each.finding(),
-                                lowered.getOrDefault(each.finding(), each.severity()),
-                                each.lines(),
-                                each.fingerprint()))
+                        .map(each -> changed.getOrDefault(each.finding(), each))
                         .toList(),
                 report.shown().stream()
                         .filter(each -> suppressed.contains(each.finding()))
@@ -71,7 +68,8 @@ public record CheckedModule(
                 together.stale(),
                 report.sites(),
                 report.coverage(),
-                report.entryPoints());
+                report.entryPoints(),
+                Baseline.empty());
     }
 
     /** Without their classes, the strings of correct Kotlin code have findings, which no baseline should accept. */
@@ -89,7 +87,7 @@ public record CheckedModule(
     }
 
     /** Returns the entries that this run has checked, given the report of all modules with their baseline applied. */
-    public BaselineScope scope(Report together) {
-        return new BaselineScope(config(), suppressedAs(together), allPaths, moduleFolders);
+    BaselineScope scope(Report together) {
+        return new BaselineScope(module, suppressedAs(together), allPaths, moduleFolders);
     }
 }

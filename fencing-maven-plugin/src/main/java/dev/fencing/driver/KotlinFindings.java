@@ -94,7 +94,7 @@ final class KotlinFindings {
         return new CallPaths(
                 paths.entries().stream()
                         .map(each -> new CallPaths.Entry(
-                                each.origin(), each.table(), moved(each.calls()), moved(each.others())))
+                                each.origin(), each.table(), moved(each.calls()), moved(each.others()), each.jobs()))
                         .toList(),
                 paths.writes().stream()
                         .map(each -> new CallPaths.Write(

@@ -9,9 +9,16 @@ import java.util.Set;
  * @param tableGroup the same for all modules that use one database
  * @param uses the names of the modules that its main code depends on, directly or not
  * @param usesInTests the names of the modules that only its tests depend on
+ * @param lacksModules whether the build may have further modules, which this run does not even read
  */
 public record ModuleConfig(
-        String name, CheckConfig config, String tableGroup, Set<String> uses, Set<String> usesInTests, Role role) {
+        String name,
+        CheckConfig config,
+        String tableGroup,
+        Set<String> uses,
+        Set<String> usesInTests,
+        Role role,
+        boolean lacksModules) {
 
     /** Whether a run judges a module. The others are still read, for their tables, migrations and calls. */
     public enum Role {
@@ -27,6 +34,12 @@ public record ModuleConfig(
         usesInTests = Set.copyOf(usesInTests);
     }
 
+    /** Creates a module of a build whose modules are all known. */
+    public ModuleConfig(
+            String name, CheckConfig config, String tableGroup, Set<String> uses, Set<String> usesInTests, Role role) {
+        this(name, config, tableGroup, uses, usesInTests, role, false);
+    }
+
     /** Returns a module that is a whole build. */
     public static ModuleConfig alone(CheckConfig config) {
         String name = config.project().folder().toString();
@@ -40,6 +53,7 @@ public record ModuleConfig(
     /** Returns the module as one that is only read, without the options that may have prevented that. */
     ModuleConfig withDefaultInputs() {
         CheckConfig plain = config.withMigrations().withMappers().withSources().withDialect("auto");
-        return new ModuleConfig(name, plain, tableGroup, uses, usesInTests, checked() ? Role.LEFT_OUT : role);
+        return new ModuleConfig(
+                name, plain, tableGroup, uses, usesInTests, checked() ? Role.LEFT_OUT : role, lacksModules);
     }
 }

@@ -309,7 +309,14 @@ abstract class AbstractFencingMojo extends AbstractMojo {
                 allowEmpty || layout.isAggregator() || (everywhere && !project.equals(session.getTopLevelProject())),
                 controls(role),
                 FrontEnd.MAVEN);
-        return new ModuleConfig(Reactor.name(project), config, group, used.inMainCode(), used.onlyInTests(), role);
+        return new ModuleConfig(
+                Reactor.name(project),
+                config,
+                group,
+                used.inMainCode(),
+                used.onlyInTests(),
+                role,
+                !searchModules || reactor.lacksModules());
     }
 
     /** Only a module that is checked fails for a wrong severity. */

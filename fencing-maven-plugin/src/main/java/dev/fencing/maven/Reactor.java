@@ -7,8 +7,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.project.DefaultProjectBuildingRequest;
 import org.apache.maven.project.MavenProject;
@@ -25,12 +28,14 @@ import org.eclipse.aether.SessionData;
 final class Reactor {
 
     private final List<MavenProject> modules;
+    private final boolean lacksModules;
     private final Map<String, SourceDeclarations> annotated = new ConcurrentHashMap<>();
 
     Reactor(Collection<MavenProject> projects) {
         Map<String, MavenProject> byName = new TreeMap<>();
         projects.stream().filter(each -> each.getFile() != null).forEach(each -> byName.putIfAbsent(name(each), each));
         this.modules = List.copyOf(byName.values());
+        this.lacksModules = lacksModules(modules);
     }
 
     /** @param search whether to load the modules that Maven itself has not loaded */
@@ -73,6 +78,27 @@ final class Reactor {
         return new ConfigurationException("Cannot read the modules of " + pom + ", which may declare tables ("
                 + String.valueOf(cause.getMessage()).strip().replaceAll("\\s+", " ")
                 + "): fix the POM, or leave them out with -Dfencing.searchModules=false.");
+    }
+
+    /** Whether a profile lists a module that is not among these. */
+    boolean lacksModules() {
+        return lacksModules;
+    }
+
+    private static boolean lacksModules(List<MavenProject> loaded) {
+        Set<Path> known = loaded.stream()
+                .map(each -> each.getFile().toPath().toAbsolutePath().normalize())
+                .flatMap(pom -> Stream.of(pom, pom.getParent()))
+                .collect(Collectors.toSet());
+        return loaded.stream()
+                .anyMatch(parent -> parent.getModel().getProfiles().stream()
+                        .flatMap(profile -> profile.getModules().stream())
+                        .map(name -> parent.getBasedir()
+                                .toPath()
+                                .resolve(name)
+                                .toAbsolutePath()
+                                .normalize())
+                        .anyMatch(each -> !known.contains(each)));
     }
 
     static String name(MavenProject module) {

@@ -67,6 +67,22 @@ public final class ConsoleReport {
                                     MAX_LISTED)
                             + ". Prune it with " + pruneCommand + ".")));
         }
+        long old = report.outdated().filter(BaselineEntry::isLegacy).size();
+        if (old > 0) {
+            messages.add(new Message(
+                    Level.WARNING,
+                    "The baseline lists " + Counted.of(old, "finding")
+                            + " in an old format, which cannot notice some new"
+                            + " jobs and changed statements, and does not follow renamed code. Convert it with "
+                            + pruneCommand + "."));
+        }
+        long moved = report.outdated().size() - old;
+        if (moved > 0) {
+            messages.add(new Message(
+                    Level.INFO,
+                    (moved == 1 ? "1 baseline entry has" : moved + " baseline entries have") + " moved with renamed or"
+                            + " moved code. Record that with " + pruneCommand + ", which accepts nothing new."));
+        }
         SarifReport.truncation(report.findings().size())
                 .ifPresent(text -> messages.add(new Message(Level.WARNING, text)));
         List<String> opaque = report.coverage().opaque();

@@ -53,9 +53,11 @@ final class FollowedLinks {
                 .collect(Collectors.toSet());
         return remaining.stream()
                 .filter(each -> !isHidden(each))
-                .map(each -> matcher.isAcceptedElsewhere(each.finding(), failing)
-                        ? new ReportedFinding(each.finding(), Severity.WARNING, each.lines(), each.fingerprint())
-                        : each)
+                .map(each -> new ReportedFinding(
+                        matcher.explained(each.finding()),
+                        matcher.isAcceptedElsewhere(each.finding(), failing) ? Severity.WARNING : each.severity(),
+                        each.lines(),
+                        each.fingerprint()))
                 .toList();
     }
 

@@ -60,6 +60,10 @@ public final class Lines {
         return CharBuffer.wrap(text, starts[line - 1], end);
     }
 
+    public Chars chars() {
+        return text;
+    }
+
     int count() {
         return starts.length;
     }

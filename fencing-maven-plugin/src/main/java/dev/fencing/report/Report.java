@@ -4,7 +4,7 @@ import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.baseline.BaselineMatcher;
 import dev.fencing.baseline.Fingerprints;
-import dev.fencing.baseline.Recorder;
+import dev.fencing.baseline.SourceView;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.Severity;
@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
  * @param stale baseline entries that match nothing, each with its unused count
  * @param sites every write to a declared table
  * @param entryPoints the methods in which the paths to those writes begin
+ * @param outdated the baseline entries that pruning would rewrite, because they have moved or have an older format
  */
 public record Report(
         List<ReportedFinding> findings,
@@ -37,7 +39,8 @@ public record Report(
         List<BaselineEntry> stale,
         List<ReportedSite> sites,
         Coverage coverage,
-        List<EntryPointRow> entryPoints) {
+        List<EntryPointRow> entryPoints,
+        Baseline outdated) {
 
     /** Creates a report without entry points. */
     public Report(
@@ -46,7 +49,7 @@ public record Report(
             List<BaselineEntry> stale,
             List<ReportedSite> sites,
             Coverage coverage) {
-        this(findings, baselined, stale, sites, coverage, List.of());
+        this(findings, baselined, stale, sites, coverage, List.of(), Baseline.empty());
     }
 
     public Report {
@@ -97,7 +100,8 @@ public record Report(
                 coverage,
                 found.stream()
                         .map(each -> EntryPointRow.of(each, lines.apply(each.path())))
-                        .toList());
+                        .toList(),
+                outdated);
     }
 
     /** Returns the findings, without those that only decide the severity of others until a baseline is applied. */
@@ -107,37 +111,58 @@ public record Report(
 
     /** Returns the baseline that suppresses all findings. */
     public Baseline toBaseline() {
-        Recorder recorder = new Recorder();
-        shown().forEach(each -> recorder.add(each.fingerprint()));
-        return recorder.toBaseline();
+        return new BaselineMatcher(Baseline.empty(), UnaryOperator.identity(), SourceView.NONE)
+                .updated(
+                        Baseline.empty(),
+                        entry -> true,
+                        shown().stream().map(ReportedFinding::fingerprint).toList());
     }
 
-    /** Returns the part of a baseline that these findings need, with the entries of earlier releases rewritten. */
-    public Baseline needed(Baseline baseline) {
-        BaselineMatcher matcher = baseline.matcher();
+    /** Returns a matcher that has been given these findings. */
+    public BaselineMatcher match(Baseline baseline, SourceView view) {
+        BaselineMatcher matcher = new BaselineMatcher(baseline, UnaryOperator.identity(), view);
         matcher.remaining(FollowedLinks.toMatch(findings), ReportedFinding::fingerprint);
-        return matcher.needed();
+        return matcher;
+    }
+
+    /** Suppresses the findings of a baseline that are where it lists them. */
+    public Report suppressing(Baseline baseline) {
+        return suppressing(baseline, SourceView.NONE);
     }
 
     /** Suppresses the findings of a baseline. All its unmatched entries are stale, whichever files were checked. */
-    public Report suppressing(Baseline baseline) {
-        BaselineMatcher matcher = baseline.matcher();
+    public Report suppressing(Baseline baseline, SourceView view) {
+        BaselineMatcher matcher = new BaselineMatcher(baseline, UnaryOperator.identity(), view);
         List<ReportedFinding> remaining =
                 matcher.remaining(FollowedLinks.toMatch(findings), ReportedFinding::fingerprint);
         Set<ReportedFinding> open = new HashSet<>(remaining);
         List<ReportedFinding> suppressed = Stream.concat(
                         baselined.stream(), shown().stream().filter(each -> !open.contains(each)))
                 .toList();
-        List<BaselineEntry> unmatched = baseline.entries().stream()
-                .map(entry -> entry.withCount(matcher.unused(entry)))
-                .filter(entry -> entry.count() > 0)
-                .toList();
-        return new Report(FollowedLinks.shown(remaining, matcher), suppressed, unmatched, sites, coverage, entryPoints);
+        return new Report(
+                FollowedLinks.shown(remaining, matcher),
+                suppressed,
+                matcher.stale().entries(),
+                sites,
+                coverage,
+                entryPoints,
+                matcher.moved().plus(baseline.filter(BaselineEntry::isLegacy)));
+    }
+
+    /** Keeps only some of the findings that no baseline suppresses. */
+    public Report filter(Predicate<ReportedFinding> wanted) {
+        return new Report(
+                findings.stream().filter(wanted).toList(), baselined, stale, sites, coverage, entryPoints, outdated);
     }
 
     /** Keeps only the stale entries that this check would have matched if their findings still existed. */
     public Report withStaleOnly(Predicate<BaselineEntry> checked) {
-        return new Report(findings, baselined, stale.stream().filter(checked).toList(), sites, coverage, entryPoints);
+        return new Report(
+                findings, baselined, stale.stream().filter(checked).toList(), sites, coverage, entryPoints, outdated);
+    }
+
+    public Report withOutdated(Baseline entries) {
+        return new Report(findings, baselined, stale, sites, coverage, entryPoints, entries);
     }
 
     /** Whether nothing was read and there is nothing to print. */
@@ -146,7 +171,8 @@ public record Report(
                 && coverage.opaque().isEmpty()
                 && coverage.notes().isEmpty()
                 && findings.isEmpty()
-                && stale.isEmpty();
+                && stale.isEmpty()
+                && outdated.entries().isEmpty();
     }
 
     public long errors() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fencing.baseline.BaselineFile;
 import dev.fencing.baseline.run.BaselineRun;
+import dev.fencing.report.ConsoleReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -55,18 +56,36 @@ class BaselineRunTest extends CheckedFolder {
     }
 
     @Test
+    void theEntriesOfATableWhoseDeclarationWasNotReadAreKept() {
+        assertThat(pruned(config().withTables("other", ""))).hasSize(3);
+    }
+
+    @Test
+    void anEntryOfAFileThatWasNotReadDoesNotMoveToACopy() throws IOException {
+        write("more/c.sql", STALE);
+        CheckConfig partial = config().withMigrations("more");
+
+        assertThat(pruned(partial)).containsExactly("db/a.sql 2", "db/b.sql 1", "db/m.xml 1");
+        assertThat(findings(partial)).hasSize(1);
+    }
+
+    @Test
     void anEntryStaysIfAnyModuleMatchesIt() {
         assertThat(pruned(config().withTables("other", ""), config())).hasSize(3);
     }
 
     @Test
-    void pruningKeepsVersion1Entries() throws IOException {
+    void pruningConvertsVersion1Entries() throws IOException {
         write("fencing-baseline.json", """
     {"version": 1, "findings": [{"path": "db/b.sql", "rule": "MissingEpochPredicate", "count": 2,
       "fingerprint": "e8200e302f8d813934b438813f3a7e8b"}]}
     """);
 
+        assertThat(ConsoleReport.of(CheckRun.of(config())))
+                .anyMatch(each -> each.text().contains("in an old format"));
+
         assertThat(pruned(config())).containsExactly("db/b.sql 1");
+        assertThat(CheckRun.of(config()).outdated().entries()).isEmpty();
         assertThat(CheckRun.of(config()).baselined()).hasSize(1);
     }
 
@@ -83,7 +102,7 @@ class BaselineRunTest extends CheckedFolder {
     }
 
     private List<String> entries() {
-        return BaselineFile.load(folder.resolve("fencing-baseline.json")).entries().stream()
+        return BaselineFile.loadMerged(folder.resolve("fencing-baseline.json")).entries().stream()
                 .map(entry -> entry.path() + " " + entry.count())
                 .toList();
     }

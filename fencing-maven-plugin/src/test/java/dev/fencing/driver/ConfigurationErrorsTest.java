@@ -102,8 +102,7 @@ class ConfigurationErrorsTest extends CheckedFolder {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"<<<<<<< HEAD", "{}", "\0", "{\"version\": 1, \"findings\": [{\"rule\": \"UnfencedWrite\"}]}"})
+    @ValueSource(strings = {"{}", "\0", "{\"version\": 1, \"findings\": [{\"rule\": \"UnfencedWrite\"}]}"})
     void aMalformedBaselineMustBeRegenerated(String text) throws IOException {
         write("db/repair.sql", STALE);
         write("fencing-baseline.json", text);

@@ -25,17 +25,17 @@ class BaselineJsonTest {
 
         JsonNode tree = new JsonMapper().readTree(BaselineFile.write(baseline));
 
-        assertThat(tree.at("/findings/0/text").textValue()).isEqualTo(text);
+        assertThat(tree.at("/findings/0/text").asText()).isEqualTo(text);
         assertThat(BaselineFile.read(tree.toString())).isEqualTo(baseline);
     }
 
     @Test
-    void keepsTheLayoutOfExistingFiles() throws IOException {
-        String written = BaselineFile.write(
-                Reports.of("a.sql", "UPDATE a;\nUPDATE\t\"b\";").toBaseline());
+    void aCommaThatAMergeHasLostOrLeftDoesNotMatter() {
+        String entry = "{\"job\": \"-\", \"fingerprint\": \"f\", \"path\": \"p\", \"rule\": \"R\"}";
 
-        assertThat(written)
-                .isEqualToNormalizingNewlines(new JsonMapper().readTree(written).toPrettyString() + "\n");
+        assertThat(BaselineFile.read("{\"version\": 3, \"findings\": [" + entry + entry + ",]}")
+                        .size())
+                .isEqualTo(2);
     }
 
     @Test

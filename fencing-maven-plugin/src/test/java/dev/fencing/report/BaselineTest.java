@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.baseline.BaselineFile;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -95,12 +94,12 @@ class BaselineTest {
         """.formatted("e8200e302f8d813934b438813f3a7e8b"));
         Report both = Reports.of(Map.of("a/a.sql", OLD, "b/b.sql", OLD));
 
-        Baseline mixed = BaselineFile.read(BaselineFile.write(old.replaced(
-                entry -> entry.path().startsWith("a/"),
-                Reports.of("a/a.sql", OLD).toBaseline())));
+        Baseline mixed = BaselineFile.read(
+                BaselineFile.write(old.filter(entry -> entry.path().startsWith("b/"))
+                        .plus(Reports.of("a/a.sql", OLD).toBaseline())));
 
         assertThat(both.suppressing(old).baselined()).hasSize(2);
-        assertThat(mixed.entries()).extracting(BaselineEntry::version).containsExactly(2, 1);
+        assertThat(mixed.entries()).extracting(BaselineEntry::version).containsExactly(3, 1);
         assertThat(both.suppressing(mixed).baselined()).hasSize(2);
         assertThat(both.suppressing(mixed).stale()).isEmpty();
         assertThat(SarifReport.of(both, "1"))
@@ -109,16 +108,14 @@ class BaselineTest {
 
     @Test
     void aNewerVersionIsRefused() {
-        assertThatThrownBy(() -> BaselineFile.read("{\"version\":3,\"findings\":[]}"))
+        assertThatThrownBy(() -> BaselineFile.read("{\"version\":4,\"findings\":[]}"))
                 .hasMessageContaining("upgrade Fencing");
     }
 
     @Test
-    void aFileThatTwoModulesReadIsCountedOnce() {
-        Baseline found = new Baseline(List.of(
-                new BaselineEntry("db/V2.sql", "UnfencedWrite", "a", 1, "TRUNCATE stock", BaselineEntry.CURRENT)));
+    void anEntryOfBothSidesOfAMergeIsCountedOnce() {
+        Baseline found = Reports.of("a.sql", OLD).toBaseline();
 
-        assertThat(found.replaced(entry -> entry.path().startsWith("app/"), found))
-                .isEqualTo(found);
+        assertThat(found.or(found)).isEqualTo(found);
     }
 }

@@ -83,6 +83,15 @@ public final class FileWrites {
         Key key = new Key(write.at().span(), write.reach().table(), write.subject());
         if (added.add(List.of(key, write.sql()))) {
             writes.computeIfAbsent(member, any -> new LinkedHashMap<>()).merge(key, write, Write::or);
+        } else if (write.sql().isEmpty()) {
+            // One call can change several attributes of an entity.
+            writes.computeIfAbsent(member, any -> new LinkedHashMap<>())
+                    .computeIfPresent(
+                            key,
+                            (any, first) -> first.running(
+                                    Stream.concat(first.statements().stream(), write.statements().stream())
+                                            .distinct()
+                                            .toList()));
         }
     }
 

@@ -31,6 +31,7 @@ import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
+import dev.fencing.sql.StatementDigest;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
@@ -49,7 +50,16 @@ import java.util.stream.Stream;
 final class OrmCheck {
 
     /** How a write appears in the report and in a finding. */
-    private record Wording(String kind, Rule rule, String subject, Optional<Indirection> indirection) {
+    private record Wording(
+            String kind,
+            Rule rule,
+            String subject,
+            Optional<Indirection> indirection,
+            List<StatementDigest> statements) {
+        Wording(String kind, Rule rule, String subject, Optional<Indirection> indirection) {
+            this(kind, rule, subject, indirection, List.of());
+        }
+
         Wording(String kind, Rule rule, String subject) {
             this(kind, rule, subject, Optional.empty());
         }
@@ -350,7 +360,8 @@ final class OrmCheck {
                                 DIRTY_CHECK,
                                 Rule.UnfencedWrite,
                                 "This changes a managed " + name + ", so dirty checking writes",
-                                indirection),
+                                indirection,
+                                List.of(statement(change))),
                         indirection.isPresent()
                                 ? Optional.empty()
                                 : epoch
@@ -359,6 +370,13 @@ final class OrmCheck {
                                         : rules.fault(at, table, own && OrmRules.isLocked(site.origin())));
             }
         }
+    }
+
+    /** A baseline knows a change by its attribute, whichever setter or helper makes it. */
+    private static StatementDigest statement(Change change) {
+        String text = "dirty checking"
+                + change.attribute().map(each -> " of " + each.name()).orElse("");
+        return new StatementDigest(text, true, text, List.of());
     }
 
     private void record(Mention at, Span span, Reach reach, Wording wording, Optional<Fault> fault) {
@@ -373,7 +391,10 @@ final class OrmCheck {
                 fault.isEmpty() ? "" : wording.rule().id(),
                 wording.indirection());
         if (fault.isEmpty()) {
-            writes.add(member, new Write(at.at(), reach, wording.rule(), wording.subject(), Optional.of(site)));
+            writes.add(
+                    member,
+                    new Write(at.at(), reach, wording.rule(), wording.subject(), Optional.of(site))
+                            .running(wording.statements()));
             return;
         }
         String message = message(wording.subject(), table, fault.get());

@@ -5,6 +5,7 @@ import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Start;
+import dev.fencing.code.paths.CodeSummaries;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.ReachedWrite;
@@ -17,6 +18,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CallPaths.Origin;
 import dev.fencing.rule.CallPaths.Place;
+import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
@@ -24,10 +26,12 @@ import java.util.AbstractList;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
@@ -40,35 +44,60 @@ final class PathEvidence {
     /** A member that leads to a task, with its calls from there. */
     private record Caller(Member member, List<Links.Link> calls) {}
 
-    private record Beginning(Origin origin, List<Links.Link> calls) {}
+    private record Beginning(Origin origin, List<Links.Link> calls, List<CallPaths.Job> jobs) {}
 
     private final CallGraph graph;
     private final Paths paths;
     private final IdentityHashMap<Object, List<Beginning>> beginnings = new IdentityHashMap<>();
+    private final Map<Step.Key, CodeSummary> writes = new HashMap<>();
+    private final JobNames jobs;
 
     PathEvidence(CallGraph graph, Paths paths) {
+        this.jobs = new JobNames(graph);
         this.graph = graph;
         this.paths = paths;
     }
 
     /** The first route is the one that the message shows. */
     CallPaths of(List<Route> routes) {
+        Map<Step.Key, List<Route>> byStep = routes.stream()
+                .collect(Collectors.groupingBy(route -> route.step().key(), LinkedHashMap::new, Collectors.toList()));
         return new CallPaths(
                 routes.stream().flatMap(this::entries).toList(),
-                routes.stream()
-                        .map(Route::step)
-                        .collect(Collectors.toMap(Step::key, step -> step, (one, other) -> one, LinkedHashMap::new))
-                        .values()
-                        .stream()
-                        .flatMap(step -> paths.writes(step).stream())
-                        .map(write -> new CallPaths.Write(
-                                table(write.step()),
-                                place(write.step()),
-                                write.step().own().flatMap(Write::sql),
-                                places(write.path()),
-                                places(write.others()),
-                                indirection(write)))
+                byStep.values().stream()
+                        .flatMap(same -> paths.writes(same.get(0).step()).stream()
+                                .flatMap(write -> summarised(write, same)
+                                        .map(place -> new CallPaths.Write(
+                                                table(write.step()),
+                                                place,
+                                                write.step().own().flatMap(Write::sql),
+                                                places(write.path()),
+                                                places(write.others()),
+                                                indirection(write)))))
                         .toList());
+    }
+
+    /** Returns the place of a write, once for each statement that it runs on some routes. */
+    private Stream<Place> summarised(ReachedWrite reached, List<Route> routes) {
+        Step step = reached.step();
+        Write write = step.own().orElseGet(() -> new Write(step.at(), step.reach()));
+        CodeSummaries summaries = CodeSummaries.of(graph);
+        Stream<CodeSummary> all;
+        if (CodeSummaries.hasComputedPart(write)) {
+            all = routes.stream()
+                    .map(route -> Stream.concat(route.steps().stream(), reached.path().stream())
+                            .toList())
+                    .map(calls -> summaries.of(step.member(), write, calls));
+        } else if (write.site()
+                .filter(site -> site.kind().equals(OrmCheck.DIRTY_CHECK))
+                .isPresent()) {
+            // Each attribute counts on its own, so that setters can be gathered in a helper.
+            all = write.statements().stream()
+                    .map(each -> summaries.of(step.member(), write.running(List.of(each)), List.of()));
+        } else {
+            all = Stream.of(writes.computeIfAbsent(step.key(), key -> summaries.of(step.member(), write, List.of())));
+        }
+        return all.distinct().map(each -> place(step.member(), at(step).in(each)));
     }
 
     private static Optional<Indirection> indirection(ReachedWrite write) {
@@ -101,7 +130,12 @@ final class PathEvidence {
                 : inJobCode || mayBeJob(first.member(), route.start()) ? Origin.JOB : Origin.OTHER;
         // An unknown entry point is shown at only one of its calls.
         List<Step> others = route.verdict() == Reach.Verdict.UNKNOWN ? paths.steps(first.member()) : List.of();
-        return new CallPaths.Entry(origin, table(first), places(route.steps()), places(others));
+        return new CallPaths.Entry(
+                origin,
+                table(first),
+                places(route.steps()),
+                places(others),
+                origin == Origin.JOB ? jobs.at(first.member(), first.at()) : List.of());
     }
 
     private boolean mayBeJob(Member member, Start start) {
@@ -139,7 +173,8 @@ final class PathEvidence {
                                 i -> i < each.calls().size()
                                         ? place(each.calls().get(i), table)
                                         : below.get(i - each.calls().size())),
-                        List.of()))
+                        List.of(),
+                        each.jobs()))
                 .toList();
     }
 
@@ -154,7 +189,13 @@ final class PathEvidence {
                     : Links.of(graph).to(callee.member());
             for (Links.Link link : links) {
                 Member caller = link.caller();
-                if (caller.isCompiled() || !seen.add(caller)) {
+                boolean isNew = seen.add(caller);
+                // Each of a method's calls may belong to another task that it registers.
+                if (caller.isCompiled()
+                        || (!isNew
+                                && JobCode.of(graph.module())
+                                        .at(graph.body(caller), link.call())
+                                        .isEmpty())) {
                     continue;
                 }
                 List<Links.Link> calls =
@@ -163,9 +204,13 @@ final class PathEvidence {
                         .at(graph.body(caller), link.call())
                         .map(entry -> Start.of(entry.kind()))
                         .or(() -> EntryPoints.of(graph).of(caller));
-                start.ifPresent(
-                        each -> found.add(new Beginning(mayBeJob(caller, each) ? Origin.JOB : Origin.OTHER, calls)));
-                pending.add(new Caller(caller, calls));
+                start.ifPresent(each -> found.add(
+                        mayBeJob(caller, each)
+                                ? new Beginning(Origin.JOB, calls, jobs.at(caller, link.call()))
+                                : new Beginning(Origin.OTHER, calls, List.of())));
+                if (isNew) {
+                    pending.add(new Caller(caller, calls));
+                }
             }
         }
         return found;
@@ -201,7 +246,7 @@ final class PathEvidence {
     private static Place place(Member member, Finding at) {
         return new Place(
                 member.className(),
-                PathMessages.storedName(member),
+                CodeSummaries.name(member),
                 member.in().file().text(),
                 at);
     }

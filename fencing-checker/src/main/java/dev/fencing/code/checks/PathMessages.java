@@ -6,6 +6,7 @@ import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Placements;
 import dev.fencing.code.execution.Start;
 import dev.fencing.code.library.KotlinLibrary;
+import dev.fencing.code.paths.CodeSummaries;
 import dev.fencing.code.paths.Pools;
 import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.Reach.Cover;
@@ -15,7 +16,6 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.message.Language;
@@ -49,19 +49,7 @@ record PathMessages(CallGraph graph) {
 
     /** Returns the name of a member as messages show it, such as {@code Stock.reserve}. */
     static String name(Member member) {
-        return KotlinLibrary.sourceName(fullName(member));
-    }
-
-    /** Returns the name by which baselines know a job. That of a Kotlin function includes the compiler's hash. */
-    static String storedName(Member member) {
-        return language(member) == Language.KOTLIN
-                ? fullName(member).replace(KotlinLibrary.MANGLED, "_")
-                : fullName(member);
-    }
-
-    private static String fullName(Member member) {
-        String method = member.field().map(Field::name).orElse(member.method().name());
-        return member.in().type().name() + (method.equals(BodySyntax.CONSTRUCTOR) ? "" : "." + method);
+        return KotlinLibrary.sourceName(CodeSummaries.fullName(member));
     }
 
     static Language language(Member member) {

@@ -134,6 +134,9 @@ record SqlCheck(
             } else if (use.generated().isPresent()) {
                 placed = generated(placed, use.generated().get(), context(body, use));
             }
+            if (use.generated().isPresent() && placed.statement().isPresent()) {
+                placed = placed.about(placed.statement().get().withoutText());
+            }
             if (!placed.edits().isEmpty() && Expansion.of(use.text()).size() > 1) {
                 // An edit for one value of the string may miss or break the others.
                 placed = placed.withoutEdits();

@@ -36,7 +36,7 @@ record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, FileWrite
         if (use.is(SqlUse.Trait.CHECKED_ELSEWHERE) && orm.hasTransactionFence() && isNamedQuery(use)) {
             statements
                     .fenced(sql.inJob().check(body, use, text.atUse(), notation, Bindings.unknown()))
-                    .forEach(site -> record(use, site, Optional.empty(), Optional.empty()));
+                    .forEach(site -> record(use, site, Optional.empty(), Optional.empty(), text));
         }
         alone.sites().stream()
                 .filter(site -> new NonJobWriters(body.module()).allow(body, use, site))
@@ -60,7 +60,8 @@ record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, FileWrite
                         .filter(each ->
                                 each.table().filter(site.table()::equals).isPresent())
                         .findFirst(),
-                digest(use, text)));
+                digest(use, text),
+                text));
         return statements.without(inJob, fenced);
     }
 
@@ -81,22 +82,24 @@ record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, FileWrite
                                         site.indirection()))));
     }
 
-    private void record(SqlUse use, WriteSite site, Optional<Finding> alone, Optional<StatementDigest> digest) {
+    private void record(
+            SqlUse use, WriteSite site, Optional<Finding> alone, Optional<StatementDigest> digest, Alternative text) {
         Mention at = writes.at(use.at()).orElseThrow();
         table(site)
                 .ifPresent(table -> writes.add(
                         at.member(),
                         new Write(
-                                at.at(),
-                                writes.reach(at, table),
-                                alone.map(Finding::rule)
-                                        .filter(Rule.IndirectWrite::equals)
-                                        .orElse(Rule.UnfencedWrite),
-                                subject(use, site),
-                                Optional.of(site),
-                                alone,
-                                digest,
-                                site.indirection())));
+                                        at.at(),
+                                        writes.reach(at, table),
+                                        alone.map(Finding::rule)
+                                                .filter(Rule.IndirectWrite::equals)
+                                                .orElse(Rule.UnfencedWrite),
+                                        subject(use, site),
+                                        Optional.of(site),
+                                        alone,
+                                        digest,
+                                        site.indirection())
+                                .running(digest(use, text).stream().toList())));
     }
 
     private Optional<StatementDigest> digest(SqlUse use, Alternative text) {

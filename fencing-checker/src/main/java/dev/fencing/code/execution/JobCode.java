@@ -115,6 +115,19 @@ public final class JobCode {
                 .map(start -> new Entry(Kind.LOOP, start));
     }
 
+    /** Returns the calls that hand some code of a member to a scheduler or a broker. */
+    public List<Expression.Call> registrations(TypedBody body, Expression code) {
+        return body.syntax().calls().stream()
+                .filter(call -> schedules(body, call)
+                        || (BackgroundWork.subscribes(call.name())
+                                && body.targets(call).isEmpty()))
+                .filter(call -> call.span().equals(code.span())
+                        || call.arguments().stream()
+                                .flatMap(body.syntax()::ingredients)
+                                .anyMatch(each -> each.span().equals(code.span())))
+                .toList();
+    }
+
     /** Whether a method works under a claim: it takes or holds one, or handles a claimed job. */
     public boolean hasClaim(Member member) {
         return withClaim.computeIfAbsent(

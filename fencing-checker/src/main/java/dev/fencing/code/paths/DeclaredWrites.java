@@ -24,6 +24,9 @@ import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.check.UpdateCountRules;
 import dev.fencing.rule.classify.Sentences;
 import dev.fencing.rule.classify.SqlShapes;
+import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.sql.SqlSource;
+import dev.fencing.sql.StatementDigest;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import java.util.ArrayDeque;
@@ -45,8 +48,13 @@ import java.util.stream.Stream;
  * an annotation declares.
  *
  * @param statements the tables that each statement of a mapper file writes without a claim check, by the statement's id
+ * @param mapperSql the texts of those statements
  */
-public record DeclaredWrites(OrmAnalysis orm, Map<String, List<TableName>> statements, EntityQueries queries) {
+public record DeclaredWrites(
+        OrmAnalysis orm,
+        Map<String, List<TableName>> statements,
+        Map<String, List<SqlSource>> mapperSql,
+        EntityQueries queries) {
 
     private record StatementRunners(Set<Member> members) {}
 
@@ -127,8 +135,8 @@ public record DeclaredWrites(OrmAnalysis orm, Map<String, List<TableName>> state
             return List.of();
         }
         List<Write> found = new ArrayList<>();
-        for (FencedTable table : fenced(statements.getOrDefault(
-                member.className() + "." + member.method().name(), List.of()))) {
+        String own = member.className() + "." + member.method().name();
+        for (FencedTable table : fenced(statements.getOrDefault(own, List.of()))) {
             Write write = write(whole(member), table, false);
             WriteSite site = new WriteSite(
                     table.name().toString(),
@@ -137,7 +145,8 @@ public record DeclaredWrites(OrmAnalysis orm, Map<String, List<TableName>> state
                     member.method().span().start(),
                     WriteSite.Status.FENCED,
                     "");
-            found.add(new Write(write.at(), write.reach(), write.rule(), write.subject(), Optional.of(site)));
+            found.add(new Write(write.at(), write.reach(), write.rule(), write.subject(), Optional.of(site))
+                    .running(digests(own)));
         }
         if (!member.isCompiled() && !mayRunStatement(member)) {
             return found;
@@ -151,11 +160,18 @@ public record DeclaredWrites(OrmAnalysis orm, Map<String, List<TableName>> state
                                 || ids.stream()
                                         .anyMatch(id ->
                                                 id.isEmpty() || each.getKey().endsWith(id)))
-                        .flatMap(each -> fenced(each.getValue()).stream())
-                        .forEach(table -> found.add(write(call, table, false)));
+                        .forEach(each -> fenced(each.getValue())
+                                .forEach(table ->
+                                        found.add(write(call, table, false).running(digests(each.getKey())))));
             }
         }
         return found;
+    }
+
+    private List<StatementDigest> digests(String id) {
+        return mapperSql.getOrDefault(id, List.of()).stream()
+                .map(each -> ParsedSql.ofString(each).digest())
+                .toList();
     }
 
     private boolean mayRunStatement(Member member) {

@@ -19,6 +19,7 @@ import dev.fencing.rule.NamedWrite.Kind;
 import dev.fencing.rule.NamedWrite.Name;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
+import dev.fencing.sql.StatementDigest;
 import dev.fencing.table.FencedTable;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -133,14 +134,15 @@ public final class StoredStatements {
                     member.className(),
                     member.in().type().name(),
                     member.in().file().text(),
-                    at);
+                    at.in(CodeSummaries.of(graph).of(member, write, List.of())));
             carry(
                     call,
                     new Reach(
                             table,
                             write.reach().onJobConnection() && runners.usesJobPool(),
                             write.reach().managed()),
-                    Optional.of(Indirection.ofStored(place, write.sql(), write.indirection(), allowed)));
+                    Optional.of(Indirection.ofStored(place, write.sql(), write.indirection(), allowed)),
+                    List.of());
         }
     }
 
@@ -160,7 +162,8 @@ public final class StoredStatements {
                         .forEach(call -> carry(
                                 call,
                                 new Reach(write.reach().table(), runners.usesJobPool(), false),
-                                write.indirection())));
+                                write.indirection(),
+                                write.statements())));
     }
 
     private void ofFile(NamedWrite write, FencedTable table) {
@@ -175,9 +178,9 @@ public final class StoredStatements {
                 .map(each -> new Runners(graph, each, true))
                 .toList();
         List<Mention> calls = write.names().stream().flatMap(names()::calls).toList();
-        calls.forEach(call -> carry(call, new Reach(table, true, false), how));
+        calls.forEach(call -> carry(call, new Reach(table, true, false), how, List.of()));
         searches.forEach(each ->
-                each.calls().forEach(call -> carry(call, new Reach(table, each.usesJobPool(), false), how)));
+                each.calls().forEach(call -> carry(call, new Reach(table, each.usesJobPool(), false), how, List.of())));
         if ((!calls.isEmpty()
                         || searches.stream().anyMatch(each -> !each.calls().isEmpty()))
                 && searches.stream().noneMatch(Runners::isLost)
@@ -186,7 +189,7 @@ public final class StoredStatements {
         }
     }
 
-    private void carry(Mention call, Reach reach, Optional<Indirection> how) {
+    private void carry(Mention call, Reach reach, Optional<Indirection> how, List<StatementDigest> statements) {
         Member member = call.member();
         Pools pools = Pools.of(graph);
         boolean staysInJob = pools.isOfJob(member, call.at()) && !pools.passesOtherPool(call);
@@ -199,11 +202,12 @@ public final class StoredStatements {
                 "",
                 how);
         Write write = new Write(
-                call.at(),
-                staysInJob ? reach : reach.offJobConnection(),
-                Rule.UnfencedWrite,
-                "This call runs a statement that writes",
-                Optional.of(site));
+                        call.at(),
+                        staysInJob ? reach : reach.offJobConnection(),
+                        Rule.UnfencedWrite,
+                        "This call runs a statement that writes",
+                        Optional.of(site))
+                .running(statements);
         carried.computeIfAbsent(member, key -> new LinkedHashMap<>())
                 .merge(
                         new Key(member, write),

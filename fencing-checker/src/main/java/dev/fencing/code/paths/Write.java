@@ -7,6 +7,7 @@ import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.sql.StatementDigest;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -17,8 +18,9 @@ import java.util.stream.Stream;
  * @param subject how a message about the write begins, such as "This UPDATE writes"
  * @param site its entry for the report, unless it has one already
  * @param ofStatement what the SQL engine reports if no job fences the statement
- * @param sql the hash of each string that it may run, which is a part of its identity in a baseline
+ * @param sql the hash of the strings that it may run, as baselines of version 2 have it
  * @param indirection the foreign keys and triggers through which it reaches the table
+ * @param statements each statement that it may run, including those that it only names
  */
 public record Write(
         Expression at,
@@ -28,7 +30,30 @@ public record Write(
         Optional<WriteSite> site,
         Optional<Finding> ofStatement,
         Optional<StatementDigest> sql,
-        Optional<Indirection> indirection) {
+        Optional<Indirection> indirection,
+        List<StatementDigest> statements) {
+
+    /** Creates a write that names no statement. */
+    public Write(
+            Expression at,
+            Reach reach,
+            Rule rule,
+            String subject,
+            Optional<WriteSite> site,
+            Optional<Finding> ofStatement,
+            Optional<StatementDigest> sql,
+            Optional<Indirection> indirection) {
+        this(
+                at,
+                reach,
+                rule,
+                subject,
+                site,
+                ofStatement,
+                sql,
+                indirection,
+                sql.stream().toList());
+    }
 
     /** Creates a write that has no SQL in the sources. */
     public Write(Expression at, Reach reach, Rule rule, String subject, Optional<WriteSite> site) {
@@ -56,7 +81,13 @@ public record Write(
                 site,
                 ofStatement,
                 both,
-                Indirection.ofAll(Stream.of(indirection, other.indirection)));
+                Indirection.ofAll(Stream.of(indirection, other.indirection)),
+                Stream.concat(statements.stream(), other.statements.stream()).toList());
+    }
+
+    /** Returns this write with the statements that it runs by their name. */
+    public Write running(List<StatementDigest> named) {
+        return new Write(at, reach, rule, subject, site, ofStatement, sql, indirection, named);
     }
 
     /** Returns this write at the same call in another tree of its member. */
@@ -66,14 +97,14 @@ public record Write(
                 .map(Expression.class::cast)
                 .findFirst()
                 .orElse(at);
-        return new Write(same, reach, rule, subject, site, ofStatement, sql, indirection);
+        return new Write(same, reach, rule, subject, site, ofStatement, sql, indirection, statements);
     }
 
     Write with(Reach other) {
-        return new Write(at, other, rule, subject, site, ofStatement, sql, indirection);
+        return new Write(at, other, rule, subject, site, ofStatement, sql, indirection, statements);
     }
 
     Write through(Optional<Indirection> other) {
-        return new Write(at, reach, rule, subject, site, ofStatement, sql, other);
+        return new Write(at, reach, rule, subject, site, ofStatement, sql, other, statements);
     }
 }

@@ -3,9 +3,10 @@ package dev.fencing.baseline.run;
 import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.baseline.BaselineFile;
-import dev.fencing.driver.BaselineScope;
+import dev.fencing.baseline.BaselineMatcher;
 import dev.fencing.driver.Baselines;
 import dev.fencing.driver.BuildRun;
+import dev.fencing.driver.BuildView;
 import dev.fencing.driver.CheckConfig;
 import dev.fencing.driver.CheckedModule;
 import dev.fencing.driver.ConfigurationException;
@@ -16,10 +17,12 @@ import dev.fencing.report.AcceptedFindings;
 import dev.fencing.report.Counted;
 import dev.fencing.report.Coverage;
 import dev.fencing.report.Report;
+import dev.fencing.report.ReportedFinding;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -57,19 +60,28 @@ public final class BaselineRun {
 
     private static String write(Path file, List<CheckedModule> modules) {
         Report together = CheckedModule.together(modules);
-        Baseline found = together.toBaseline();
-        List<BaselineScope> scopes = scopes(modules, together.suppressing(found));
-        Baseline before = Baselines.read(file);
-        Baseline all = before.replaced(entry -> scopes.stream().anyMatch(each -> each.owns(entry)), found);
+        Baseline before = Baselines.read(file, modules.get(0).config().frontEnd());
+        BuildView view = new BuildView(modules, before);
+        Predicate<BaselineEntry> owned = view.ownedBy(modules);
+        // An old entry can accept more than today's findings, so it is replaced rather than converted.
+        Baseline reused = before.filter(owned.and(BaselineEntry::isLegacy).negate());
+        Baseline all = together.match(reused, view)
+                .updated(
+                        reused,
+                        owned,
+                        together.shown().stream()
+                                .map(ReportedFinding::fingerprint)
+                                .toList());
         Outputs.write(file, BaselineFile.write(all));
-        return "Recorded " + Counted.of(found.size(), "finding") + " in " + file
-                + (all.size() == found.size() ? "." : ", which now holds " + all.size() + ".")
-                + AcceptedFindings.of(together.suppressing(before).findings());
+        long found = together.toBaseline().size();
+        return "Recorded " + Counted.of(found, "finding") + " in " + file
+                + (all.size() == found ? "." : ", which now holds " + all.size() + ".")
+                + AcceptedFindings.of(together.suppressing(before, view).findings());
     }
 
     /**
-     * Removes the entries whose findings are gone, rewrites those that an earlier release wrote about paths, and
-     * accepts nothing new. Returns a sentence for each baseline file.
+     * Removes the entries whose findings are gone, records moves, converts old entries and resolves a merge conflict.
+     * It accepts nothing new. Returns a sentence for each baseline file.
      *
      * @param modules builds of one module each; an entry stays if any of them matches it
      * @throws ConfigurationException if there is no baseline
@@ -99,54 +111,58 @@ public final class BaselineRun {
 
     private static String pruneChecked(List<CheckedModule> all) {
         synchronized (WRITING) {
-            return byFile(all, Baselines::source).entrySet().stream()
-                    .filter(each -> Files.exists(each.getKey()))
-                    .map(each -> {
-                        Report together = CheckedModule.together(all);
-                        Baseline before = Baselines.read(each.getKey());
-                        List<BaselineScope> scopes = scopes(each.getValue(), together.suppressing(before));
-                        return prune(
-                                each.getKey(),
-                                before,
-                                together,
-                                entry -> scopes.stream().anyMatch(scope -> scope.checked(entry)));
-                    })
+            Map<Path, List<CheckedModule>> modules = byFile(all, Baselines::source);
+            Map<Path, Baseline> files = new TreeMap<>();
+            modules.keySet().stream()
+                    .filter(Files::exists)
+                    .forEach(file -> files.put(file, Baselines.readMerged(file)));
+            // An entry must not move to a finding that another module's baseline accepts.
+            Baseline current = files.values().stream()
+                    .reduce(Baseline.empty(), Baseline::or)
+                    .filter(entry -> !entry.isLegacy());
+            return modules.entrySet().stream()
+                    .filter(each -> files.containsKey(each.getKey()))
+                    .map(each -> prune(
+                            each.getKey(),
+                            Objects.requireNonNull(files.get(each.getKey())),
+                            current,
+                            each.getValue(),
+                            all))
                     .collect(Collectors.joining(" "));
         }
     }
 
-    /** @param checked whether an entry would have been matched if its finding still existed */
-    private static String prune(Path file, Baseline before, Report report, Predicate<BaselineEntry> checked) {
-        Baseline after = report.needed(before).replaced(entry -> false, before.replaced(checked, Baseline.empty()));
-        long removed = report.suppressing(before).stale().stream()
-                .filter(checked)
-                .mapToLong(BaselineEntry::count)
-                .sum();
-        if (!after.equals(before)) {
-            Outputs.write(file, BaselineFile.write(after));
-        }
-        long unchecked = before.entries().stream()
-                .filter(checked.negate())
-                .mapToLong(BaselineEntry::count)
-                .sum();
-        return "Removed " + Counted.of(removed, "fixed finding") + " from " + file + " and kept " + after.size()
+    private static String prune(
+            Path file, Baseline before, Baseline others, List<CheckedModule> own, List<CheckedModule> all) {
+        BuildView view = new BuildView(all, before.or(others));
+        BaselineMatcher matcher = CheckedModule.together(all).match(before.or(others), view);
+        Predicate<BaselineEntry> checked = view.checkedBy(own);
+        Set<BaselineEntry> listed =
+                before.entries().stream().map(each -> each.withCount(1)).collect(Collectors.toSet());
+        Baseline stale = matcher.stale().filter(each -> listed.contains(each.withCount(1)));
+        long moved = matcher.moved()
+                .filter(each -> listed.contains(each.withCount(1)))
+                .size();
+        Baseline after = matcher.updated(before, checked, List.of());
+        Outputs.write(file, BaselineFile.write(after));
+        long unchecked = stale.filter(checked.negate()).size();
+        long old = after.filter(BaselineEntry::isLegacy).size();
+        return "Removed " + Counted.of(stale.filter(checked).size(), "fixed finding") + " from " + file + " and kept "
+                + after.size()
                 + (unchecked == 0 ? "." : " (" + unchecked + " not rechecked).")
-                + (fingerprints(before).containsAll(fingerprints(after))
+                + (moved == 0 ? "" : " Recorded " + Counted.of(moved, "move") + ".")
+                + (old == before.filter(BaselineEntry::isLegacy).size()
                         ? ""
-                        : " Entries of an older release were rewritten, which can change their number.");
-    }
-
-    private static Set<String> fingerprints(Baseline baseline) {
-        return baseline.entries().stream().map(BaselineEntry::fingerprint).collect(Collectors.toSet());
+                        : " Entries of an older release were rewritten, which can change their number.")
+                + (old == 0
+                        ? ""
+                        : " The old format is kept for " + Counted.of(old, "finding")
+                                + " that this run cannot see in full, or whose callers are not accepted one by one.");
     }
 
     private static Map<Path, List<CheckedModule>> byFile(List<CheckedModule> all, Function<CheckConfig, Path> file) {
         return all.stream()
                 .collect(Collectors.groupingBy(each -> file.apply(each.config()), TreeMap::new, Collectors.toList()));
-    }
-
-    private static List<BaselineScope> scopes(List<CheckedModule> modules, Report together) {
-        return modules.stream().map(each -> each.scope(together)).toList();
     }
 
     /** A build may exclude a whole module, but excluding all of the named paths is a mistake. */

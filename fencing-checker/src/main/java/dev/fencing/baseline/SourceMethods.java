@@ -1,0 +1,71 @@
+package dev.fencing.baseline;
+
+import dev.fencing.sql.Chars;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * Looks in a Java or Kotlin file for the method that an entry names. Such a method may have no finding any more,
+ * because it is fenced now. It must then not pass its entry to a copy. A wrong match only prevents a move.
+ */
+public final class SourceMethods {
+
+    private final List<Map.Entry<Integer, String>> tokens;
+
+    public SourceMethods(Chars text) {
+        this.tokens = new JavaTokens(text).all();
+    }
+
+    /** Whether the job of an entry is still declared. A registered task has no declaration. */
+    public boolean declaresJob(BaselineEntry entry) {
+        return entry.owner().job().endsWith(")")
+                && declarations(entry.owner().method()).findAny().isPresent();
+    }
+
+    public boolean declaresWriter(BaselineEntry entry) {
+        return declarations(entry.owner().writer()).findAny().isPresent();
+    }
+
+    /** Whether a position is in the member that makes the write of an entry. */
+    public boolean isInWriter(BaselineEntry entry, int position) {
+        return declarations(entry.owner().writer())
+                .anyMatch(name -> tokens.get(boundary(name, -1) + 1).getKey() <= position
+                        && position
+                                <= tokens.get(Math.min(boundary(name, 1), tokens.size() - 1))
+                                        .getKey());
+    }
+
+    /**
+     * Returns the index of each token that follows a type, and is the name of a method such as {@code Stock.reserve}.
+     */
+    private IntStream declarations(String member) {
+        String[] names = member.split("\\.", 2);
+        boolean hasClass =
+                names.length == 2 && IntStream.range(0, tokens.size()).anyMatch(i -> is(i, names[0]));
+        return IntStream.range(1, hasClass ? tokens.size() - 1 : 0)
+                .filter(i -> is(i, names[1])
+                        && is(i + 1, "(")
+                        && tokens.get(i - 1).getValue().matches("[\\w$>\\]]+"));
+    }
+
+    /** Returns the index at which a declaration ends, or that of the token before it if {@code step} is -1. */
+    private int boundary(int name, int step) {
+        int parentheses = 0;
+        int braces = 0;
+        int at = name;
+        for (; at >= 0 && at < tokens.size(); at += step) {
+            parentheses += is(at, "(") ? 1 : is(at, ")") ? -1 : 0;
+            braces += is(at, "{") ? 1 : is(at, "}") ? -1 : 0;
+            boolean ends = is(at, ";") || is(at, "}") || (step < 0 && is(at, "{"));
+            if (ends && parentheses == 0 && (step < 0 || braces <= 0)) {
+                break;
+            }
+        }
+        return at;
+    }
+
+    private boolean is(int index, String token) {
+        return tokens.get(index).getValue().equals(token);
+    }
+}

@@ -1,0 +1,26 @@
+package dev.fencing.baseline;
+
+/**
+ * What a run knows about the code that baseline entries name. Not having read a file is no evidence that it has
+ * changed.
+ */
+public interface SourceView {
+
+    /** The view of a run that knows only its findings, so that nothing can have moved. */
+    SourceView NONE = new SourceView() {};
+
+    /** Whether a file may exist although this run has not read it. */
+    default boolean isUnread(String path) {
+        return false;
+    }
+
+    /** Whether the job of an entry is known to be no longer where it was. */
+    default boolean hasLostJob(BaselineEntry entry) {
+        return false;
+    }
+
+    /** Whether the write of an entry is known to be no longer where it was, provided that no finding shows it there. */
+    default boolean hasLostWrite(BaselineEntry entry) {
+        return false;
+    }
+}

@@ -1,0 +1,207 @@
+package dev.fencing.code.paths;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.library.KotlinLibrary;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.CodeSummary;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
+import dev.fencing.sql.StatementDigest;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Tells a baseline what the code at a finding or a write does. That is its SQL, with the code that computes any part of
+ * it. If a library generates the SQL, it is the call of that library.
+ */
+public final class CodeSummaries {
+
+    private final CallGraph graph;
+    private final IdentityHashMap<SourceFile, NavigableMap<Integer, Member>> members = new IdentityHashMap<>();
+    private final IdentityHashMap<BodySyntax, NavigableMap<Integer, List<Expression>>> expressions =
+            new IdentityHashMap<>();
+
+    private CodeSummaries(CallGraph graph) {
+        this.graph = graph;
+    }
+
+    public static CodeSummaries of(CallGraph graph) {
+        return graph.module().shared(CodeSummaries.class, "", () -> new CodeSummaries(graph));
+    }
+
+    /** Adds a summary to each finding in a member. A finding about paths has those of its writes instead. */
+    public CheckResult addTo(CheckResult result, SourceFile file) {
+        return new CheckResult(
+                result.findings().stream()
+                        .map(each -> each.paths().isPresent() ? each : summarised(each, file))
+                        .toList(),
+                result.sites());
+    }
+
+    /** Summarises a write. The calls that lead to it may pass parts of its statement. */
+    public CodeSummary of(Member member, Write write, List<Step> callers) {
+        Span at = write.at().span();
+        boolean opaque = member.isCompiled()
+                || (write.sql().isEmpty()
+                        && (at.equals(member.method().span())
+                                || write.rule() == Rule.UnverifiableWrite
+                                // Bytecode may not show which attributes of an entity a method changes.
+                                || (!write.statements().isEmpty() && callsCompiledCode(member, write))));
+        return member.isCompiled()
+                ? new CodeSummary(name(member), name(member), "", opaque)
+                : of(member, at, write.statements(), callers, opaque);
+    }
+
+    private boolean callsCompiledCode(Member member, Write write) {
+        return write.at() instanceof Expression.Call call
+                && graph.body(member).targets(call).stream()
+                        .anyMatch(each -> each.isCompiled() && graph.isApplication(each.className()));
+    }
+
+    public static boolean hasComputedPart(Write write) {
+        return write.statements().stream().anyMatch(each -> !each.holes().isEmpty());
+    }
+
+    /** Returns the name by which baselines know a member. That of a Kotlin function includes the compiler's hash. */
+    public static String name(Member member) {
+        return member.in().file().isKotlin() ? fullName(member).replace(KotlinLibrary.MANGLED, "_") : fullName(member);
+    }
+
+    /** Returns the name of a member after that of its class, such as {@code Stock.reserve}. */
+    public static String fullName(Member member) {
+        String method = member.field().map(Field::name).orElse(member.method().name());
+        return member.in().type().name() + (method.equals(BodySyntax.CONSTRUCTOR) ? "" : "." + method);
+    }
+
+    private Finding summarised(Finding finding, SourceFile file) {
+        Span at = new Span(finding.start(), finding.end());
+        return member(file, at.start())
+                .map(member ->
+                        finding.in(of(member, at, finding.statement().stream().toList(), List.of(), false)))
+                .orElse(finding);
+    }
+
+    private CodeSummary of(
+            Member member, Span at, List<StatementDigest> statements, List<Step> callers, boolean opaque) {
+        List<StatementDigest> sql = statements.stream()
+                .filter(each -> !each.text().isEmpty())
+                .sorted(Comparator.comparing(StatementDigest::hash))
+                .toList();
+        Stream<String> code = sql.isEmpty()
+                ? Stream.of(operation(member, at))
+                : sql.stream()
+                        .flatMap(each -> each.holes().stream())
+                        .distinct()
+                        .map(hole ->
+                                computed(member.in().file(), hole, callers).orElseGet(() -> operation(member, at)));
+        return new CodeSummary(
+                name(member),
+                StatementDigest.of(Stream.concat(sql.stream().map(StatementDigest::hash), code)
+                                .distinct())
+                        .hash(),
+                sql.stream()
+                        .map(StatementDigest::text)
+                        .max(Comparator.comparingInt(String::length))
+                        .orElse(""),
+                opaque);
+    }
+
+    /** Hashes the expression that supplies the part of a statement at a position. */
+    private Optional<String> computed(SourceFile file, int position, List<Step> callers) {
+        return member(file, position)
+                .flatMap(member -> expressions(member).getOrDefault(position, List.of()).stream()
+                        .filter(each -> !(each instanceof Expression.Concatenation))
+                        .findFirst()
+                        .map(part -> CodeTokens.ofSql(graph, member, withConversions(member, part), callers)));
+    }
+
+    /**
+     * The analysis puts the unknown part of {@code String.join(" OR ", rows)} at its argument, without the separator.
+     */
+    private Expression withConversions(Member member, Expression part) {
+        return graph.body(member)
+                .syntax()
+                .consumer(part)
+                .filter(call -> call.receiver().map(Trees::nameOf).orElse("").equals("String")
+                        && !call.name().equals("format"))
+                .map(call -> withConversions(member, call))
+                .orElse(part);
+    }
+
+    /** Hashes the call, the assignment or the statement at a range, or else the whole member. */
+    private String operation(Member member, Span at) {
+        BodySyntax syntax = graph.body(member).syntax();
+        Optional<Expression> innermost = Stream.ofNullable(expressions(member).floorEntry(at.start()))
+                .flatMap(last -> Stream.<Object>iterate(
+                        last.getValue().get(last.getValue().size() - 1),
+                        Expression.class::isInstance,
+                        each -> syntax.container(each).orElse(member)))
+                .map(Expression.class::cast)
+                .filter(each -> each.span().contains(at))
+                .findFirst();
+        if (innermost.isPresent()) {
+            Expression whole = innermost.get();
+            while (!(whole instanceof Expression.Call
+                            || whole instanceof Expression.Reference
+                            || whole instanceof Expression.Assignment)
+                    && syntax.container(whole).orElse(null) instanceof Expression parent) {
+                whole = parent;
+            }
+            // A later call of the chain may add a condition. One without arguments only runs it or reads its result.
+            for (Expression step = whole;
+                    syntax.consumer(step).isEmpty() && syntax.parent(step).orElse(null) instanceof Expression.Call next;
+                    step = next) {
+                whole = next.arguments().isEmpty() ? whole : next;
+            }
+            return CodeTokens.of(graph, member, List.of(whole));
+        }
+        Object node = Stream.concat(
+                        syntax.nodes(Statement.class).filter(each -> each.span().contains(at)),
+                        syntax.nodes(Statement.Catch.class)
+                                .filter(each -> each.span().start() == at.start()))
+                .map(Object.class::cast)
+                .reduce((outer, inner) -> inner)
+                .orElse(member.method());
+        // The name of a derived query, such as deleteByState, is its statement.
+        return (member.method().body().isEmpty() ? member.method().name() : "")
+                + CodeTokens.of(graph, member, List.of(node));
+    }
+
+    /** Returns the expressions of a member by their start, the outermost first. */
+    private NavigableMap<Integer, List<Expression>> expressions(Member member) {
+        return expressions.computeIfAbsent(
+                graph.body(member).syntax(),
+                syntax -> syntax.expressions().stream()
+                        .collect(
+                                Collectors.groupingBy(each -> each.span().start(), TreeMap::new, Collectors.toList())));
+    }
+
+    private Optional<Member> member(SourceFile file, int position) {
+        return Optional.ofNullable(members.computeIfAbsent(
+                                file,
+                                key -> graph.members(file).stream()
+                                        .collect(Collectors.toMap(
+                                                each -> each.method().span().start(),
+                                                each -> each,
+                                                (one, other) -> one,
+                                                TreeMap::new)))
+                        .floorEntry(position))
+                .map(Map.Entry::getValue)
+                .filter(each -> position <= each.method().span().end());
+    }
+}
