@@ -268,7 +268,7 @@ final class ExpressionTrees {
                 statements.written(made.getIdentifier()),
                 expressions(made.getArguments()),
                 body,
-                symbols.facts(made));
+                symbols.facts(made), Optional.ofNullable(made.getEnclosingExpression()).map(this::expression));
     }
 
     private Expression concatenation(BinaryTree last, Span span) {

@@ -182,7 +182,7 @@ final class DeclarationNodes {
             } else if (member instanceof ConstructorDeclaration constructor) {
                 methods.add(method(constructor, Optional.empty(), Optional.of(constructor.getBody())));
             } else if (member instanceof CompactConstructorDeclaration constructor) {
-                initializers.add(statements.block(constructor.getBody()));
+                methods.add(compact(constructor));
             } else if (member instanceof InitializerDeclaration initializer) {
                 initializers.add(statements.block(initializer.getBody()));
             } else if (member instanceof com.github.javaparser.ast.body.TypeDeclaration<?> inner) {
@@ -230,7 +230,15 @@ final class DeclarationNodes {
                                     .isPresent());
         }
 
-        private TypeDeclaration type(
+        /** A compact constructor takes the components of its record. */
+private Method compact(CompactConstructorDeclaration constructor) {
+    return new Method(offsets.span(constructor), "<init>", List.of(), "void", List.of(),
+        constructor.getParentNode().orElse(null) instanceof RecordDeclaration type ? type.getParameters().stream().map(statements::parameter).toList() : List.of(),
+        List.of(), constructor.isPrivate(), statements.annotations(constructor.getAnnotations()),
+        Optional.of(statements.block(constructor.getBody())), true);
+}
+
+private TypeDeclaration type(
                 Span span,
                 Kind kind,
                 String name,

@@ -50,6 +50,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Applies the rules to an evaluated member. */
 public final class MemberChecker {
@@ -122,17 +124,7 @@ public final class MemberChecker {
     /** Runs the checks that look at the whole file. */
     public void checkFile(List<MethodState> bodies, UnexplainedCalls unexplained) {
         orm.checkFile(file);
-        unexplained
-                .in(
-                        file,
-                        () -> bodies.stream()
-                                .flatMap(body -> body.uses().stream())
-                                .filter(use -> use.isRun()
-                                        || Expansion.strings(use.text())
-                                                .limit(SAMPLE_THRESHOLD)
-                                                .anyMatch(SqlShapes::hasTarget))
-                                .map(SqlUse::at))
-                .forEach(orm::possible);
+        unexplained.in(file, () -> statements(bodies)).forEach(orm::possible);
         transactions.earlyCommits(bodies).forEach(inFile::put);
         file.types()
                 .forEach(type -> nonJobWriters
@@ -140,7 +132,23 @@ public final class MemberChecker {
                         .forEach(inFile::put));
     }
 
-    /** A fenced transaction throws when the claim is lost, so only an epoch predicate makes a result significant. */
+    private static UnexplainedCalls.Statements statements(List<MethodState> bodies) {
+    UnexplainedCalls.Statements found = new UnexplainedCalls.Statements(new HashSet<>(), new TreeSet<>());
+    for (MethodState body : bodies) {
+        Set<SqlUse> executed = body.calls().keySet().stream().flatMap(call -> body.executedBy(call).stream()).map(MethodState.Execution::use).collect(Collectors.toSet());
+        for (SqlUse use : body.uses()) {
+            if (use.isRun() || Expansion.strings(use.text()).limit(SAMPLE_THRESHOLD).anyMatch(SqlShapes::hasTarget)) {
+                found.all().add(use.at().end());
+                if (!executed.contains(use) && use.generated().isEmpty()) {
+                    found.waiting().add(use.at().end());
+                }
+            }
+        }
+    }
+    return found;
+}
+
+/** A fenced transaction throws when the claim is lost, so only an epoch predicate makes a result significant. */
     private boolean isFencedByTransaction(CallSite call, Span at) {
         return call.callee()
                 .filter(Callee::isFencedWrite)

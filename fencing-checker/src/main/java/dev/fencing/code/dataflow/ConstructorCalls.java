@@ -17,7 +17,8 @@ import java.util.Optional;
 record ConstructorCalls(MethodState body, ExpressionEvaluator evaluator) {
 
     Value read(Expression.New made) {
-        String created = body.qualified(made.type());
+        made.outer().ifPresent(evaluator::read);
+String created = body.qualified(made.type());
         List<Operation> operations = body.callees().operations(made);
         Optional<Value> modelled = evaluator.firstModel(model -> model.onNew(made, created, operations));
         if (modelled.isPresent()) {

@@ -33,7 +33,9 @@ final class JavaUtil {
             .method(new Returns("java.lang.Object[]"), "toArray")
             .types(UTIL + "Arrays")
             .method(new Operation.IgnoresSql(), "toString", "deepToString", "hashCode", "equals")
-            .types(TEXT)
+            .types("java.lang.StringBuilder", "java.lang.StringBuffer")
+.method(new Returns("java.lang.StringBuilder"), "append", "insert", "delete*", "replace")
+.types(TEXT)
             .method(
                     new Returns(TEXT),
                     "concat",

@@ -73,7 +73,17 @@ public final class LibraryTypes {
         return WRAPPED.contains(method);
     }
 
-    /** Whether a type belongs to the JDK or Jakarta EE, whose repositories are all known. */
+    /** Whether repositories inherit a method of exactly this name. Their tables also match names such as {@code saveNote}. */
+public static boolean isUsualWrite(String method) {
+    return method.matches("(save|insert|update|delete|remove|persist|merge)(All|(In)?Batch|By(Ids?|Map)|OrUpdate|AndFlush)*+");
+}
+
+/** Whether a type holds or creates the conditions that an inherited {@code update} or {@code delete} takes. */
+public static boolean isWrapper(String type) {
+    return type.endsWith("Wrapper") || type.endsWith("Wrappers");
+}
+
+/** Whether a type belongs to the JDK or Jakarta EE, whose repositories are all known. */
     public static boolean isStandard(String type) {
         return Stream.of("java.", "javax.", "jakarta.").anyMatch(type::startsWith);
     }
@@ -151,7 +161,7 @@ public final class LibraryTypes {
 
     /** Whether a method executes a mapper's query by its id. That can be a write with {@code RETURNING}. */
     public static boolean runsMappedQuery(String type, String method) {
-        return isSqlSession(type) && (method.equals("selectOne") || method.equals("selectList"));
+        return isSqlSession(type) && method.matches("select(One|List|Map|Cursor)?");
     }
 
     private static boolean isSqlSession(String type) {

@@ -15,10 +15,12 @@ import dev.fencing.rule.NamedWrite.Name;
 import dev.fencing.sql.SqlText;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -31,6 +33,8 @@ final class NameUses {
     private final IdentityHashMap<SourceFile, String> quoted = new IdentityHashMap<>();
     private final Map<Name, List<Mention>> values = new HashMap<>();
     private final Map<String, List<Mention>> statementIds = new HashMap<>();
+/** How the ids begin whose end is computed. */
+private final Set<String> computedIds = new HashSet<>();
 
     NameUses(CallGraph graph) {
         this.graph = graph;
@@ -49,12 +53,15 @@ final class NameUses {
                                             body.syntax().initialValue(argument).orElse(argument),
                                             body.member().in()));
                             String end = id.substring(id.lastIndexOf(SqlText.HOLE) + 1);
-                            // A query with a computed id is assumed to read.
-                            if (!end.isEmpty() || !LibraryTypes.runsMappedQuery(body.owner(call), call.name())) {
-                                statementIds
-                                        .computeIfAbsent(end, key -> new ArrayList<>())
-                                        .add(new Mention(body.member(), argument));
-                            }
+                            String start = id.substring(0, Math.max(0, id.indexOf(SqlText.HOLE)));
+if (!end.isEmpty()) {
+    statementIds.computeIfAbsent(end, key -> new ArrayList<>()).add(new Mention(body.member(), argument));
+} else if (!LibraryTypes.runsMappedQuery(body.owner(call), call.name())) {
+    computedIds.add("");
+} else if (!start.isEmpty()) {
+    // A query of whose id nothing is known is assumed to read.
+    computedIds.add(start);
+}
                         }));
     }
 
@@ -68,7 +75,7 @@ final class NameUses {
         return switch (name.kind()) {
             case MAPPER_STATEMENT ->
                 statementIds.entrySet().stream()
-                        .filter(each -> !each.getKey().isEmpty() && endsWith(text, each.getKey()))
+                        .filter(each -> endsWith(text, each.getKey()))
                         .flatMap(each -> each.getValue().stream());
             case ROUTINE ->
                 literals(
@@ -115,7 +122,7 @@ final class NameUses {
 
     /** Whether some code computes such a name, and so may run any. */
     boolean isComputed(Name name) {
-        return name.kind() == Kind.MAPPER_STATEMENT && statementIds.containsKey("");
+        return name.kind() == Kind.MAPPER_STATEMENT && computedIds.stream().anyMatch(start -> ("." + name.text()).contains("." + start));
     }
 
     private Stream<Mention> literals(String word, Predicate<String> wanted) {

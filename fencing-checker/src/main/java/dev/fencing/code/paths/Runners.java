@@ -76,8 +76,8 @@ final class Runners {
 
     private final List<Mention> settings = new ArrayList<>();
 
-    /** The members with a call that may run the statement, although it is not known to. */
-    private final Set<Member> unexplained = new HashSet<>();
+    /** The calls that may run the statement, although they are not known to. */
+private final List<Mention> unexplained = new ArrayList<>();
 
     private boolean stored;
     private boolean runsInPlace;
@@ -124,8 +124,17 @@ final class Runners {
 
     /** Whether the statement goes where the search cannot follow it. */
     boolean isLost() {
-        return !complete || !calls.stream().map(Mention::member).toList().containsAll(unexplained);
-    }
+        return !complete || !unexplained.stream().allMatch(each -> calls.stream().anyMatch(call -> standsFor(call, each)));
+}
+
+/** Whether a call gets every finding that another would, as {@code execute()} does for a later {@code getResultList()}. */
+@SuppressWarnings("ReferenceEquality")
+private boolean standsFor(Mention known, Mention other) {
+    BodySyntax syntax = graph.body(other.member()).syntax();
+    return known.member().equals(other.member())
+        && syntax.function(known.at()).orElse(null) == syntax.function(other.at()).orElse(null)
+        && Pools.of(graph).isOfJob(other.member(), other.at()) == Pools.of(graph).isOfJob(known.member(), known.at());
+}
 
     boolean isStored() {
         return stored;
@@ -303,7 +312,7 @@ final class Runners {
         pending.add(next.to(call));
         if (position < 0) {
             if (effects.mayExecute(body, call)) {
-                unexplained.add(member);
+                unexplained.add(new Mention(member, call));
             }
             for (Expression callback : call.arguments()) {
                 if (callback instanceof Expression.Lambda lambda) {

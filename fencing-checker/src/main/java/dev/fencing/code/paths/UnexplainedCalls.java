@@ -4,6 +4,7 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.DatabaseTypes;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Conventions;
 import dev.fencing.code.library.EntryTypes;
 import dev.fencing.code.library.Exposed;
@@ -46,7 +47,14 @@ public final class UnexplainedCalls {
     /** A call that may write a table. In generic code, {@code open} leaves it to the callers to tell the entity. */
     public record Found(Mention call, String callee, FencedTable table, Optional<OpenType> open) {}
 
-    private final CallGraph graph;
+    /**
+ * Where the statements of a file end.
+ *
+ * @param waiting those that no known call executes, so that an unknown one may
+ */
+public record Statements(Set<Integer> all, NavigableSet<Integer> waiting) {}
+
+private final CallGraph graph;
     private final ProgramIndex module;
 
     private final CallSubjects subjects;
@@ -97,8 +105,8 @@ public final class UnexplainedCalls {
         return !words.isEmpty() && (hasClassPath || !abstractMethods.isEmpty());
     }
 
-    /** Returns those of a file. {@code sql} holds the places at which its evaluation has found statements. */
-    public List<Found> in(SourceFile file, Supplier<Stream<Span>> sql) {
+    /** Returns those of a file. */
+public List<Found> in(SourceFile file, Supplier<Statements> sql) {
         if (!isNeeded()) {
             return List.of();
         }
@@ -107,7 +115,7 @@ public final class UnexplainedCalls {
         Predicate<String> wanted = name -> namesTable
                 || abstractMethods.contains(name)
                 || (hasClassPath && (signs.namesWrite(name) || Conventions.creates(name)));
-        NavigableSet<Integer> explained = sql.get().map(Span::end).collect(Collectors.toCollection(TreeSet::new));
+        Statements explained = sql.get();
         List<Found> found = new ArrayList<>();
         boolean usesExposed = exposed.mayBeIn(file);
         for (Member member : graph.members(file)) {
@@ -122,12 +130,13 @@ public final class UnexplainedCalls {
             if (mayCall(member, wanted)) {
                 TypedBody body = graph.body(member);
                 body.syntax().calls().stream()
-                        .filter(call -> wanted.test(call.name()) && !signs.isPassive(body, call))
+                        .filter(call -> mayBeOne(call, wanted) && !signs.isPassive(body, call))
                         // The first call of a statement that may write stands for all of it.
                         .sorted(Comparator.comparingInt(call -> call.span().end()))
                         .forEachOrdered(call -> {
                             if (found.addAll(at(body, call, explained))) {
-                                explained.add(call.span().end());
+                                explained.all().add(call.span().end());
+explained.waiting().add(call.span().end());
                             }
                         });
             }
@@ -135,17 +144,30 @@ public final class UnexplainedCalls {
         return found;
     }
 
-    private static boolean mayCall(Member member, Predicate<String> names) {
+    private boolean mayCall(Member member, Predicate<String> names) {
         return member.method()
                 .body()
                 .flatMap(DeferredStatements::of)
                 .map(body -> body.anyWord((word, end) -> names.test(word)))
                 .orElseGet(() -> Trees.find(member.method(), Expression.class)
-                        .anyMatch(each -> names.test(Trees.methodOf(each))));
-    }
+                        .anyMatch(each -> (each instanceof Expression.Call || each instanceof Expression.New || each instanceof Expression.Reference) && mayBeOne(each, names)));
+}
 
-    private List<Found> at(TypedBody body, Expression.Call call, NavigableSet<Integer> explained) {
-        // A library's base class for entities has code, but that leads to no statement.
+/** Rules most calls out by their name and by what the compiler has told, before anything is resolved. */
+private boolean mayBeOne(Expression call, Predicate<String> names) {
+    String name = Trees.methodOf(call);
+    if (!names.test(name) || signs.isAlwaysPassive(name)) {
+        return false;
+    } else if (name.equals(BodySyntax.CONSTRUCTOR)) {
+        Expression created = call instanceof Expression.Call made ? made.receiver().orElse(call) : call;
+        return created.facts().type().map(type -> module.withSupertypes(type).stream().anyMatch(each -> signs.namesWrite(Names.simple(each)))).orElse(true);
+    }
+    String owner = call.facts().owner().orElse("");
+    return !owner.startsWith("java.") && module.type(owner).map(in -> module.methods().of(in, name).stream().anyMatch(method -> method.body().isEmpty())).orElse(true);
+}
+
+    private List<Found> at(TypedBody body, Expression.Call call, Statements explained) {
+// A library's base class for entities has code, but that leads to no statement.
         List<Member> targets = body.targets(call).stream()
                 .filter(each -> !graph.compiled().isInOtherRoot(each.className())
                         || module.mappedType(each.className()).isEmpty())
@@ -169,19 +191,25 @@ public final class UnexplainedCalls {
                 : found;
     }
 
-    /** Whether the receiver or an argument holds a statement. The query that has loaded the rows to write is none. */
-    private boolean hasSql(TypedBody body, Expression.Call call, NavigableSet<Integer> explained) {
-        return explained.contains(call.span().end())
-                || Stream.concat(call.receiver().stream(), call.arguments().stream())
-                        .filter(each -> !subjects.isRow(body.type(each)))
-                        .flatMap(each -> subjects.steps(new Mention(body.member(), each)).stream())
-                        .filter(step ->
-                                step.member().className().equals(body.member().className()))
-                        .map(step -> step.at().span())
-                        .anyMatch(span -> !explained
-                                .subSet(span.start(), false, span.end(), true)
-                                .isEmpty());
-    }
+    /**
+ * Whether the call is made on a statement, or is given one. A query that has already run explains nothing about the
+ * call that gets its result.
+ */
+private boolean hasSql(TypedBody body, Expression.Call call, Statements explained) {
+    return explained.all().contains(call.span().end())
+        || steps(body, call.receiver().stream()).anyMatch(span -> explained.all().contains(span.end()))
+        || steps(body, Stream.concat(call.receiver().stream(), call.arguments().stream()))
+            .anyMatch(span -> !explained.waiting().subSet(span.start(), false, span.end(), true).isEmpty());
+}
+
+/** Returns the code in the same class that builds some operands, other than rows and keys. */
+private Stream<Span> steps(TypedBody body, Stream<Expression> operands) {
+    return operands
+        .filter(each -> !subjects.isRow(body.type(each)) && (!Containers.isValue(body.type(each).content().name()) || Names.isTextType(body.type(each).content().name())))
+        .flatMap(each -> subjects.steps(new Mention(body.member(), each)).stream())
+        .filter(step -> step.member().className().equals(body.member().className()))
+        .map(step -> step.at().span());
+}
 
     /**
      * Returns the class that declares a method or, where inference has lost it, the last one that is known in its

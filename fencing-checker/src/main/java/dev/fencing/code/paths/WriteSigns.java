@@ -24,6 +24,7 @@ final class WriteSigns {
     private final ProgramIndex module;
     private final CallSubjects subjects;
     private final Map<String, Boolean> writingNames = new HashMap<>();
+private final Map<String, Boolean> passiveNames = new HashMap<>();
 
     WriteSigns(ProgramIndex module, CallSubjects subjects) {
         this.module = module;
@@ -31,8 +32,12 @@ final class WriteSigns {
     }
 
     boolean isPassive(TypedBody body, Expression.Call call) {
-        return Conventions.isPassive(call.name()) && !(Conventions.registers(call.name()) && takesRows(body, call));
-    }
+        return isAlwaysPassive(call.name()) || (Conventions.registers(call.name()) && Conventions.isPassive(call.name()) && !takesRows(body, call));
+}
+
+boolean isAlwaysPassive(String name) {
+    return passiveNames.computeIfAbsent(name, key -> Conventions.isPassive(name) && !Conventions.registers(name));
+}
 
     boolean namesWrite(String name) {
         return writingNames.computeIfAbsent(name, Conventions::namesWrite);

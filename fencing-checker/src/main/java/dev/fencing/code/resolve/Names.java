@@ -115,10 +115,8 @@ public final class Names {
         int dot = written.indexOf('.');
         String first = dot < 0 ? written : written.substring(0, dot);
         String rest = dot < 0 ? "" : written.substring(dot);
-        if (!first.isEmpty() && Character.isLowerCase(first.charAt(0)) && dot > 0) {
-            return written;
-        }
-        return find(first, within).map(each -> each + rest).orElse(written);
+        boolean mayBePackage = dot > 0 && Character.isLowerCase(first.charAt(0));
+return find(first, within).filter(each -> !mayBePackage || known.contains(each)).map(each -> each + rest).orElse(written);
     }
 
     /** Returns the last segment of a qualified name. */

@@ -90,6 +90,7 @@ public final class ProgramIndex {
     private final Map<String, List<String>> supertypes = new HashMap<>();
 
     private final Set<String> memberTypes = new HashSet<>();
+private final Set<String> simpleNames = new HashSet<>();
     private final ModuleGraph modules;
     private final List<SourceFile> withClaims;
     private final boolean compiledClaims;
@@ -121,7 +122,8 @@ public final class ProgramIndex {
         }
 
         types.values().forEach(each -> each.type().types().forEach(inner -> memberTypes.add(inner.name())));
-        compiledClaims = outside.hasClaimStatements();
+        types.values().forEach(each -> simpleNames.add(each.type().name()));
+compiledClaims = outside.hasClaimStatements();
         withClaims =
                 types.values().stream().filter(this::claimsIn).map(Known::file).toList();
     }
@@ -214,7 +216,12 @@ public final class ProgramIndex {
         return known != null ? known : new Names(file, types.keySet(), outside);
     }
 
-    public Optional<Known> type(String qualified) {
+    /** Whether a simple name is capitalised, or is that of a type among the sources. */
+public boolean mayNameType(String name) {
+    return simpleNames.contains(name) || (!name.isEmpty() && Character.isUpperCase(name.charAt(0)));
+}
+
+public Optional<Known> type(String qualified) {
         return Optional.ofNullable(types.get(qualified));
     }
 

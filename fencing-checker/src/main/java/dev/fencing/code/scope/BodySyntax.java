@@ -137,7 +137,14 @@ public final class BodySyntax {
                 : Optional.empty();
     }
 
-    /** Returns the local variable that an expression initializes. */
+    /** Whether an expression may stand before a dot or {@code ::}, where alone it can name a class. */
+public boolean isQualifier(Expression name) {
+    Object parent = context(name).parent();
+    return parent == null || parent instanceof Expression.Select || parent instanceof Expression.Reference
+        || (parent instanceof Expression.Call && consumer(name).isEmpty());
+}
+
+/** Returns the local variable that an expression initializes. */
     public Optional<Statement.Local> initialized(Expression value) {
         return context(value).parent() instanceof Statement.Local local ? Optional.of(local) : Optional.empty();
     }

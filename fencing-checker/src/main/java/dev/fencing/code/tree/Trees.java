@@ -216,7 +216,8 @@ public final class Trees {
             call.receiver().ifPresent(rest::push);
             pushAll(rest, call.arguments());
         } else if (expression instanceof Expression.New made) {
-            pushAll(rest, made.arguments());
+            made.outer().ifPresent(rest::push);
+pushAll(rest, made.arguments());
             made.body().ifPresent(rest::push);
         } else if (expression instanceof Expression.Array array) {
             pushAll(rest, array.elements());

@@ -199,31 +199,46 @@ public final class BodyTypes {
                 .toList();
     }
 
-    /** Returns the type that an expression names, if it is not a value. */
-    public Optional<String> named(Expression expression) {
-        String name = Names.simple(Trees.nameOf(expression));
-        if (name.isEmpty()
-                || !Character.isUpperCase(name.charAt(0))
-                || syntax.variable(expression).isPresent()) {
+    /**
+ * Returns the type that an expression names, if it is not a value. Its place and the declarations decide that. The
+ * letter case counts only for a name that nothing declares.
+ */
+public Optional<String> named(Expression expression) {
+    String name = Names.simple(Trees.nameOf(expression));
+    if (name.isEmpty() || !module.mayNameType(name) || !syntax.isQualifier(expression)) {
+        return Optional.empty();
+    } else if (syntax.container(expression).flatMap(syntax::container).orElse(null) instanceof Expression.New created
+            && created.outer().isPresent() && created.span().equals(expression.span())) {
+        return module.withSupertypes(type(created.outer().get()).name()).stream()
+                .map(outer -> outer + "." + name)
+                .filter(callees::isKnown)
+                .findFirst();
+    }
+    Deque<String> path = new ArrayDeque<>();
+    Expression first = expression;
+    for (; first instanceof Expression.Select select; first = select.target()) {
+        path.push(select.name());
+    }
+    if (!(first instanceof Expression.Name start) || syntax.variable(first).isPresent() || field(first).isPresent()) {
+        return Optional.empty();
+    }
+    String written = start.name();
+    for (String next : path) {
+        if (module.mayNameType(Names.simple(written))
+                && module.fieldSignature(module.qualified(written, member.in()), next).isPresent()) {
             return Optional.empty();
         }
-        StringBuilder path = new StringBuilder();
-        Expression first = expression;
-        for (; first instanceof Expression.Select select; first = select.target()) {
-            path.insert(0, "." + select.name());
-        }
-        String type = module.qualified(Trees.nameOf(first) + path, member.in());
-        boolean constant = name.length() > 1
+        written += "." + next;
+    }
+    String type = module.qualified(written, member.in());
+    boolean looksLikeValue = !Character.isUpperCase(name.charAt(0))
+            || (name.length() > 1
                 && name.equals(name.toUpperCase(Locale.ROOT))
                 && (!path.isEmpty()
-                        || !type.contains(".")
-                        || module.names(member.in().file()).staticOwners(name).contains(Names.parent(type)));
-        return first instanceof Expression.Name
-                        && field(first).isEmpty()
-                        && (!constant || module.type(type).isPresent() || Libraries.ALL.knows(type))
-                ? Optional.of(type)
-                : Optional.empty();
-    }
+                    || !type.contains(".")
+                    || module.names(member.in().file()).staticOwners(name).contains(Names.parent(type))));
+    return Optional.of(type).filter(any -> !looksLikeValue || module.type(type).isPresent() || Libraries.ALL.knows(type));
+}
 
     /** Returns the type in which the members of a value or of a type name are looked up. */
     public Optional<String> ofReceiver(Expression receiver) {

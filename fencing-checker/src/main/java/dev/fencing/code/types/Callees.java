@@ -72,12 +72,37 @@ public final class Callees {
                         && !each.equals(callee));
     }
 
-    /** If no overload fits, the code is incomplete, and the nearest one says more than none. */
-    private Optional<Callee> best(Expression.Call call, String owner, String name) {
-        List<Callee> all = named(call, owner, name);
-        return Methods.first(all.size() < 2 ? all : candidates(call, owner, name))
-                .or(() -> Methods.first(all));
+    /**
+ * If no overload fits, the call is one of a library's inherited method, or else the code is incomplete, and the nearest
+ * overload says more than none.
+ */
+private Optional<Callee> best(Expression.Call call, String owner, String name) {
+    List<Callee> all = named(call, owner, name);
+    boolean inheritsSink = !all.isEmpty() && module.type(all.get(0).owner()).isPresent()
+        && listed(owner, name).stream().anyMatch(Operation::isSink);
+    return Methods.first(all.size() < 2 && !inheritsSink ? all : candidates(call, owner, name))
+            .or(() -> inheritsSink ? Optional.empty() : Methods.first(all));
+}
+
+/** Whether the types leave open that a call names a library's inherited overload, and not the application's own. */
+public boolean mayBeInherited(Expression.Call call) {
+    if (call.facts().owner().isPresent() || !hasSource(call) || operations(call).stream().noneMatch(Operation::isSink)) {
+        return false;
     }
+    Callee own = of(call).orElseThrow();
+    String type = receiverType(call);
+    boolean hasRival = isComplete(type)
+        ? candidates(call, type, call.name()).stream()
+            .anyMatch(other -> module.type(other.owner()).isEmpty()
+                && module.methods().signature(own).filter(each -> module.methods().overrides(each, other, type)).isEmpty())
+        : LibraryTypes.isUsualWrite(call.name());
+    return hasRival && new Overloads(types).isDoubtful(call, own);
+}
+
+/** Whether all supertypes of a type are among the sources or on the class path. */
+boolean isComplete(String type) {
+    return module.withSupertypes(type).stream().allMatch(each -> module.type(each).isPresent() || module.outside().exists(each));
+}
 
     /** Returns every method of a type, declared or inherited, that a call may name. The most likely comes first. */
     public List<Callee> candidates(Expression.Call call, String owner, String name) {
@@ -187,12 +212,8 @@ public final class Callees {
     public List<Operation> operations(Expression expression) {
         Expression.Call call = types.syntax().asCall(expression);
         String owner = ownerOrSelf(call).orElse("");
-        for (String type : module.withSupertypes(owner)) {
-            List<Operation> found = Libraries.ALL.operations(type, call.name());
-            if (!found.isEmpty()) {
-                return found;
-            }
-        }
+        List<Operation> found = listed(owner, call.name());
+if (!found.isEmpty()) { return found; }
         List<Operation> guessed =
                 owner.isEmpty() || owner.equals(Names.OBJECT) ? new UntypedCalls(types).operations(call) : List.of();
         if (!guessed.isEmpty()) {
@@ -210,7 +231,15 @@ public final class Callees {
                         .orElse(List.of());
     }
 
-    public boolean isKnown(String type) {
+    private List<Operation> listed(String owner, String name) {
+    for (String type : module.withSupertypes(owner)) {
+        List<Operation> found = Libraries.ALL.operations(type, name);
+        if (!found.isEmpty()) { return found; }
+    }
+    return List.of();
+}
+
+public boolean isKnown(String type) {
         return module.type(type).isPresent()
                 || Libraries.ALL.knows(type)
                 || module.outside().exists(type);

@@ -1,5 +1,7 @@
 package dev.fencing.code.types;
 
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.StaticType;
@@ -48,7 +50,24 @@ record Overloads(BodyTypes types) {
                 .toList();
     }
 
-    private Candidate candidate(Callee callee, List<StaticType> arguments) {
+    /** Whether a guess speaks against an overload, or it takes only keys and nothing shows that the call passes one. */
+boolean isDoubtful(Expression.Call call, Callee callee) {
+    List<StaticType> parameters = types.module.methods().parameters(callee);
+    boolean isLikely = parameters.isEmpty() || call.arguments().isEmpty() || !callee.epochs().isEmpty();
+    for (int i = 0; i < Math.min(parameters.size(), call.arguments().size()); i++) {
+        Expression argument = call.arguments().get(i);
+        StaticType wanted = parameters.get(i);
+        Fit fit = fit(StaticType.of(type(argument).name()), wanted);
+        List<String> origins = types.syntax().chain(argument).map(each -> types.type(each).name()).toList();
+        if (fit == Fit.NEVER || (fit == Fit.UNKNOWN && !wanted.isAny() && !LibraryTypes.isWrapper(wanted.name()) && origins.stream().anyMatch(LibraryTypes::isWrapper))) {
+            return true;
+        }
+        isLikely |= fit != Fit.UNKNOWN || !isValue(wanted.name()) || origins.stream().anyMatch(Containers::isValue);
+    }
+    return !isLikely;
+}
+
+private Candidate candidate(Callee callee, List<StaticType> arguments) {
         List<StaticType> parameters = types.module.methods().parameters(callee);
         boolean spreads = parameters.size() != arguments.size()
                 || types.module

@@ -144,7 +144,7 @@ final class TypeInference {
 
     /** A diamond takes its arguments from a class literal or from the container that is copied. */
     private StaticType created(Expression.New created) {
-        StaticType type = written(created.type(), created, created.arguments());
+        StaticType type = created.outer().isPresent() ? of(types.receiver(syntax.asCall(created))) : written(created.type(), created, created.arguments());
         if (!type.arguments().isEmpty() || created.arguments().isEmpty()) {
             return type;
         }

@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Guesses the calls of jOOQ whose receiver has no known type, so that their writes are not missed. */
+/** Guesses the calls of jOOQ and JPA whose receiver has no known type, so that their writes are not missed. */
 record UntypedCalls(BodyTypes types) {
 
     private static final Pattern ROOT_PACKAGE = Pattern.compile("(?:\\p{Ll}\\w*+\\.){1,2}");
@@ -29,7 +29,11 @@ record UntypedCalls(BodyTypes types) {
             List<Operation> writes = Libraries.ALL.operations(StoredRecords.ANY, call.name());
             return !writes.isEmpty() && mayBeRecord(call) ? writes : List.of();
         }
-        List<Operation> writes = StoredRecords.writesOfContext(call.name());
+        if (Libraries.ALL.sinksNamed(call.name()).contains(new Operation.PreparesNamed())) {
+    // No other library has a method such as createNamedQuery(), and the name of a query does not look like SQL.
+    return List.of(new Operation.PreparesNamed());
+}
+List<Operation> writes = StoredRecords.writesOfContext(call.name());
         return !writes.isEmpty()
                         && (StoredRecords.identifiesContext(call.name())
                                 || isGenerated(call.arguments().get(0)))

@@ -85,7 +85,11 @@ public final class StatementModel implements LibraryModel {
         if (!fencedRepositoryMethod && new InheritedWrites(body.module()).isCalled(body, call)) {
             generated.own(call);
         }
-        return fencedRepositoryMethod || (!writesRow && body.callees().hasSource(call))
+        if (body.callees().mayBeInherited(call)) {
+    // The call is evaluated both as the library's and as the application's own.
+    call(call, owner.orElse(""), operations);
+}
+return fencedRepositoryMethod || (!writesRow && body.callees().hasSource(call))
                 ? Optional.empty()
                 : call(call, owner.orElse(""), operations);
     }
