@@ -3,6 +3,7 @@ package dev.fencing.code;
 import dev.fencing.budget.Diagnostics;
 import dev.fencing.code.checks.BudgetCheck;
 import dev.fencing.code.checks.ClaimEntityCheck;
+import dev.fencing.code.checks.DeclaredSql;
 import dev.fencing.code.checks.EvaluatedMember;
 import dev.fencing.code.checks.FileEvaluator;
 import dev.fencing.code.checks.FileFindings;
@@ -163,7 +164,7 @@ public final class JavaChecker {
                 new WriteClassifier(
                         module.sql(),
                         new UpdateCountRules(declarations),
-                        new UpdateCountRules(queries.declarations())));
+                        new UpdateCountRules(queries.declarations())), new DeclaredSql(module, mapperSql)::of);
         this.demand = new Demand(module, summaries, answering, declarations);
         this.orm = new OrmAnalysis(module, declarations, this.checker.indirect(), surroundings.otherFiles());
         this.declaredWrites = new DeclaredWrites(orm, surroundings.statements(), mapperSql, queries);

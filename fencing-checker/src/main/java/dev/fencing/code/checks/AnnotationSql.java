@@ -9,6 +9,7 @@ import dev.fencing.code.library.SqlAnnotations.Runner;
 import dev.fencing.code.library.SqlAnnotations.SqlElement;
 import dev.fencing.code.models.jdbc.NamedQueries;
 import dev.fencing.code.models.mybatis.MapperInterfaces;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
@@ -34,22 +35,21 @@ record AnnotationSql(ProgramIndex module, ExpressionEvaluator evaluator) {
 
     /** Returns the SQL in the annotations of a method, with each binding located at its parameter. */
     static List<SqlUse> of(ProgramIndex module, Callee callee) {
-        Optional<Method> method =
-                module.methods().declaration(callee).filter(each -> each.body().isEmpty());
-        if (method.isEmpty()) {
-            return List.of();
-        }
-        Known in = module.type(callee.owner()).orElseThrow();
-        AnnotationSql sql = new AnnotationSql(module, new FieldValues(module).evaluator(in));
-        List<SqlUse> uses = method.get().annotations().stream()
-                .flatMap(each ->
-                        each.value("value").stream().flatMap(value -> sql.uses(value, sql.holding(each)).stream()))
-                .filter(SqlUse::isRun)
-                .toList();
-        uses.forEach(
-                use -> new StatementParameters(use, module, in, Parameter::span).bind(callee.epochs(), method.get()));
-        return uses;
-    }
+    return module.type(callee.owner()).isPresent() ? ofSignature(module, callee) : List.of();
+}
+
+/** The same, also for a compiled method. */
+static List<SqlUse> ofSignature(ProgramIndex module, Callee callee) {
+    Optional<Method> method = module.methods().signature(callee).map(Member::method).filter(each -> each.body().isEmpty() && !each.annotations().isEmpty());
+    if (method.isEmpty()) { return List.of(); }
+    Known in = module.signature(callee.owner()).orElseThrow();
+    AnnotationSql sql = new AnnotationSql(module, new FieldValues(module).evaluator(in));
+    List<SqlUse> uses = method.get().annotations().stream()
+        .flatMap(each -> each.value("value").stream().flatMap(value -> sql.uses(value, sql.holding(each)).stream()))
+        .filter(SqlUse::isRun).toList();
+    uses.forEach(use -> new StatementParameters(use, module, in, Parameter::span).bind(callee.epochs(), method.get()));
+    return uses;
+}
 
     /** Records the SQL that runs with the permissions of the annotated member. */
     void read(List<Annotation> annotations, Optional<Method> method) {

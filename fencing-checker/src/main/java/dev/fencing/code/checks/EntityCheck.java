@@ -11,6 +11,7 @@ import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.FencedEntities;
 import dev.fencing.code.models.mapping.FencedEntities.EpochMapping;
+import dev.fencing.code.models.mybatis.InheritedWrites;
 import dev.fencing.code.models.orm.ImplicitWrites;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
@@ -186,7 +187,7 @@ public final class EntityCheck {
                         .noneMatch(
                                 each -> SqlAnnotations.holding(evaluator.body().qualified(each.type()), false)
                                         .isPresent());
-        if (derived) {
+        if (derived && !new InheritedWrites(module).isImplemented(known, method)) {
             new ImplicitWrites(evaluator.body(), evaluator)
                     .own(StaticType.of(known.type().qualifiedName()), method.span(), method.name());
         }

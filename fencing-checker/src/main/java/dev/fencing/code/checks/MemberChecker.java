@@ -3,9 +3,11 @@ package dev.fencing.code.checks;
 import dev.fencing.code.dataflow.Invocations;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.library.FencingRuntime;
+import dev.fencing.code.models.mybatis.InheritedWrites;
 import dev.fencing.code.models.mybatis.MapperScripts;
 import dev.fencing.code.models.orm.EntityNames;
 import dev.fencing.code.models.orm.EntityQueries;
+import dev.fencing.code.models.orm.ImplicitWrites;
 import dev.fencing.code.paths.UnexplainedCalls;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -181,7 +183,7 @@ public final class MemberChecker {
             if (byRecord.isEmpty()
                     && !isLeftToCallers(body, use)
                     && !isGeneratedText(use)
-                    && !orm.accepts(use)
+                    && !orm.accepts(use) && !isOfInheritingMapper(body, use)
                     && use(body, use, names)) {
                 counted.add(use);
             }
@@ -215,7 +217,13 @@ public final class MemberChecker {
                         .isPresent();
     }
 
-    /** Markup and messages can have very many values. Unless one is like a write, they are not worth parsing. */
+    /** Each call of a generic mapper's default method is checked as a write of its receiver's table. */
+private boolean isOfInheritingMapper(MethodState body, SqlUse use) {
+    return use.generated().isPresent() && ImplicitWrites.table(use).isEmpty()
+        && body.types().syntax().calls().stream().anyMatch(call -> call.span().equals(use.at()) && new InheritedWrites(module).isLeftToCallers(body, call));
+}
+
+/** Markup and messages can have very many values. Unless one is like a write, they are not worth parsing. */
     private boolean isGeneratedText(SqlUse use) {
         if (use.isRun()) {
             return false;

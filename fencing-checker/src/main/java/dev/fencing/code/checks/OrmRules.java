@@ -32,7 +32,12 @@ public record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) im
 
     record Fault(String problem, String fix) {}
 
-    /** {@code locked} is whether the row is new or came from a locked load. */
+    /** A new row has no epoch to compare or to overwrite, so its insert needs only the job's fence. */
+Optional<Fault> ofInsert(Mention write, FencedTable table) {
+    return mayUseEpoch(write) ? forbidden(write.member(), table) : Optional.of(new Fault("outside a @FencedWrite method", OrmMessages.markMethod(table)));
+}
+
+/** {@code locked} is whether the row is new or came from a locked load. */
     Optional<Fault> fault(Mention write, FencedTable table, boolean locked) {
         boolean byJob = !isNonJob(write, table);
         if (table.hasEpochColumn()) {
@@ -46,9 +51,7 @@ public record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) im
                             .anyMatch(entity -> entities.epochMapping(entity, table) == EpochMapping.WRITABLE)) {
                 return Optional.of(new Fault("and may write back an old epoch", OrmMessages.mapEpoch(table)));
             } else if (byJob && !mayUseEpoch(write)) {
-                return Optional.of(new Fault("outside a @FencedWrite method", OrmMessages.markMethod(table)));
-            }
-        }
+                return ofInsert(write, table); } }
         return byJob ? forbidden(write.member(), table) : Optional.empty();
     }
 

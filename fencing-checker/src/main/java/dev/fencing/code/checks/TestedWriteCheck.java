@@ -49,10 +49,10 @@ final class TestedWriteCheck {
         OTHER
     }
 
-    private final ProgramIndex module;
+    
     private final Declarations declarations;
     private final Declarations entities;
-    private final Map<String, List<SqlSource>> mapperSql;
+    private final DeclaredSql declared;
     private final MethodSummaries summaries;
     private final Fixpoint<Callee, Selection> selections = new Fixpoint<>(this::selectionsIn);
     private final Predicate<Callee> writers;
@@ -63,8 +63,7 @@ final class TestedWriteCheck {
             EntityQueries queries,
             Map<String, List<SqlSource>> mapperSql,
             MethodSummaries summaries) {
-        this.mapperSql = mapperSql;
-        this.module = module;
+        this.declared = new DeclaredSql(module, mapperSql);
         this.declarations = declarations;
         this.entities = queries.declarations();
         this.summaries = summaries;
@@ -141,7 +140,7 @@ final class TestedWriteCheck {
 
     private Set<Selection> selectionsIn(Callee callee) {
         return Stream.concat(
-                        selection(declared(callee)),
+                        selection(declared.of(callee)),
                         summaries.bodies(callee).stream()
                                 .flatMap(
                                         body -> body.calls().keySet().stream().flatMap(call -> selections(body, call))))
@@ -170,7 +169,7 @@ final class TestedWriteCheck {
     }
 
     private boolean writesItself(Callee callee) {
-        return writesData(declared(callee))
+        return writesData(declared.of(callee))
                 || summaries.bodies(callee).stream()
                         .anyMatch(body -> body.calls().keySet().stream().anyMatch(call -> writesDirectly(body, call)));
     }
@@ -197,24 +196,13 @@ final class TestedWriteCheck {
                         : Stream.empty());
     }
 
-    /** Returns the SQL of a method that has it in an annotation or in a mapper file. */
-    private List<ParsedSql> declared(Callee callee) {
-        return Stream.concat(
-                        AnnotationSql.of(module, callee).stream().flatMap(this::texts),
-                        mapperSql.getOrDefault(callee.owner() + "." + callee.name(), List.of()).stream()
-                                .map(ParsedSql::ofString))
-                .toList();
-    }
+    
 
     private List<ParsedSql> executed(MethodState body, Expression call) {
-        return body.executedBy(call).stream().flatMap(each -> texts(each.use())).toList();
+        return body.executedBy(call).stream().flatMap(each -> declared.texts(each.use())).toList();
     }
 
-    private Stream<ParsedSql> texts(SqlUse use) {
-        return Expansion.of(use.text()).stream()
-                .flatMap(text -> MapperScripts.of(text, use.language()).orElse(List.of()).stream())
-                .map(text -> module.sql().parse(text.atUse()));
-    }
+    
 
     private static Optional<CallSite> site(MethodState body, Expression call) {
         return Optional.ofNullable(body.calls().get(call));

@@ -5,6 +5,8 @@ import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.jdbc.StatementModel;
 import dev.fencing.code.models.jdk.NamedParameterModel;
 import dev.fencing.code.models.jdk.StringModel;
+import dev.fencing.code.models.mybatis.InheritedWrites;
+import dev.fencing.code.models.orm.ImplicitWrites;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
@@ -60,7 +62,10 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
                                 : new Expression.Call(
                                         call.span(), Optional.of(input), call.name(), call.arguments(), Facts.NONE),
                         operations);
-        if (bound
+        if (new InheritedWrites(body.module()).isCalled(body, call)) {
+    new ImplicitWrites(body, evaluator).own(call);
+}
+if (bound
                 && first.flatMap(Value.DeclaredText::textOf).isEmpty()
                 && body.types()
                         .syntax()

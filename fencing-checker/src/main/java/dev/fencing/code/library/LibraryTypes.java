@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Classifies and guesses library types, so that the analysis need not know which library they belong to. */
@@ -54,7 +55,13 @@ public final class LibraryTypes {
             "sessionFactory", Persistence.SESSIONS,
             "getSessionFactory", Persistence.SESSIONS);
 
-    private static final Set<String> WRAPPED = Set.of("persist", "merge", "saveOrUpdate");
+    /** Behind a wildcard import, the name of a repository may be unqualified. */
+private static final Pattern OTHER_STORE = Pattern.compile(
+    "(?:org\\.springframework\\.data|io\\.(?:micronaut\\.data|quarkus))"
+    + "\\.(?:elasticsearch|mongodb|redis|keyvalue|cassandra|couchbase|neo4j|ldap|solr)\\..*"
+    + "|org\\.hibernate\\.search\\..*|(?:Reactive)?(?:Elasticsearch|Mongo|Cassandra|Couchbase|Neo4j)Repository");
+
+private static final Set<String> WRAPPED = Set.of("persist", "merge", "saveOrUpdate");
 
     private LibraryTypes() {}
 
@@ -88,7 +95,12 @@ public static boolean isWrapper(String type) {
         return Stream.of("java.", "javax.", "jakarta.").anyMatch(type::startsWith);
     }
 
-    /** Whether a constant of this type may be a table, column or condition. */
+    /** Whether a type or annotation belongs to a search index or another store without SQL, which has no fenced table. */
+public static boolean isOfOtherStore(String type) {
+    return OTHER_STORE.matcher(type).matches();
+}
+
+/** Whether a constant of this type may be a table, column or condition. */
     public static boolean mayBeFragment(String type) {
         return type.startsWith("org.jooq.");
     }
@@ -112,7 +124,12 @@ public static boolean isWrapper(String type) {
         return Jooq.onContext(method).contains(many ? new Operation.ReturnsRecords() : new Operation.ReturnsRecord());
     }
 
-    /** Whether a field or getter that a service inherits writes the rows of the service's own entity. */
+    /** Whether the application writes the classes that implement this interface, although it has generated writes. */
+public static boolean isService(String type) {
+    return MyBatis.isGeneric(type) && (type.endsWith(".IService") || type.endsWith(".IRepository"));
+}
+
+/** Whether a field or getter that a service inherits writes the rows of the service's own entity. */
     public static boolean isFieldOfItself(String qualifiedType, String field) {
         return MyBatisPlus.SERVICES.contains(qualifiedType)
                 && (field.equals("baseMapper") || field.equals("getBaseMapper"));

@@ -8,6 +8,7 @@ import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Conventions;
 import dev.fencing.code.library.EntryTypes;
 import dev.fencing.code.library.Exposed;
+import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
@@ -167,6 +168,9 @@ private boolean mayBeOne(Expression call, Predicate<String> names) {
 }
 
     private List<Found> at(TypedBody body, Expression.Call call, Statements explained) {
+if (new Repositories(module).isOfOtherStore(body.owner(call))) {
+    return List.of();
+}
 // A library's base class for entities has code, but that leads to no statement.
         List<Member> targets = body.targets(call).stream()
                 .filter(each -> !graph.compiled().isInOtherRoot(each.className())
@@ -232,7 +236,7 @@ private Stream<Span> steps(TypedBody body, Stream<Expression> operands) {
     private boolean isUnmodelled(TypedBody body, Expression.Call call, String owner) {
         return !owner.isEmpty()
                 && !owner.startsWith("java.")
-                && !Exposed.has(owner)
+                && !Exposed.has(owner) && !LibraryTypes.isOfOtherStore(owner)
                 && !owner.startsWith("dev.fencing.runtime.")
                 && module.type(owner).isEmpty()
                 && body.operations(call).isEmpty()

@@ -24,11 +24,13 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
+import dev.fencing.rule.parse.ParsedSql;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -41,6 +43,7 @@ public final class MethodSummaries {
 
     private final ProgramIndex module;
     private final WriteClassifier sql;
+private final Function<Callee, List<ParsedSql>> declaredSql;
     private final Map<Callee, Optional<MethodState>> bodies = new HashMap<>();
     private final Fixpoint<Callee, RejectionSummary> rejections =
             new Fixpoint<>(key -> Set.of(Budget.separately(() -> summarize(key)).orElseGet(() -> declared(key))));
@@ -53,7 +56,9 @@ public final class MethodSummaries {
     private final Predicate<Callee> stops =
             reaching(each -> body(each).filter(MethodSummaries::stops).isPresent());
 
-    public MethodSummaries(ProgramIndex module, WriteClassifier sql) {
+    /** {@code declaredSql} gives the statements of a method that has them in an annotation or a mapper file. */
+public MethodSummaries(ProgramIndex module, WriteClassifier sql, Function<Callee, List<ParsedSql>> declaredSql) {
+this.declaredSql = declaredSql;
         this.module = module;
         this.sql = sql;
     }
@@ -96,15 +101,13 @@ public final class MethodSummaries {
         RejectionSummary declared = declared(callee);
         MethodState body = body(callee).orElse(null);
         if (body == null) {
-            return callee.isFencedWrite()
-                    ? declared
-                    : implementations(callee).map(this::rejection).reduce(declared, RejectionSummary::join);
+            return withoutBody(callee, declared);
         }
         RejectionSummary derived =
                 ResultAnalysis.of(body.code().get(0), facts(body)).summary();
         boolean unseen = callee.isFencedWrite()
                 && derived.equals(RejectionSummary.NONE)
-                && body.uses().stream().noneMatch(sql::areFenced);
+                && body.uses().stream().noneMatch(sql::areFenced) && !onlyDelegates(body);
         if (unseen || isCompletion(callee)) {
             return declared;
         }
@@ -114,7 +117,26 @@ public final class MethodSummaries {
         return callee.signals() ? derived.join(RejectionSummary.throwing(declared.thrown())) : derived;
     }
 
-    private RejectionSummary declared(Callee callee) {
+    /** The signature counts only where no statement or implementation says more. */
+private RejectionSummary withoutBody(Callee callee, RejectionSummary declared) {
+    List<ParsedSql> statements = declaredSql.apply(callee);
+    if (!statements.isEmpty() && statements.stream().allMatch(sql::isPlainInsert)) {
+        return RejectionSummary.NONE;
+    }
+    List<Callee> implementations = implementations(callee).toList();
+    boolean areSeen = statements.isEmpty() && !implementations.isEmpty() && !callee.signals()
+        && implementations.stream().allMatch(each -> !rejection(each).equals(RejectionSummary.NONE) || hasEffect(each));
+    return callee.isFencedWrite() && !areSeen ? declared
+        : implementations.stream().map(this::rejection).reduce(areSeen ? RejectionSummary.NONE : declared, RejectionSummary::join);
+}
+
+/** Whether a method returns nothing but the results of other fenced writes, whose summaries then stand for it. */
+private static boolean onlyDelegates(MethodState body) {
+    List<Expression> results = body.types().syntax().results(body.place().method().orElseThrow());
+    return !results.isEmpty() && results.stream().allMatch(each -> Optional.ofNullable(body.calls().get(each)).flatMap(CallSite::callee).filter(Callee::isFencedWrite).isPresent());
+}
+
+private RejectionSummary declared(Callee callee) {
         boolean signals = callee.signals() || (callee.isFencedWrite() && !Callee.COUNTS.contains(callee.result()));
         boolean compiled =
                 module.type(callee.owner()).isEmpty() && !callee.owner().startsWith("dev.fencing.");

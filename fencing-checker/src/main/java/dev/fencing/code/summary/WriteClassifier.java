@@ -46,7 +46,12 @@ public final class WriteClassifier {
                         .anyMatch(each -> isAny(use, each, UpdateCountRules::insertsFenced));
     }
 
-    private boolean isAny(SqlUse use, Alternative text, BiPredicate<UpdateCountRules, ParsedSql> wanted) {
+    /** Whether a statement inserts into a fenced table, and its update count cannot reveal a rejection. */
+boolean isPlainInsert(ParsedSql sql) {
+    return outcomes.insertsFenced(sql) && !outcomes.matters(sql, WriteContext.NONE);
+}
+
+private boolean isAny(SqlUse use, Alternative text, BiPredicate<UpdateCountRules, ParsedSql> wanted) {
         Budget.spend(10L * text.atUse().length());
         return MapperScripts.of(text, use.language()).orElse(List.of()).stream()
                 .map(each -> parser.parse(each.atUse()))

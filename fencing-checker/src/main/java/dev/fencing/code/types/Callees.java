@@ -211,7 +211,13 @@ boolean isComplete(String type) {
     /** Returns what the library tables list for a call, method reference or object creation. */
     public List<Operation> operations(Expression expression) {
         Expression.Call call = types.syntax().asCall(expression);
-        String owner = ownerOrSelf(call).orElse("");
+    List<Operation> found = ofAnyStore(call);
+    // The repository of a search index inherits the same save() as that of a table.
+    return (found.contains(new Operation.WritesOwn()) || found.contains(new Operation.MayWrite())) && new Repositories(module).isOfOtherStore(receiverType(call)) ? List.of() : found;
+}
+
+private List<Operation> ofAnyStore(Expression.Call call) {
+    String owner = ownerOrSelf(call).orElse("");
         List<Operation> found = listed(owner, call.name());
 if (!found.isEmpty()) { return found; }
         List<Operation> guessed =

@@ -272,7 +272,7 @@ return fencedRepositoryMethod || (!writesRow && body.callees().hasSource(call))
     }
 
     private boolean isDescribed(String type) {
-        return body.module().type(type).isPresent() || Libraries.ALL.knows(type) || type.startsWith("java.");
+        return body.module().type(type).isPresent() || Libraries.ALL.knows(type) || type.startsWith("java.") || LibraryTypes.isOfOtherStore(type);
     }
 
     /** Whether an argument may be the entity, rather than the entity name before it. */

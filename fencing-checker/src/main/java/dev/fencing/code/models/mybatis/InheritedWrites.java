@@ -1,5 +1,7 @@
 package dev.fencing.code.models.mybatis;
 
+import dev.fencing.code.library.Libraries;
+import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.MyBatis;
 import dev.fencing.code.library.MyBatisPlus;
 import dev.fencing.code.library.Operation;
@@ -17,7 +19,10 @@ import dev.fencing.code.value.Callee;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Finds the methods of a MyBatis-Plus mapper that have source but write with generated SQL: those that redeclare one of
@@ -26,21 +31,23 @@ import java.util.Set;
 public record InheritedWrites(ProgramIndex module) {
 
     /** A call from one such method to another is left to the callers of the first. */
-    public boolean isCalled(MethodState body, Expression.Call call) {
-        return body.callees().of(call).filter(this::isOne).isPresent()
-                && !(Trees.isItself(body.types().receiver(call))
-                        && body.place()
-                                .method()
-                                .filter(caller -> isOne(body.place().in(), caller))
-                                .isPresent());
-    }
+public boolean isCalled(MethodState body, Expression.Call call) {
+    return body.callees().of(call).filter(this::isOne).isPresent() && !isLeftToCallers(body, call);
+}
 
-    private boolean isOne(Callee callee) {
-        return module.type(callee.owner())
-                .filter(this::isMapper)
-                .flatMap(in -> module.methods().declaration(callee).filter(method -> isOne(in, method)))
-                .isPresent();
-    }
+/** Whether one such method makes a call on its own mapper, whose table only its callers know. */
+public boolean isLeftToCallers(MethodState body, Expression.Call call) {
+    return Trees.isItself(body.types().receiver(call))
+        && body.place().method().filter(caller -> isOne(body.place().in(), caller)).isPresent();
+}
+
+private boolean isOne(Callee callee) {
+    Optional<Known> mapper = module.type(callee.owner()).or(() -> Optional.of(callee.owner()).filter(type -> !Libraries.ALL.knows(type) && isMapper(type)).flatMap(module::signature));
+    // Only the bytecode of a compiled mapper shows what its default methods do.
+    return mapper.filter(this::isMapper).stream().anyMatch(in -> Stream.concat(module.methods().declaration(callee).stream(),
+            module.type(callee.owner()).isPresent() ? Stream.empty() : module.outside().code(callee.owner(), callee.name()).stream().filter(each -> each.body().isPresent()))
+        .anyMatch(method -> isOne(in, method)));
+}
 
     public boolean isOne(Known in, Method method) {
         if (!isMapper(in) || module.methods().callee(in, method).isFencedWrite()) {
@@ -49,17 +56,33 @@ public record InheritedWrites(ProgramIndex module) {
         if (method.body().isPresent()) {
             return !in.type().parameters().isEmpty() && writes(new Member(in, method));
         }
-        return MyBatisPlus.writes(method.name())
-                && method.annotations().stream()
+        return MyBatisPlus.writes(method.name()) && !isImplemented(in, method) && method.annotations().stream()
                         .map(each -> module.qualified(each.type(), in))
                         .noneMatch(each -> MyBatis.isProvider(each)
                                 || SqlAnnotations.holding(each, false).isPresent());
     }
 
-    private boolean isMapper(Known in) {
-        return in.type().kind() == TypeDeclaration.Kind.INTERFACE
-                && module.withSupertypes(in.type().qualifiedName()).stream().anyMatch(MyBatisPlus::isRepository);
+    /** Whether a method of a service's interface is the application's own, because each of its classes has code for it. */
+public boolean isImplemented(Known in, Method method) {
+    String service = in.type().qualifiedName();
+    if (module.withSupertypes(service).stream().noneMatch(LibraryTypes::isService)) {
+        return false;
     }
+    List<Known> classes = module.implementations().subclasses(service).stream().filter(each -> !each.isAbstract()).toList();
+    Callee declared = module.methods().callee(in, method);
+    return !classes.isEmpty() && classes.stream().allMatch(type -> module.hierarchy(type).stream()
+        .flatMap(each -> each.type().methods().stream().map(own -> new Member(each, own)))
+        .anyMatch(own -> own.method().body().isPresent() && module.methods().overrides(own, declared, type.type().qualifiedName())));
+}
+
+private boolean isMapper(Known in) {
+        return in.type().kind() == TypeDeclaration.Kind.INTERFACE
+                && isMapper(in.type().qualifiedName());
+}
+
+private boolean isMapper(String type) {
+    return module.withSupertypes(type).stream().anyMatch(MyBatisPlus::isRepository);
+}
 
     /** Whether a method, or one that it calls on the same mapper, writes the mapper's rows. */
     private boolean writes(Member start) {
