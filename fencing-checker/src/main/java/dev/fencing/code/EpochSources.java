@@ -14,6 +14,7 @@ import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
@@ -178,7 +179,8 @@ final class EpochSources {
     private Optional<String> ofLeases() {
         return leaseCounter.or(() -> settings.jobTables().stream()
                 .filter(each -> Names.table(each.table()).name().equals("fencing_lease")
-                        || module.files().stream().anyMatch(file -> file.text().contains("NamedLeases.of")))
+                        || module.files().stream().filter(file -> file.text().contains("NamedLeases")).flatMap(file -> graph.members(file).stream()).map(graph::body)
+  .anyMatch(body -> body.syntax().calls().stream().anyMatch(call -> call.name().startsWith("of") && body.owner(call).endsWith("NamedLeases"))))
                 .flatMap(each -> each.counter().stream())
                 .findFirst());
     }
@@ -278,9 +280,7 @@ final class EpochSources {
         Stream<Expression> code = Stream.concat(
                 graph.body(claim).syntax().expressions().stream(),
                 claim.method().annotations().stream().flatMap(each -> each.values().values().stream()));
-        return (claim.isCompiled()
-                        ? ""
-                        : claim.in().file().written(claim.method().span()))
+        return SourceText.compact(claim.in().file(), claim.method().span())
                 + mapperSql.getOrDefault(
                         claim.className() + "." + claim.method().name(), "")
                 + code.filter(each -> each instanceof Expression.Name

@@ -28,6 +28,7 @@ import dev.fencing.code.paths.UnexplainedCalls;
 import dev.fencing.code.paths.Write;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.state.Allowance;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.summary.Demand;
@@ -170,7 +171,7 @@ public final class JavaChecker {
         this.declaredWrites = new DeclaredWrites(orm, surroundings.statements(), mapperSql, queries);
         this.unexplained = new UnexplainedCalls(orm, mapperSql.keySet());
         this.followsPaths = orm.isNeeded()
-                || module.files().stream().anyMatch(file -> file.text().contains("NonJobWriter"));
+                || module.files().stream().anyMatch(file -> SourceText.contains(file, "NonJobWriter"));
         this.paths = new Paths(orm, new OrmRules(orm), this::writesOf, this::writing, this::allows);
         this.pathCheck = new PathCheck(orm, paths, followsPaths, seesBuild);
         this.unreadCode = new UnreadCodeCheck(orm.graph(), paths, demand);
@@ -358,7 +359,7 @@ public final class JavaChecker {
         return new Local(
                 rules.found(),
                 evaluator.allowances(),
-                file.text().contains("dev.fencing.") && callsOtherModule(bodies));
+                SourceText.contains(file, "dev.fencing.") && callsOtherModule(bodies));
     }
 
     private boolean callsOtherModule(List<MethodState> bodies) {

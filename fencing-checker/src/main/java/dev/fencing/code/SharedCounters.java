@@ -3,12 +3,12 @@ package dev.fencing.code;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.table.Declarations;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Finds the shared counters that Java sources name. This type is internal. */
@@ -23,7 +23,9 @@ public final class SharedCounters {
 
     private static EpochCounters find(ProgramIndex module, Declarations declarations) {
         return EpochCounters.DEFAULT
-                .andOfClaims(module.files().stream().map(SourceFile::text).toList(), declarations)
+                .andOfClaims(module.files().stream()
+  .filter(file -> declarations.claims().stream().anyMatch(table -> file.text().toLowerCase(Locale.ROOT).contains(table.epochColumn())))
+  .map(file -> SourceText.compact(file, SourceText.all(file))).toList(), declarations)
                 .and(passedToRuntime(module));
     }
 

@@ -6,6 +6,7 @@ import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
@@ -32,7 +33,8 @@ public final class FrameworkCalls {
                 .filter(each -> each.method().annotations().stream()
                         .anyMatch(annotation -> ThreadTransactions.returnsEvents(Names.simple(annotation.type()))))
                 .toList();
-        this.rerouted = module.files().stream().anyMatch(file -> ThreadTransactions.reroutesEvents(file.text()));
+        this.rerouted = module.files().stream().filter(file -> ThreadTransactions.reroutesEvents(file.text()))
+ .anyMatch(file -> file.types().stream().anyMatch(type -> ThreadTransactions.reroutesEvents(SourceText.code(file, type.span()))));
     }
 
     public static FrameworkCalls of(CallGraph graph) {

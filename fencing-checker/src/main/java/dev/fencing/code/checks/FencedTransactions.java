@@ -1,6 +1,7 @@
 package dev.fencing.code.checks;
 
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.state.EnclosingMember;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.transaction.TransactionFlow;
@@ -27,8 +28,8 @@ final class FencedTransactions {
         this.file = file;
         this.parser = module.sql();
 
-        boolean relevant = Stream.of("FencedTransaction", "inTransaction", "InTransaction", ".connection(")
-                .anyMatch(file.text()::contains);
+        boolean relevant = Stream.of("FencedTransaction", "inTransaction", "InTransaction").anyMatch(text -> SourceText.contains(file, text))
+ || (file.text().contains("connection") && SourceText.code(file, SourceText.all(file)).contains(".connection("));
         this.flow = relevant ? Optional.of(new TransactionFlow(module, file)) : Optional.empty();
     }
 

@@ -28,6 +28,7 @@ import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.Usages;
 import dev.fencing.code.value.Callee;
@@ -199,7 +200,8 @@ public final class FileEvaluator {
                 || place.method()
                         .filter(method -> !method.isPrivate()
                                 && !method.name().equals("<init>")
-                                && !type.file().text().contains("super." + method.name())
+                                && module.mentions().find(method.name(), type.file()).noneMatch(use -> type.type().span().contains(use.at().span())
+   && Trees.children(use.at()).stream().anyMatch(each -> each instanceof Expression target && Trees.nameOf(target).equals("super")))
                                 && type.type().methods().stream()
                                         .anyMatch(each -> module.methods()
                                                 .overrides(new Member(type, each), new Member(place.in(), method))))

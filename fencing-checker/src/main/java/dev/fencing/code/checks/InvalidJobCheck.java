@@ -6,6 +6,7 @@ import dev.fencing.code.library.Frameworks;
 import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
 import java.time.Duration;
@@ -38,7 +39,7 @@ record InvalidJobCheck(CallGraph graph, JobSettings job) {
     private static final Set<String> SKIPPED_RESULTS = Set.of("void", "Void", "boolean", "Boolean", "Optional");
 
     private static final Pattern DURATION = Pattern.compile("\\+?(?:\\d++|\\(?(?:\\s?\\d++(?:[mun]s|[dhms]))++\\)?)");
-    private static final Pattern WORDS = Pattern.compile("\\s+");
+    
     private static final Pattern LITERAL = Pattern.compile("'[^']*+'|\"[^\"]*+\"");
     private static final Pattern EXPRESSION = Pattern.compile("#\\{([^{}]*+)}");
     private static final Pattern VARIABLE = Pattern.compile("#(?!this\\b)([\\p{javaJavaIdentifierPart}]+)");
@@ -184,15 +185,8 @@ record InvalidJobCheck(CallGraph graph, JobSettings job) {
     /** The tree does not tell a final method from a static one, so this reads the modifiers in the source. */
     private static boolean isFinalInstanceMethod(Member member) {
         Method method = member.method();
-        if (!method.isFinal() || method.isPrivate() || method.body().isEmpty()) {
-            return false;
-        }
-        int start = method.annotations().stream()
-                .mapToInt(each -> each.span().end())
-                .reduce(method.span().start(), Math::max);
-        List<String> words = List.of(WORDS.split(
-                member.in().file().text().substring(start, method.span().end()).split("\\(", 2)[0], -1));
-        return words.contains("final") && !words.contains("static");
+        return method.isFinal() && !method.isPrivate() && method.body().isPresent()
+ && SourceText.hasModifier(member.in().file(), method.span(), "final") && !SourceText.hasModifier(member.in().file(), method.span(), "static");
     }
 
     private static Optional<Refusal> refuse(String reason, String fix) {

@@ -11,6 +11,7 @@ import dev.fencing.code.models.orm.ImplicitWrites;
 import dev.fencing.code.paths.UnexplainedCalls;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.state.Allowance;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
@@ -201,7 +202,7 @@ public final class MemberChecker {
                         testedWrites));
         for (Problem problem : body.problems()) {
             boolean elsewhere = problem.query().filter(this::readsOtherTables).isPresent();
-            boolean unconcerned = problem.rule() == Rule.UnparsableSql && !mentionsTable(file.written(problem.at()));
+            boolean unconcerned = problem.rule() == Rule.UnparsableSql && !mentionsTable(SourceText.compact(file, problem.at()));
             if (elsewhere || unconcerned) {
                 continue;
             }

@@ -7,6 +7,7 @@ import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.FencedEntities;
 import dev.fencing.code.models.mapping.VersionedEntities;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.summary.InputReads;
@@ -131,7 +132,7 @@ final class StaleInputCheck {
         leaseCalls(body)
                 .map(call -> call.arguments().get(0))
                 .flatMap(name -> name instanceof Expression.Concatenation sum ? sum.parts().stream() : Stream.of(name))
-                .forEach(part -> identifiers.add(body.file().written(part.span())));
+                .forEach(part -> identifiers.add(SourceText.compact(body.file(), part.span())));
         for (Expression each : calls(body)) {
             if (each instanceof Expression.Call call
                     && leased.stream().anyMatch(code -> code.contains(call.span()))
@@ -139,12 +140,12 @@ final class StaleInputCheck {
                     && !summaries.sharesClaim(
                             Objects.requireNonNull(body.calls().get(call)))) {
                 clean.add(call.span());
-                call.arguments().forEach(key -> identifiers.add(body.file().written(key.span())));
+                call.arguments().forEach(key -> identifiers.add(SourceText.compact(body.file(), key.span())));
             }
         }
         Statement code = body.code().get(0);
         Trees.find(code, Expression.class)
-                .filter(each -> identifiers.contains(body.file().written(each.span())))
+                .filter(each -> identifiers.contains(SourceText.compact(body.file(), each.span())))
                 .forEach(each -> clean.add(each.span()));
         return new Taint(code, variables, sources, clean);
     }

@@ -9,6 +9,7 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.SourceText;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -26,7 +27,7 @@ public final class Components {
                 .filter(this::isDeclared)
                 .forEach(in -> types.addAll(module.withSupertypes(in.type().qualifiedName())));
         module.files().stream()
-                .filter(file -> file.text().contains("@Bean"))
+                .filter(file -> SourceText.contains(file, "Bean"))
                 .flatMap(file -> graph.members(file).stream())
                 .filter(each -> graph.methodAnnotations(each).anyMatch(ThreadTransactions::declaresBean))
                 .flatMap(each -> Stream.concat(

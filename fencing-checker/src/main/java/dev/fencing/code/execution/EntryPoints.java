@@ -17,6 +17,7 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.TypeDeclaration;
 import java.util.HashMap;
@@ -47,7 +48,8 @@ public final class EntryPoints {
         this.jobs = new JobMethods(graph);
         this.links = Links.of(graph);
         this.frameworks = FrameworkCalls.of(graph);
-        this.stepsLeaveThread = module.files().stream().anyMatch(file -> BatchSteps.mayUseOtherThreads(file.text()));
+        this.stepsLeaveThread = module.files().stream().filter(file -> SourceText.contains(file, BatchSteps.PACKAGE))
+ .anyMatch(file -> file.types().stream().anyMatch(type -> BatchSteps.mayUseOtherThreads(SourceText.code(file, type.span()))));
     }
 
     public static EntryPoints of(CallGraph graph) {

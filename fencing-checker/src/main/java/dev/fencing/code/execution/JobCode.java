@@ -10,6 +10,7 @@ import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.state.Permissions;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
@@ -67,8 +68,7 @@ public final class JobCode {
         this.roles = new Roles(module);
         this.mayHoldClaims = module.hasClaims()
                 || module.files().stream()
-                        .anyMatch(file -> file.text().contains("FencingEpoch")
-                                || file.text().contains("dev.fencing.runtime."));
+                        .anyMatch(file -> SourceText.contains(file, "FencingEpoch") || SourceText.contains(file, "dev.fencing.runtime."));
     }
 
     public static JobCode of(ProgramIndex module) {

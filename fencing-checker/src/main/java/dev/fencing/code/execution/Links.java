@@ -15,6 +15,7 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
@@ -263,7 +264,7 @@ public final class Links {
 
     /** Whether a member, or a field of its class, names a type. */
     private static boolean names(Member member, String type) {
-        return member.in().file().written(member.method().span()).contains(type)
+        return (member.in().file().written(member.method().span()).contains(type) && SourceText.code(member.in().file(), member.method().span()).contains(type))
                 || member.in().type().fields().stream()
                         .anyMatch(field -> field.arguments().contains(type));
     }

@@ -6,6 +6,7 @@ import dev.fencing.code.library.Frameworks;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.SourceText;
 
 /**
  * Finds code that runs without Spring, where {@code @FencedJob} does nothing. That a module lacks Spring does not show
@@ -18,7 +19,7 @@ public final class SpringPresence {
 
     private SpringPresence(ProgramIndex module) {
         this.module = module;
-        this.isOtherApplication = module.files().stream().noneMatch(file -> Frameworks.mentionsSpring(file.text()))
+        this.isOtherApplication = module.files().stream().noneMatch(file -> SourceText.contains(file, Frameworks.SPRING))
                 && !module.outside().exists(Frameworks.SPRING_AOP)
                 && (usesOtherContainer() || hasMainMethod());
     }

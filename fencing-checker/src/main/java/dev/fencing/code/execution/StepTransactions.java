@@ -21,7 +21,7 @@ record StepTransactions(CallGraph graph) {
 
     /** Whether a lambda, method reference or anonymous class is declared as, or passed as, the callback of a step. */
     boolean surround(TypedBody body, Expression closure) {
-        return BatchSteps.isUsedIn(body.member().in().file().text())
+        return graph.module().mentions().contains(body.member().in().file(), BatchSteps.PACKAGE)
                 && (declaredTypes(body, closure)
                                 .map(type -> graph.module()
                                         .qualified(type, body.member().in()))

@@ -5,6 +5,7 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
@@ -64,10 +65,7 @@ final class TaskHolders {
                         words.stream()
                                 .flatMap(word -> module.mentions().filesWith(word).stream()
                                         .flatMap(file -> graph.members(file).stream()
-                                                .filter(each -> names(
-                                                        file.written(
-                                                                each.method().span()),
-                                                        word)))))
+                                                .filter(each -> SourceText.names(file, each.method().span(), word)))))
                 .distinct()
                 .toList();
     }
@@ -76,38 +74,17 @@ final class TaskHolders {
     private static Stream<String> declaredAs(Known in, String name) {
         return Stream.concat(
                 in.type().fields().stream()
-                        .filter(field -> names(in.file().written(field.span()), name))
+                        .filter(field -> SourceText.names(in.file(), field.span(), name))
                         .map(Field::name)
                         .flatMap(field ->
                                 Stream.of(field, "get" + Character.toUpperCase(field.charAt(0)) + field.substring(1))),
                 in.type().methods().stream()
-                        .filter(method -> !method.isVoid() && names(beforeName(in.file(), method), name))
+                        .filter(method -> !method.isVoid() && SourceText.names(in.file(), header(method), name))
                         .map(Method::name));
     }
 
-    private static String beforeName(SourceFile file, Method method) {
-        return file.written(
-                method.parameters().isEmpty()
-                        ? new Span(
-                                method.span().start(),
-                                method.body()
-                                        .map(body -> body.span().start())
-                                        .orElse(method.span().end()))
-                        : new Span(
-                                method.span().start(),
-                                Math.max(
-                                        method.span().start(),
-                                        method.parameters().get(0).span().start())));
-    }
-
-    private static boolean names(String text, String word) {
-        for (int at = text.indexOf(word); at >= 0; at = text.indexOf(word, at + 1)) {
-            int end = at + word.length();
-            if ((at == 0 || !Character.isJavaIdentifierPart(text.charAt(at - 1)))
-                    && (end == text.length() || !Character.isJavaIdentifierPart(text.charAt(end)))) {
-                return true;
-            }
-        }
-        return false;
-    }
+    private static Span header(Method method) {
+    int end = method.parameters().isEmpty() ? method.body().map(body -> body.span().start()).orElse(method.span().end()) : method.parameters().get(0).span().start();
+    return new Span(method.span().start(), Math.max(method.span().start(), end));
+}
 }

@@ -11,7 +11,7 @@ public final class BatchSteps {
 
     private static final Set<String> LAUNCHES = Set.of("run", "start", "restart", "startNextInstance");
 
-    private static final String PACKAGE = "org.springframework.batch.";
+    public static final String PACKAGE = "org.springframework.batch.";
 
     private static final Pattern PART = Pattern.compile(
             "Tasklet|\\w*Item(?:Stream)?(?:Reader|Processor|Writer)|(?:Job|Step)ExecutionListener|(?:Chunk|Skip)Listener");
@@ -56,10 +56,7 @@ public final class BatchSteps {
         return takesCallback(method) || method.equals("listener");
     }
 
-    /** Whether source code may declare a part of a step. */
-    public static boolean isUsedIn(String source) {
-        return source.contains(PACKAGE);
-    }
+    
 
     /** Whether a step calls an object of this interface in its transaction. */
     public static boolean isCallback(String type) {
@@ -86,13 +83,10 @@ public final class BatchSteps {
         return type.endsWith("ItemWriter") || type.endsWith("ItemWriterBuilder");
     }
 
-    /** Whether source code may make a job or a step run on other threads than its launcher's. */
-    public static boolean mayUseOtherThreads(String source) {
-        return isUsedIn(source)
-                && (Stream.of("askExecutor(", ".partitioner(", "AsyncItem", "BatchTaskExecutor")
-                                .anyMatch(source::contains)
-                        || (source.contains(".split(") && source.contains("Flow")));
-    }
+    /** Whether code that uses Spring Batch may make a job or a step run on other threads than its launcher's. */
+public static boolean mayUseOtherThreads(String code) {
+    return Stream.of("askExecutor(", ".partitioner(", "AsyncItem", "BatchTaskExecutor").anyMatch(code::contains) || (code.contains(".split(") && code.contains("Flow"));
+}
 
     private static boolean isPart(String type) {
         return isBatch(type) && PART.matcher(simple(type)).matches();

@@ -7,7 +7,9 @@ import java.util.regex.Pattern;
 /** Which container runs an application, and which methods Spring's proxy cannot make into a job. */
 public final class Frameworks {
 
-    /** A type that every application with Spring's proxies has. */
+    public static final String SPRING = "org.springframework.";
+
+/** A type that every application with Spring's proxies has. */
     public static final String SPRING_AOP = "org.springframework.aop.Advisor";
 
     private static final Pattern OTHER_CONTAINER = Pattern.compile(
@@ -27,9 +29,7 @@ public final class Frameworks {
 
     private Frameworks() {}
 
-    public static boolean mentionsSpring(String source) {
-        return source.contains("org.springframework.");
-    }
+    
 
     /** Whether a qualified name belongs to a container that creates beans without Spring. */
     public static boolean isOtherContainer(String name) {

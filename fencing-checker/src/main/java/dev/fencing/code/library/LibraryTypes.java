@@ -61,11 +61,31 @@ private static final Pattern OTHER_STORE = Pattern.compile(
     + "\\.(?:elasticsearch|mongodb|redis|keyvalue|cassandra|couchbase|neo4j|ldap|solr)\\..*"
     + "|org\\.hibernate\\.search\\..*|(?:Reactive)?(?:Elasticsearch|Mongo|Cassandra|Couchbase|Neo4j)Repository");
 
+/** The types that have no table of methods, but that some list in this package knows by their qualified names. */
+private static final Pattern RECOGNISED = Pattern.compile(String.join("|",
+    "org\\.jobrunr\\.scheduling\\.(?:BackgroundJob(?:Request)?|Job(?:Request)?Scheduler|(?:Recurring)?JobBuilder)",
+    "com\\.github\\.kagkarlsson\\.scheduler\\.task\\.(?:ExecutionContext|helper\\.(?:Tasks|\\w+Task))",
+    "org\\.quartz\\.JobExecutionContext",
+    "org\\.springframework\\.scheduling\\.config\\.(?:Cron|Fixed\\w+|Interval|Trigger|OneTime)Task",
+    "org\\.springframework\\.retry\\.support\\.RetryTemplate",
+    "io\\.github\\.resilience4j\\.retry\\.Retry",
+    "io\\.micrometer\\.(?:core\\.instrument\\.Timer|observation\\.Observation)",
+    "(?:com\\.github\\.benmanes\\.caffeine|com\\.google\\.common|org\\.springframework)\\.cache\\.(?:Loading)?Cache",
+    "org\\.springframework\\.data\\.domain\\.(?:Page|Slice|Window)",
+    "org\\.jooq\\.(?:Configuration|SQLDialect|conf\\.Settings|impl\\.DefaultConfiguration)",
+    "org\\.mapstruct\\.Mapper|org\\.modelmapper\\.ModelMapper|\\w+(?:\\.fasterxml)?\\.jackson\\.databind\\.ObjectMapper",
+    "dev\\.fencing\\.runtime\\.(?:CurrentJob|NonJobWrite|FencedOutException|spring\\.LockedLoad)"));
+
 private static final Set<String> WRAPPED = Set.of("persist", "merge", "saveOrUpdate");
 
     private LibraryTypes() {}
 
-    /** Guesses the type of a field or getter from its name. */
+    /** Whether a type is known to exist, so that an import on demand resolves to it without a class path. */
+public static boolean isRecognised(String type) {
+    return EPOCHS.contains(type) || RECOGNISED.matcher(type).matches() || (type.contains(".") && BackgroundWork.isListenerType(type));
+}
+
+/** Guesses the type of a field or getter from its name. */
     public static Optional<String> typeCalled(String name) {
         return Optional.ofNullable(CALLED.get(name));
     }

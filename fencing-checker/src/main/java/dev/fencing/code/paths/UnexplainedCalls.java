@@ -19,6 +19,7 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.DeferredStatements;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
@@ -112,7 +113,7 @@ public List<Found> in(SourceFile file, Supplier<Statements> sql) {
             return List.of();
         }
         boolean namesTable = hasClassPath
-                && words.stream().anyMatch(word -> module.mentions().contains(file, word));
+                && hasWord(file.text()) && hasWord(SourceText.compact(file, SourceText.all(file)));
         Predicate<String> wanted = name -> namesTable
                 || abstractMethods.contains(name)
                 || (hasClassPath && (signs.namesWrite(name) || Conventions.creates(name)));
@@ -145,7 +146,9 @@ explained.waiting().add(call.span().end());
         return found;
     }
 
-    private boolean mayCall(Member member, Predicate<String> names) {
+    private boolean hasWord(String text) { return words.stream().anyMatch(text::contains); }
+
+private boolean mayCall(Member member, Predicate<String> names) {
         return member.method()
                 .body()
                 .flatMap(DeferredStatements::of)

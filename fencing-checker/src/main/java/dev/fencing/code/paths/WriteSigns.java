@@ -80,13 +80,7 @@ boolean isAlwaysPassive(String name) {
     boolean isStatic(TypedBody body, Expression.Call call, String owner) {
         return call.receiver().isPresent()
                 ? body.types().named(body.receiver(call)).isPresent()
-                : !owner.isEmpty()
-                        && !module.names(body.member().in().file())
-                                .staticOwners(call.name())
-                                .isEmpty()
-                        && module.withEnclosing(body.member().in()).stream()
-                                .noneMatch(in -> module.withSupertypes(in.type().qualifiedName())
-                                        .contains(owner));
+                : !owner.isEmpty() && body.types().callees().imported(call, true).isPresent();
     }
 
     /** Whether a call changes an object in memory, although it has a sign of a write. */

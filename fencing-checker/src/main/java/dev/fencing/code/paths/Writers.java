@@ -6,7 +6,9 @@ import dev.fencing.code.execution.HandOffs;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.table.TableName;
 import java.util.HashMap;
@@ -19,7 +21,7 @@ import java.util.stream.Stream;
 /** Decides whether a {@code @NonJobWriter} covers a write. On a class, it also covers the methods that it inherits. */
 final class Writers {
 
-    private static final Pattern NON_JOB_WRITE = Pattern.compile("\\bNonJobWrite\\b");
+    
 
     private final CallGraph graph;
     private final TypeArguments types;
@@ -48,11 +50,16 @@ final class Writers {
     boolean areLeftBehind(Member member, Expression at, Reach reach) {
         return reach.byOwnObject()
                 && !reach.table().hasEpochColumn()
-                && !NON_JOB_WRITE.matcher(member.in().file().text()).find()
+                && !usesNonJobWrite(member.in().file())
                 && new HandOffs(graph).isCertain(member, at);
     }
 
-    /** Whether a method is inherited, and every subclass that may write the table with it is a non-job writer. */
+    private static boolean usesNonJobWrite(SourceFile file) {
+    return file.types().stream().anyMatch(type -> SourceText.names(file, type.span(), "NonJobWrite"))
+        || file.imports().stream().anyMatch(each -> each.isStatic() && (each.name() + ".").contains(".NonJobWrite."));
+}
+
+/** Whether a method is inherited, and every subclass that may write the table with it is a non-job writer. */
     boolean coverEveryHeir(Member member, Reach reach) {
         return hasWriterBelow(member.className())
                 && !reach.table().hasEpochColumn()

@@ -7,6 +7,7 @@ import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.Callee;
 import java.util.ArrayList;
@@ -128,7 +129,22 @@ public final class Methods {
                         .toList());
     }
 
-    /** A fenced write among them, or else the nearest. */
+    /**
+ * Returns the class from which a file imports a static method. If nothing describes that class, an import on demand
+ * is only a guess, which {@code guess} permits.
+ */
+public Optional<String> imported(SourceFile file, String name, int arguments, boolean guess) {
+    List<String> owners = module.names(file).staticOwners(name);
+    return owners.stream()
+        .filter(type -> !named(module.withSupertypes(type), name, arguments).isEmpty()
+            || !Libraries.ALL.operations(type, name).isEmpty()
+            || PlatformClasses.staticMethods(type).filter(each -> each.contains(name)).isPresent()
+            || file.imports().contains(new SourceFile.Import(type + "." + name, true, false)))
+        .findFirst()
+        .or(() -> owners.stream().filter(type -> guess && module.signature(type).isEmpty() && !type.startsWith("java.")).findFirst());
+}
+
+/** A fenced write among them, or else the nearest. */
     public static Optional<Callee> first(List<Callee> found) {
         return found.stream()
                 .filter(Callee::isFencedWrite)

@@ -1,6 +1,7 @@
 package dev.fencing.code.resolve;
 
 import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.DeferredStatements;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Facts;
@@ -55,10 +56,10 @@ public final class NameIndex {
                         .toList());
     }
 
-    /** Whether the text of a file contains a string. Each file is searched once for it. */
+    /** Whether the code of a file contains a string, outside comments and literals. Each file is searched once for it. */
     public boolean contains(SourceFile file, String text) {
         return searched.computeIfAbsent(text, key -> new IdentityHashMap<>())
-                .computeIfAbsent(file, key -> file.text().contains(text));
+                .computeIfAbsent(file, key -> SourceText.contains(file, text));
     }
 
     public Stream<Mention> find(String name) {

@@ -2,6 +2,7 @@ package dev.fencing.code.resolve;
 
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.Libraries;
+import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.table.TableName;
@@ -142,7 +143,7 @@ return find(first, within).filter(each -> !mayBePackage || known.contains(each))
         }
         for (SourceFile.Import each : onDemand) {
             String there = each.name() + "." + name;
-            if (exists(there) || Libraries.ALL.knows(there) || isOurs(there)) {
+            if (exists(there) || Libraries.ALL.knows(there) || isOurs(there) || LibraryTypes.isRecognised(there) || PlatformClasses.staticMethods(there).isPresent()) {
                 return Optional.of(there);
             }
         }

@@ -1,5 +1,6 @@
 package dev.fencing.code.resolve;
 
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
@@ -34,8 +35,7 @@ public final class ProgramIndex {
 
     /** A type and its file. */
     public record Known(SourceFile file, TypeDeclaration type) {
-        private static final Pattern CLASS_MODIFIER =
-                Pattern.compile("(\\babstract\\s+(?:[\\w-]+\\s+){0,3})?(?<![.\\w])class\\s");
+        
 
         /** Returns the named types of a file, each before its member types. */
         public static List<Known> in(SourceFile file) {
@@ -51,12 +51,7 @@ public final class ProgramIndex {
 
         /** Whether it is an interface, or a class in the sources that is declared abstract. */
         public boolean isAbstract() {
-            Matcher modifier = CLASS_MODIFIER
-                    .matcher(file.text())
-                    .region(
-                            Math.min(type.span().start(), file.text().length()),
-                            Math.min(type.span().end(), file.text().length()));
-            return type.kind() == TypeDeclaration.Kind.INTERFACE || (modifier.find() && modifier.group(1) != null);
+            return type.kind() == TypeDeclaration.Kind.INTERFACE || SourceText.hasModifier(file, type.span(), "abstract");
         }
 
         public boolean isSame(Known other) {

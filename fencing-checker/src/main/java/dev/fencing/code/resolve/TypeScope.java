@@ -2,6 +2,7 @@ package dev.fencing.code.resolve;
 
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.TypeParameter;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 /** Resolves the types that are written in a class, or in a method with these type variables. */
 public record TypeScope(ProgramIndex module, Known in, List<TypeParameter> variables) {
     private static final Pattern DECORATION =
-            Pattern.compile("@[\\w.]++(?:\\([^()]*+\\))?|\\?\\s*+(?:extends|super)\\b|\\s++");
+            Pattern.compile("(?s:/\\*.*?\\*/)|//.*+|@[\\w.]++(?:\\([^()]*+\\))?|\\?\\s*+(?:extends|super)\\b|\\s++");
 
     public TypeScope(ProgramIndex module, Known in) {
         this(module, in, List.of());
@@ -50,14 +51,19 @@ public record TypeScope(ProgramIndex module, Known in, List<TypeParameter> varia
     /** Returns the arguments of the first mention of a generic type in a piece of source code. */
     public List<String> argumentsIn(Span code, String name) {
         String source = in.file().text();
-        String simple = Names.simple(name);
-        for (int i = code.start(); i < Math.min(code.end(), source.length()); i++) {
-            if (source.charAt(i) == '<' && source.startsWith(simple, i - simple.length())) {
-                return split(source, i);
-            }
+    String simple = Names.simple(name);
+    for (int i = code.start(); i < Math.min(code.end(), source.length()); i++) {
+        if (source.charAt(i) == '/' || (source.charAt(i) == '<' && i > 0 && source.charAt(i - 1) <= ' ')) {
+            // A comment or a space may stand before the arguments, and a comment may name other ones.
+            String compact = SourceText.code(in.file(), code);
+            int at = compact.indexOf(simple + "<");
+            return at < 0 ? List.of() : split(compact, at + simple.length());
+        } else if (source.charAt(i) == '<' && source.startsWith(simple, i - simple.length())) {
+            return split(source, i);
         }
-        return List.of();
     }
+    return List.of();
+}
 
     private StaticType resolve(String written, List<String> open) {
         return resolve(erased(written), written.contains("<") ? split(written, written.indexOf('<')) : List.of(), open);

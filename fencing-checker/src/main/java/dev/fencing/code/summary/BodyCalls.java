@@ -10,6 +10,7 @@ import dev.fencing.code.results.Fact;
 import dev.fencing.code.results.ParameterSummary;
 import dev.fencing.code.results.RejectionSummary;
 import dev.fencing.code.results.ResultAnalysis;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Permissions;
@@ -179,14 +180,14 @@ public final class BodyCalls implements CallFacts {
                 .method()
                 .map(method -> body.module().methods().callee(body.place().in(), method));
         boolean recursive = summaries.sharesClaim(site) && site.callee().equals(self);
-        String written = body.file().written(call.span());
+        String written = SourceText.compact(body.file(), call.span());
         return recursive
                 || (hasEffect(call)
                         && body.calls().keySet().stream()
                                 .anyMatch(other -> earlier.contains(other.span())
                                         && (site(other).callee().isPresent()
                                                 || site(other).is(Operation.Fences.class))
-                                        && body.file().written(other.span()).equals(written)));
+                                        && SourceText.compact(body.file(), other.span()).equals(written)));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.fencing.code.transaction;
 
 import dev.fencing.code.library.Transactions;
 import dev.fencing.code.scope.LocalVariable;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
@@ -70,7 +71,7 @@ public final class MethodTransactions {
         return Stream.concat(called.annotations().stream(), type.annotations().stream())
                 .filter(annotation -> annotation.is(Transactions.ANNOTATION))
                 .findFirst()
-                .filter(annotation -> Transactions.isRequiredBy(file.written(annotation.span())))
+                .filter(annotation -> Transactions.isRequiredBy(SourceText.code(file, annotation.span())))
                 .isPresent();
     }
 }

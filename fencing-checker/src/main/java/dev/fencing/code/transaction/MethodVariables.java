@@ -3,6 +3,7 @@ package dev.fencing.code.transaction;
 import dev.fencing.code.library.Transactions;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.LocalVariable;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
@@ -92,7 +93,7 @@ final class MethodVariables {
         LocalVariable variable = scopes.variable(Trees.root(stable)).orElseThrow();
         boolean ofMethod = variable.declaration() instanceof Parameter
                 && scopes.inputOf(Trees.root(stable)).isEmpty();
-        return file.written(stable.span())
+        return SourceText.compact(file, stable.span())
                 + (ofMethod ? "" : "@" + variable.span().start());
     }
 

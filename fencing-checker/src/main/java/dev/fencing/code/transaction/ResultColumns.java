@@ -5,6 +5,7 @@ import dev.fencing.code.library.QueryResults;
 import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.scope.LocalVariable;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Parameter;
@@ -189,7 +190,7 @@ final class ResultColumns {
             int index = Trees.chain(call).stream()
                     .filter(step -> step.name().equals("select"))
                     .flatMap(step -> step.arguments().stream())
-                    .map(each -> file.written(each.span()))
+                    .map(each -> SourceText.compact(file, each.span()))
                     .toList()
                     .indexOf(field.written());
             return index < 0 ? Optional.empty() : Optional.of(new Column(call, String.valueOf(index + 1), 0));
@@ -217,7 +218,7 @@ final class ResultColumns {
                 .variable(first)
                 .filter(variable -> variable.type().name().equals("int"))
                 .isPresent();
-        return index && !getter ? Optional.empty() : Optional.of(new SelectedField(file.written(first.span())));
+        return index && !getter ? Optional.empty() : Optional.of(new SelectedField(SourceText.compact(file, first.span())));
     }
 
     /** A library maps a row to a scalar class by its first column, and to a record by the names of its components. */

@@ -10,6 +10,7 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.resolve.TypeScope;
 import dev.fencing.code.scope.BodySyntax;
@@ -178,18 +179,13 @@ boolean isComplete(String type) {
         return of(call).flatMap(found -> module.type(found.owner())).isPresent();
     }
 
-    /** Returns the type that declares the method, the receiver's type, or the library class of a static import. */
+    /** Returns the type that declares the method, the receiver's type, or the class of a static import. */
     public Optional<String> owner(Expression.Call call) {
         return call.facts()
                 .owner()
                 .or(() -> call.receiver().isPresent()
                         ? types.ofReceiver(call.receiver().get())
-                        : module.names(types.member().in().file()).staticOwners(call.name()).stream()
-                                .filter(type -> !Libraries.ALL
-                                                .operations(type, call.name())
-                                                .isEmpty()
-                                        && !hasSource(call))
-                                .findFirst());
+                        : imported(call, false));
     }
 
     /** Like {@link #owner}, but an unqualified call is made on the enclosing class. */
@@ -201,12 +197,24 @@ boolean isComplete(String type) {
 
     /** Returns the name of the type on which a method is called, even if that is a guess. */
     public String receiverType(Expression.Call call) {
-        return call.receiver().isPresent() || hasSource(call)
-                ? types.type(types.receiver(call)).name()
-                : module.names(types.member().in().file()).staticOwners(call.name()).stream()
-                        .findFirst()
-                        .orElse(types.member().className());
+        return imported(call, true).orElseGet(() -> types.type(types.receiver(call)).name());
+}
+
+/** Returns the class from which a static import takes a method. A method of an enclosing class hides all imports. */
+public Optional<String> imported(Expression.Call call, boolean guess) {
+    Known in = types.member().in();
+    if (call.receiver().isPresent() || module.names(in.file()).staticOwners(call.name()).isEmpty()
+        || Trees.isItself(new Expression.Name(call.span(), call.name(), Facts.NONE))) {
+        return Optional.empty();
     }
+    boolean isOwn = module.withEnclosing(in).stream().map(each -> each.type().qualifiedName())
+        .anyMatch(type -> !named(call, type, call.name()).isEmpty() || (call.facts().owner().isEmpty() && isInherited(type, call.name())));
+    return isOwn ? Optional.empty() : module.methods().imported(in.file(), call.name(), call.arguments().size(), guess);
+}
+
+private boolean isInherited(String type, String name) {
+    return !isComplete(type) && LibraryTypes.isUsualWrite(name) && !listed(type, name).isEmpty();
+}
 
     /** Returns what the library tables list for a call, method reference or object creation. */
     public List<Operation> operations(Expression expression) {

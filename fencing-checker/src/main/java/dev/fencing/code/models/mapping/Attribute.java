@@ -3,6 +3,7 @@ package dev.fencing.code.models.mapping;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A field of an entity or embeddable, with the mapping annotations of the field and its getter. */
 public record Attribute(
@@ -22,7 +24,7 @@ public record Attribute(
         boolean isPersistent,
         List<Annotation> annotations) {
 
-    private static final Pattern NOT_STORED = Pattern.compile("\\b(?:static|transient)\\s");
+    
     private static final Set<String> DELETING = Set.of("ALL", "REMOVE", "DELETE", "DELETE_ORPHAN");
     private static final Set<String> MERGING = Set.of("ALL", "MERGE", "SAVE_UPDATE");
     private static final Set<String> SAVING = Set.of("ALL", "PERSIST", "MERGE", "SAVE_UPDATE");
@@ -44,9 +46,7 @@ public record Attribute(
                                     ? field.type()
                                     : field.arguments().get(field.arguments().size() - 1));
             boolean persistent = annotations.stream().noneMatch(each -> each.is("Transient") || each.is("Formula"))
-                    && !NOT_STORED
-                            .matcher(known.in().file().written(field.span()))
-                            .find();
+                    && Stream.of("static", "transient").noneMatch(each -> SourceText.hasModifier(known.in().file(), field.span(), each));
             return new Attribute(
                     owner,
                     field.name(),

@@ -6,6 +6,7 @@ import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
@@ -97,7 +98,7 @@ public final class Entities {
                     && !LibraryTypes.isStandard(each.name())
                     && !libraries.contains(each.name())) {
                 CLASS_NAME
-                        .matcher(file.text())
+                        .matcher(SourceText.compact(file, SourceText.all(file)))
                         .results()
                         .map(word -> each.name() + "." + word.group())
                         .distinct()
@@ -114,7 +115,7 @@ public final class Entities {
         return List.copyOf(entities.values());
     }
 
-    /** Returns the qualified names of the entities whose simple names occur in the text of a file. */
+    /** Returns the qualified names of the entities whose simple names occur in the code of a file. */
     public List<String> namedIn(SourceFile file) {
         Named known = named.get(file);
         if (known == null || known.searched() != entities.size()) {

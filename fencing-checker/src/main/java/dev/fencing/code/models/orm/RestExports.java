@@ -8,6 +8,7 @@ import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.FencedEntities;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.SourceFile;
@@ -125,10 +126,7 @@ public final class RestExports {
     private boolean isPublic(Known type) {
         return type.file().text().isEmpty()
                 ? module.outside().isPublic(type.type().qualifiedName())
-                : Pattern.compile("\\bpublic\\s+interface\\s+"
-                                + Pattern.quote(type.type().name()) + "\\b")
-                        .matcher(type.file().text())
-                        .find();
+                : SourceText.hasModifier(type.file(), type.type().span(), "public");
     }
 
     private static boolean isHidden(List<Annotation> annotations) {

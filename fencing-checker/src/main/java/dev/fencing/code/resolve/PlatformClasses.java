@@ -1,0 +1,32 @@
+package dev.fencing.code.resolve;
+
+import java.lang.reflect.Modifier;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Looks into the JDK that runs the check, so that imports on demand of its classes resolve without a class path. */
+final class PlatformClasses {
+
+    private static final Map<String, Optional<Set<String>>> STATIC_METHODS = new ConcurrentHashMap<>();
+
+    private PlatformClasses() {}
+
+    /** Returns the names of the static methods of a top-level class; nothing if the JDK has no such class. */
+    static Optional<Set<String>> staticMethods(String type) {
+        return type.startsWith("java.") ? STATIC_METHODS.computeIfAbsent(type, PlatformClasses::load) : Optional.empty();
+    }
+
+    private static Optional<Set<String>> load(String name) {
+        try {
+            Class<?> type = Class.forName(name, false, ClassLoader.getPlatformClassLoader());
+            return Optional.of(Stream.of(type.getMethods()).filter(each -> Modifier.isStatic(each.getModifiers())).map(each -> each.getName()).collect(Collectors.toSet()))
+                .filter(any -> Modifier.isPublic(type.getModifiers()));
+        } catch (ClassNotFoundException | LinkageError e) {
+            return Optional.empty();
+        }
+    }
+}
