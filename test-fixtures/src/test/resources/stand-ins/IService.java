@@ -8,4 +8,8 @@ public interface IService<T> {
     default boolean removeById(java.io.Serializable id) {
         return true;
     }
+
+    default boolean remove(com.baomidou.mybatisplus.core.conditions.Wrapper<T> conditions) {
+        return true;
+    }
 }

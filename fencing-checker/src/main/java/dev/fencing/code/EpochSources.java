@@ -179,8 +179,13 @@ final class EpochSources {
     private Optional<String> ofLeases() {
         return leaseCounter.or(() -> settings.jobTables().stream()
                 .filter(each -> Names.table(each.table()).name().equals("fencing_lease")
-                        || module.files().stream().filter(file -> file.text().contains("NamedLeases")).flatMap(file -> graph.members(file).stream()).map(graph::body)
-  .anyMatch(body -> body.syntax().calls().stream().anyMatch(call -> call.name().startsWith("of") && body.owner(call).endsWith("NamedLeases"))))
+                        || module.files().stream()
+                                .filter(file -> file.text().contains("NamedLeases"))
+                                .flatMap(file -> graph.members(file).stream())
+                                .map(graph::body)
+                                .anyMatch(body -> body.syntax().calls().stream()
+                                        .anyMatch(call -> call.name().startsWith("of")
+                                                && body.owner(call).endsWith("NamedLeases"))))
                 .flatMap(each -> each.counter().stream())
                 .findFirst());
     }

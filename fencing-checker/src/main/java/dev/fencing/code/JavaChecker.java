@@ -163,15 +163,14 @@ public final class JavaChecker {
         this.summaries = new MethodSummaries(
                 module,
                 new WriteClassifier(
-                        module.sql(),
-                        new UpdateCountRules(declarations),
-                        new UpdateCountRules(queries.declarations())), new DeclaredSql(module, mapperSql)::of);
+                        module.sql(), new UpdateCountRules(declarations), new UpdateCountRules(queries.declarations())),
+                new DeclaredSql(module, mapperSql)::of);
         this.demand = new Demand(module, summaries, answering, declarations);
         this.orm = new OrmAnalysis(module, declarations, this.checker.indirect(), surroundings.otherFiles());
         this.declaredWrites = new DeclaredWrites(orm, surroundings.statements(), mapperSql, queries);
         this.unexplained = new UnexplainedCalls(orm, mapperSql.keySet());
-        this.followsPaths = orm.isNeeded()
-                || module.files().stream().anyMatch(file -> SourceText.contains(file, "NonJobWriter"));
+        this.followsPaths =
+                orm.isNeeded() || module.files().stream().anyMatch(file -> SourceText.contains(file, "NonJobWriter"));
         this.paths = new Paths(orm, new OrmRules(orm), this::writesOf, this::writing, this::allows);
         this.pathCheck = new PathCheck(orm, paths, followsPaths, seesBuild);
         this.unreadCode = new UnreadCodeCheck(orm.graph(), paths, demand);

@@ -23,9 +23,15 @@ public final class SharedCounters {
 
     private static EpochCounters find(ProgramIndex module, Declarations declarations) {
         return EpochCounters.DEFAULT
-                .andOfClaims(module.files().stream()
-  .filter(file -> declarations.claims().stream().anyMatch(table -> file.text().toLowerCase(Locale.ROOT).contains(table.epochColumn())))
-  .map(file -> SourceText.compact(file, SourceText.all(file))).toList(), declarations)
+                .andOfClaims(
+                        module.files().stream()
+                                .filter(file -> declarations.claims().stream()
+                                        .anyMatch(table -> file.text()
+                                                .toLowerCase(Locale.ROOT)
+                                                .contains(table.epochColumn())))
+                                .map(file -> SourceText.compact(file, SourceText.all(file)))
+                                .toList(),
+                        declarations)
                 .and(passedToRuntime(module));
     }
 

@@ -268,7 +268,8 @@ final class ExpressionTrees {
                 statements.written(made.getIdentifier()),
                 expressions(made.getArguments()),
                 body,
-                symbols.facts(made), Optional.ofNullable(made.getEnclosingExpression()).map(this::expression));
+                symbols.facts(made),
+                Optional.ofNullable(made.getEnclosingExpression()).map(this::expression));
     }
 
     private Expression concatenation(BinaryTree last, Span span) {

@@ -1,6 +1,7 @@
 package dev.fencing.schema;
 
 import dev.fencing.sql.Dialect;
+import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.TokenCursor;
@@ -10,6 +11,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Parses {@code ALTER} of tables, views, routines and triggers. An ALTER TABLE may have any number of actions. */
 final class AlterParser {
@@ -194,8 +197,8 @@ final class AlterParser {
             into.add(nullable(at, table, column, false));
         } else if (action.take("TYPE") || action.take("SET", "DATA", "TYPE")) {
             into.add(retype(at, table, column, action, Optional.empty()));
-            if (replacesValues(column, action.rest())) {
-                into.add(new SchemaChange.ReplaceValues(at, table, column));
+            if (computesValues(column, action.rest())) {
+                into.add(new SchemaChange.ReplaceValues(at, table, column, replacesValues(column, action.rest())));
             }
         } else if (action.take("RENAME", "TO")) {
             action.takeColumn().ifPresent(to -> into.add(new SchemaChange.RenameColumn(at, table, column, to)));
@@ -212,6 +215,20 @@ final class AlterParser {
         boolean converts = type.list().stream().anyMatch(t -> t.is("USING"));
         return converts
                 && type.list().stream().noneMatch(t -> t.isName() && t.value().equalsIgnoreCase(column));
+    }
+
+    /** Whether a type change has a USING expression other than the column itself or a cast of it. */
+    private static boolean computesValues(String column, Tokens type) {
+        String value = type.list().stream()
+                .dropWhile(t -> !t.is("USING"))
+                .skip(1)
+                .map(Token::value)
+                .collect(Collectors.joining(" "));
+        String name = "(?:\\w++ \\. )?" + Pattern.quote(column);
+        String target = "[\\w .\\[\\](),]++";
+        return !value.isEmpty()
+                && !value.matches("(?i)[( ]*+(?:" + name + "[) ]*+(?:: ?: " + target + ")*+|CAST \\( " + name + " AS "
+                        + target + ")");
     }
 
     private static void modify(Tokens at, TableName table, DdlCursor action, Dialect dialect, List<SchemaChange> into) {

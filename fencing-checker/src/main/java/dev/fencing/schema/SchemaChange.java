@@ -70,10 +70,11 @@ public sealed interface SchemaChange {
             implements SchemaChange {}
 
     /**
-     * A type change such as PostgreSQL's {@code ALTER COLUMN epoch TYPE bigint USING 0}, which discards the column's
-     * old values.
+     * A type change that does more than convert, such as PostgreSQL's {@code ALTER COLUMN epoch TYPE bigint USING 0}.
+     *
+     * @param discards whether the new values ignore the old ones
      */
-    record ReplaceValues(Tokens at, TableName table, String column) implements SchemaChange {}
+    record ReplaceValues(Tokens at, TableName table, String column, boolean discards) implements SchemaChange {}
 
     record AddForeignKey(Tokens at, ForeignKey foreignKey) implements SchemaChange {}
 

@@ -231,14 +231,26 @@ final class DeclarationNodes {
         }
 
         /** A compact constructor takes the components of its record. */
-private Method compact(CompactConstructorDeclaration constructor) {
-    return new Method(offsets.span(constructor), "<init>", List.of(), "void", List.of(),
-        constructor.getParentNode().orElse(null) instanceof RecordDeclaration type ? type.getParameters().stream().map(statements::parameter).toList() : List.of(),
-        List.of(), constructor.isPrivate(), statements.annotations(constructor.getAnnotations()),
-        Optional.of(statements.block(constructor.getBody())), true);
-}
+        private Method compact(CompactConstructorDeclaration constructor) {
+            return new Method(
+                    offsets.span(constructor),
+                    "<init>",
+                    List.of(),
+                    "void",
+                    List.of(),
+                    constructor.getParentNode().orElse(null) instanceof RecordDeclaration type
+                            ? type.getParameters().stream()
+                                    .map(statements::parameter)
+                                    .toList()
+                            : List.of(),
+                    List.of(),
+                    constructor.isPrivate(),
+                    statements.annotations(constructor.getAnnotations()),
+                    Optional.of(statements.block(constructor.getBody())),
+                    true);
+        }
 
-private TypeDeclaration type(
+        private TypeDeclaration type(
                 Span span,
                 Kind kind,
                 String name,

@@ -209,7 +209,12 @@ final class ExpressionNodes {
         Optional<TypeDeclaration> body =
                 made.getAnonymousClassBody().map(members -> statements.anonymous(made, members));
         return new Expression.New(
-                span, StatementNodes.written(made.getType()), expressions(made.getArguments()), body, Facts.NONE, made.getScope().map(this::expression));
+                span,
+                StatementNodes.written(made.getType()),
+                expressions(made.getArguments()),
+                body,
+                Facts.NONE,
+                made.getScope().map(this::expression));
     }
 
     private Expression binary(BinaryExpr last, Span span) {

@@ -33,8 +33,10 @@ public final class FrameworkCalls {
                 .filter(each -> each.method().annotations().stream()
                         .anyMatch(annotation -> ThreadTransactions.returnsEvents(Names.simple(annotation.type()))))
                 .toList();
-        this.rerouted = module.files().stream().filter(file -> ThreadTransactions.reroutesEvents(file.text()))
- .anyMatch(file -> file.types().stream().anyMatch(type -> ThreadTransactions.reroutesEvents(SourceText.code(file, type.span()))));
+        this.rerouted = module.files().stream()
+                .filter(file -> ThreadTransactions.reroutesEvents(file.text()))
+                .anyMatch(file -> file.types().stream()
+                        .anyMatch(type -> ThreadTransactions.reroutesEvents(SourceText.code(file, type.span()))));
     }
 
     public static FrameworkCalls of(CallGraph graph) {

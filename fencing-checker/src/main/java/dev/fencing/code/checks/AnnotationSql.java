@@ -35,21 +35,29 @@ record AnnotationSql(ProgramIndex module, ExpressionEvaluator evaluator) {
 
     /** Returns the SQL in the annotations of a method, with each binding located at its parameter. */
     static List<SqlUse> of(ProgramIndex module, Callee callee) {
-    return module.type(callee.owner()).isPresent() ? ofSignature(module, callee) : List.of();
-}
+        return module.type(callee.owner()).isPresent() ? ofSignature(module, callee) : List.of();
+    }
 
-/** The same, also for a compiled method. */
-static List<SqlUse> ofSignature(ProgramIndex module, Callee callee) {
-    Optional<Method> method = module.methods().signature(callee).map(Member::method).filter(each -> each.body().isEmpty() && !each.annotations().isEmpty());
-    if (method.isEmpty()) { return List.of(); }
-    Known in = module.signature(callee.owner()).orElseThrow();
-    AnnotationSql sql = new AnnotationSql(module, new FieldValues(module).evaluator(in));
-    List<SqlUse> uses = method.get().annotations().stream()
-        .flatMap(each -> each.value("value").stream().flatMap(value -> sql.uses(value, sql.holding(each)).stream()))
-        .filter(SqlUse::isRun).toList();
-    uses.forEach(use -> new StatementParameters(use, module, in, Parameter::span).bind(callee.epochs(), method.get()));
-    return uses;
-}
+    /** The same, also for a compiled method. */
+    static List<SqlUse> ofSignature(ProgramIndex module, Callee callee) {
+        Optional<Method> method = module.methods()
+                .signature(callee)
+                .map(Member::method)
+                .filter(each -> each.body().isEmpty() && !each.annotations().isEmpty());
+        if (method.isEmpty()) {
+            return List.of();
+        }
+        Known in = module.signature(callee.owner()).orElseThrow();
+        AnnotationSql sql = new AnnotationSql(module, new FieldValues(module).evaluator(in));
+        List<SqlUse> uses = method.get().annotations().stream()
+                .flatMap(each ->
+                        each.value("value").stream().flatMap(value -> sql.uses(value, sql.holding(each)).stream()))
+                .filter(SqlUse::isRun)
+                .toList();
+        uses.forEach(
+                use -> new StatementParameters(use, module, in, Parameter::span).bind(callee.epochs(), method.get()));
+        return uses;
+    }
 
     /** Records the SQL that runs with the permissions of the annotated member. */
     void read(List<Annotation> annotations, Optional<Method> method) {

@@ -3,13 +3,11 @@ package dev.fencing.code.checks;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Transactions;
 import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.transaction.LockedValues;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.proof.claim.EpochQuery;
 import dev.fencing.rule.Bindings;
@@ -74,8 +72,8 @@ record ClaimedEpochs(
         }
         List<Expression> inner = List.of();
         BodySyntax syntax = body.types().syntax();
-        if (result instanceof Expression.Conditional either) {
-            inner = List.of(either.whenTrue(), either.whenFalse());
+        if (syntax.variable(result).isEmpty() && !syntax.sources().of(result).isEmpty()) {
+            inner = syntax.sources().of(result);
         } else if (result instanceof Expression.Call call
                 && Callbacks.wraps(call.name())
                 && call.arguments().size() == 1) {
@@ -87,24 +85,12 @@ record ClaimedEpochs(
             inner = call.arguments().stream()
                     .flatMap(callback -> syntax.results(callback).stream())
                     .toList();
-        } else if (syntax.variable(result)
-                .filter(variable -> variable.declaration() instanceof Statement.Local)
-                .isPresent()) {
-            LocalVariable variable = syntax.variable(result).orElseThrow();
-            List<Expression> assigned = syntax.uses(variable.declaration()).stream()
-                    .flatMap(use -> syntax.change(use).stream())
-                    .flatMap(change -> change instanceof Expression.Assignment each
-                                    && each.operator().equals("=")
-                            ? Stream.of(each.value())
-                            : Stream.empty())
-                    .toList();
-            boolean wrapper = variable.initialValue()
-                    .filter(value -> value instanceof Expression.Conditional || Callbacks.wraps(Trees.methodOf(value)))
-                    .isPresent();
-            inner = assigned.isEmpty() && !wrapper
-                    ? List.of()
-                    : Stream.concat(variable.initialValue().stream(), assigned.stream())
-                            .toList();
+        } else if (syntax.isReassigned(result)
+                || syntax.sources().of(result).stream()
+                        .anyMatch(value -> syntax.sources().operands(value).size() > 1
+                                || Callbacks.wraps(Trees.methodOf(value)))) {
+            // A variable with one plain value is itself the number, and the message names it.
+            inner = syntax.sources().of(result);
         }
         return inner.isEmpty() ? Stream.of(result) : inner.stream().flatMap(each -> alternatives(each, visited));
     }

@@ -28,8 +28,10 @@ final class FencedTransactions {
         this.file = file;
         this.parser = module.sql();
 
-        boolean relevant = Stream.of("FencedTransaction", "inTransaction", "InTransaction").anyMatch(text -> SourceText.contains(file, text))
- || (file.text().contains("connection") && SourceText.code(file, SourceText.all(file)).contains(".connection("));
+        boolean relevant = Stream.of("FencedTransaction", "inTransaction", "InTransaction")
+                        .anyMatch(text -> SourceText.contains(file, text))
+                || (file.text().contains("connection")
+                        && SourceText.code(file, SourceText.all(file)).contains(".connection("));
         this.flow = relevant ? Optional.of(new TransactionFlow(module, file)) : Optional.empty();
     }
 

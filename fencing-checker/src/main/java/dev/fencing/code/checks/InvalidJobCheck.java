@@ -39,7 +39,7 @@ record InvalidJobCheck(CallGraph graph, JobSettings job) {
     private static final Set<String> SKIPPED_RESULTS = Set.of("void", "Void", "boolean", "Boolean", "Optional");
 
     private static final Pattern DURATION = Pattern.compile("\\+?(?:\\d++|\\(?(?:\\s?\\d++(?:[mun]s|[dhms]))++\\)?)");
-    
+
     private static final Pattern LITERAL = Pattern.compile("'[^']*+'|\"[^\"]*+\"");
     private static final Pattern EXPRESSION = Pattern.compile("#\\{([^{}]*+)}");
     private static final Pattern VARIABLE = Pattern.compile("#(?!this\\b)([\\p{javaJavaIdentifierPart}]+)");
@@ -185,8 +185,11 @@ record InvalidJobCheck(CallGraph graph, JobSettings job) {
     /** The tree does not tell a final method from a static one, so this reads the modifiers in the source. */
     private static boolean isFinalInstanceMethod(Member member) {
         Method method = member.method();
-        return method.isFinal() && !method.isPrivate() && method.body().isPresent()
- && SourceText.hasModifier(member.in().file(), method.span(), "final") && !SourceText.hasModifier(member.in().file(), method.span(), "static");
+        return method.isFinal()
+                && !method.isPrivate()
+                && method.body().isPresent()
+                && SourceText.hasModifier(member.in().file(), method.span(), "final")
+                && !SourceText.hasModifier(member.in().file(), method.span(), "static");
     }
 
     private static Optional<Refusal> refuse(String reason, String fix) {

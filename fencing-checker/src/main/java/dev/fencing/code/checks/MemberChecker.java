@@ -3,6 +3,7 @@ package dev.fencing.code.checks;
 import dev.fencing.code.dataflow.Invocations;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.library.FencingRuntime;
+import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mybatis.InheritedWrites;
 import dev.fencing.code.models.mybatis.MapperScripts;
 import dev.fencing.code.models.orm.EntityNames;
@@ -136,22 +137,27 @@ public final class MemberChecker {
     }
 
     private static UnexplainedCalls.Statements statements(List<MethodState> bodies) {
-    UnexplainedCalls.Statements found = new UnexplainedCalls.Statements(new HashSet<>(), new TreeSet<>());
-    for (MethodState body : bodies) {
-        Set<SqlUse> executed = body.calls().keySet().stream().flatMap(call -> body.executedBy(call).stream()).map(MethodState.Execution::use).collect(Collectors.toSet());
-        for (SqlUse use : body.uses()) {
-            if (use.isRun() || Expansion.strings(use.text()).limit(SAMPLE_THRESHOLD).anyMatch(SqlShapes::hasTarget)) {
-                found.all().add(use.at().end());
-                if (!executed.contains(use) && use.generated().isEmpty()) {
-                    found.waiting().add(use.at().end());
+        UnexplainedCalls.Statements found = new UnexplainedCalls.Statements(new HashSet<>(), new TreeSet<>());
+        for (MethodState body : bodies) {
+            Set<SqlUse> fetched = body.calls().keySet().stream()
+                    .flatMap(call -> body.executedBy(call).stream())
+                    .filter(each -> each.outcome() == Operation.Outcome.ROWS)
+                    .map(MethodState.Execution::use)
+                    .collect(Collectors.toSet());
+            for (SqlUse use : body.uses()) {
+                if (use.isRun()
+                        || Expansion.strings(use.text()).limit(SAMPLE_THRESHOLD).anyMatch(SqlShapes::hasTarget)) {
+                    found.all().add(use.at().end());
+                    if (!fetched.contains(use)) {
+                        found.waiting().add(use.at().end());
+                    }
                 }
             }
         }
+        return found;
     }
-    return found;
-}
 
-/** A fenced transaction throws when the claim is lost, so only an epoch predicate makes a result significant. */
+    /** A fenced transaction throws when the claim is lost, so only an epoch predicate makes a result significant. */
     private boolean isFencedByTransaction(CallSite call, Span at) {
         return call.callee()
                 .filter(Callee::isFencedWrite)
@@ -184,7 +190,8 @@ public final class MemberChecker {
             if (byRecord.isEmpty()
                     && !isLeftToCallers(body, use)
                     && !isGeneratedText(use)
-                    && !orm.accepts(use) && !isOfInheritingMapper(body, use)
+                    && !orm.accepts(use)
+                    && !isOfInheritingMapper(body, use)
                     && use(body, use, names)) {
                 counted.add(use);
             }
@@ -202,7 +209,8 @@ public final class MemberChecker {
                         testedWrites));
         for (Problem problem : body.problems()) {
             boolean elsewhere = problem.query().filter(this::readsOtherTables).isPresent();
-            boolean unconcerned = problem.rule() == Rule.UnparsableSql && !mentionsTable(SourceText.compact(file, problem.at()));
+            boolean unconcerned =
+                    problem.rule() == Rule.UnparsableSql && !mentionsTable(SourceText.compact(file, problem.at()));
             if (elsewhere || unconcerned) {
                 continue;
             }
@@ -219,12 +227,15 @@ public final class MemberChecker {
     }
 
     /** Each call of a generic mapper's default method is checked as a write of its receiver's table. */
-private boolean isOfInheritingMapper(MethodState body, SqlUse use) {
-    return use.generated().isPresent() && ImplicitWrites.table(use).isEmpty()
-        && body.types().syntax().calls().stream().anyMatch(call -> call.span().equals(use.at()) && new InheritedWrites(module).isLeftToCallers(body, call));
-}
+    private boolean isOfInheritingMapper(MethodState body, SqlUse use) {
+        return use.generated().isPresent()
+                && ImplicitWrites.table(use).isEmpty()
+                && body.types().syntax().calls().stream()
+                        .anyMatch(call -> call.span().equals(use.at())
+                                && new InheritedWrites(module).isLeftToCallers(body, call));
+    }
 
-/** Markup and messages can have very many values. Unless one is like a write, they are not worth parsing. */
+    /** Markup and messages can have very many values. Unless one is like a write, they are not worth parsing. */
     private boolean isGeneratedText(SqlUse use) {
         if (use.isRun()) {
             return false;

@@ -36,9 +36,7 @@ final class MessageStrings {
             return false;
         }
         String words = text.atUse().text();
-        return text.constants().isEmpty()
-                ? in(body.uses()).contains(words)
-                : text.constants().stream().anyMatch(name -> isMessage(name, words));
+        return in(body.uses()).contains(words) || text.constants().stream().anyMatch(name -> isMessage(name, words));
     }
 
     private static Set<String> in(Collection<SqlUse> uses) {

@@ -413,26 +413,38 @@ final class OrmCheck {
 
     private Optional<Fault> fault(SqlUse use, Mention at, FencedTable table) {
         boolean locked = table.hasEpochColumn() && savesLockedEntity(use, at);
-Optional<Fault> fault = rules.fault(at, table, locked);
-return fault.isPresent() && locked && insertsWithEpoch(at) && runsOnlyInJobs(use) ? rules.ofInsert(at, table) : fault;
-}
+        Optional<Fault> fault = rules.fault(at, table, locked);
+        return fault.isPresent() && locked && insertsWithEpoch(at) && runsOnlyInJobs(use)
+                ? rules.ofInsert(at, table)
+                : fault;
+    }
 
-/** Whether a call saves a new object that is given the claim's epoch, by its constructor, builder or setters. */
-private boolean insertsWithEpoch(Mention save) {
-    TypedBody body = orm.graph().body(save.member());
-    BodySyntax syntax = body.syntax();
-    Expression.Call call = (Expression.Call) save.at();
-    Method method = save.member().method();
-    Set<Integer> epochs = orm.graph().module().methods().callee(save.member().in(), method).epochs();
-    return orm.changes().saved(body, call).isEmpty() && call.arguments().stream()
-        .flatMap(row -> Stream.concat(Stream.of(row), syntax.variable(row).stream()
-            .flatMap(variable -> syntax.uses(variable.declaration()).stream())
-            .flatMap(use -> syntax.parent(use).stream())
-            .map(access -> syntax.change(access).orElse(access))))
-        .flatMap(syntax::ingredients)
-        .anyMatch(each -> Names.isToken(body.type(each).name()) || syntax.variable(each)
-            .filter(variable -> epochs.contains(BodySyntax.position(method.parameters(), variable.declaration()))).isPresent());
-}
+    /** Whether a call saves a new object that is given the claim's epoch, by its constructor, builder or setters. */
+    private boolean insertsWithEpoch(Mention save) {
+        TypedBody body = orm.graph().body(save.member());
+        BodySyntax syntax = body.syntax();
+        Expression.Call call = (Expression.Call) save.at();
+        Method method = save.member().method();
+        Set<Integer> epochs = orm.graph()
+                .module()
+                .methods()
+                .callee(save.member().in(), method)
+                .epochs();
+        return orm.changes().saved(body, call).isEmpty()
+                && call.arguments().stream()
+                        .flatMap(row -> Stream.concat(
+                                Stream.of(row),
+                                syntax.variable(row).stream()
+                                        .flatMap(variable -> syntax.uses(variable.declaration()).stream())
+                                        .flatMap(use -> syntax.parent(use).stream())
+                                        .map(access -> syntax.change(access).orElse(access))))
+                        .flatMap(syntax::ingredients)
+                        .anyMatch(each -> Names.isToken(body.type(each).name())
+                                || syntax.variable(each)
+                                        .filter(variable -> epochs.contains(
+                                                BodySyntax.position(method.parameters(), variable.declaration())))
+                                        .isPresent());
+    }
 
     private boolean savesLockedEntity(SqlUse use, Mention at) {
         TypedBody body = orm.graph().body(at.member());

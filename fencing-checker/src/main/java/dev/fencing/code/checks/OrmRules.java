@@ -33,11 +33,13 @@ public record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) im
     record Fault(String problem, String fix) {}
 
     /** A new row has no epoch to compare or to overwrite, so its insert needs only the job's fence. */
-Optional<Fault> ofInsert(Mention write, FencedTable table) {
-    return mayUseEpoch(write) ? forbidden(write.member(), table) : Optional.of(new Fault("outside a @FencedWrite method", OrmMessages.markMethod(table)));
-}
+    Optional<Fault> ofInsert(Mention write, FencedTable table) {
+        return mayUseEpoch(write)
+                ? forbidden(write.member(), table)
+                : Optional.of(new Fault("outside a @FencedWrite method", OrmMessages.markMethod(table)));
+    }
 
-/** {@code locked} is whether the row is new or came from a locked load. */
+    /** {@code locked} is whether the row is new or came from a locked load. */
     Optional<Fault> fault(Mention write, FencedTable table, boolean locked) {
         boolean byJob = !isNonJob(write, table);
         if (table.hasEpochColumn()) {
@@ -51,7 +53,9 @@ Optional<Fault> ofInsert(Mention write, FencedTable table) {
                             .anyMatch(entity -> entities.epochMapping(entity, table) == EpochMapping.WRITABLE)) {
                 return Optional.of(new Fault("and may write back an old epoch", OrmMessages.mapEpoch(table)));
             } else if (byJob && !mayUseEpoch(write)) {
-                return ofInsert(write, table); } }
+                return ofInsert(write, table);
+            }
+        }
         return byJob ? forbidden(write.member(), table) : Optional.empty();
     }
 

@@ -58,7 +58,8 @@ record SharedClaimCheck(MethodState body, MethodSummaries summaries) {
                         .methods()
                         .declaration(callee)
                         .flatMap(Trees::onlyResult)
-                        .flatMap(result -> body.module().field(callee.owner(), Trees.nameOf(Trees.root(result)))));
+                        .flatMap(result -> body.module().field(callee.owner(), Trees.nameOf(Trees.root(result)))))
+                .or(() -> body.types().fieldBehind(call));
     }
 
     private boolean isWrittenWith(Expression read) {

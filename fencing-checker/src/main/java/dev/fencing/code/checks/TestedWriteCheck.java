@@ -3,7 +3,6 @@ package dev.fencing.code.checks;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Operation;
-import dev.fencing.code.models.mybatis.MapperScripts;
 import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.results.Fact;
@@ -17,14 +16,12 @@ import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.parse.KeyLists;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
-import dev.fencing.text.Expansion;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
 import java.util.ArrayList;
@@ -49,7 +46,6 @@ final class TestedWriteCheck {
         OTHER
     }
 
-    
     private final Declarations declarations;
     private final Declarations entities;
     private final DeclaredSql declared;
@@ -196,13 +192,11 @@ final class TestedWriteCheck {
                         : Stream.empty());
     }
 
-    
-
     private List<ParsedSql> executed(MethodState body, Expression call) {
-        return body.executedBy(call).stream().flatMap(each -> declared.texts(each.use())).toList();
+        return body.executedBy(call).stream()
+                .flatMap(each -> declared.texts(each.use()))
+                .toList();
     }
-
-    
 
     private static Optional<CallSite> site(MethodState body, Expression call) {
         return Optional.ofNullable(body.calls().get(call));

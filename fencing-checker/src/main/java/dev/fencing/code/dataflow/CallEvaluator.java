@@ -67,6 +67,12 @@ final class CallEvaluator {
                         .firstModel(model -> model.onValue(call, value, owner))
                         .or(() -> claims.on(value, call)))
                 .or(() -> new ConstantObjects(body, evaluator).getter(call))
+                .or(() -> Optional.of(call)
+                        .filter(each -> each.arguments().isEmpty()
+                                && ExpressionEvaluator.BUILDERS.contains(
+                                        body.types().of(each).orElse("")))
+                        .flatMap(body.types()::fieldBehind)
+                        .map(field -> evaluator.assignedFields().builder(field, call)))
                 .or(() -> new StatementHolders(body, evaluator).getter(call))
                 .or(() -> new NameSources(body, evaluator).getter(call));
         if (known.isPresent()) {

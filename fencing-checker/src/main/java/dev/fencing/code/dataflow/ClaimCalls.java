@@ -74,16 +74,15 @@ record ClaimCalls(MethodState body, ExpressionEvaluator evaluator) {
         if (!body.place().claims() || !NUMBERS.contains(claim.result())) {
             return;
         }
-        if (result instanceof Expression.Conditional either) {
-            checkResult(claim, either.whenTrue());
-            checkResult(claim, either.whenFalse());
-        } else if (Trees.chain(result).stream().anyMatch(call -> Effects.isNondeterministic(call.name()))) {
-            body.report(
-                    Rule.EpochNotFromClaim,
-                    result.span(),
-                    claim.name() + " returns " + evaluator.written(result.span())
-                            + " instead of the epoch of the claim.",
-                    "Return the epoch that the claim statement stores: use RETURNING, or read it in the same transaction.");
+        for (Expression value : body.types().syntax().sources().ends(result)) {
+            if (Trees.chain(value).stream().anyMatch(call -> Effects.isNondeterministic(call.name()))) {
+                body.report(
+                        Rule.EpochNotFromClaim,
+                        result.span().contains(value.span()) ? value.span() : result.span(),
+                        claim.name() + " returns " + evaluator.written(value.span())
+                                + " instead of the epoch of the claim.",
+                        "Return the epoch that the claim statement stores: use RETURNING, or read it in the same transaction.");
+            }
         }
     }
 

@@ -18,7 +18,7 @@ record ConstructorCalls(MethodState body, ExpressionEvaluator evaluator) {
 
     Value read(Expression.New made) {
         made.outer().ifPresent(evaluator::read);
-String created = body.qualified(made.type());
+        String created = body.qualified(made.type());
         List<Operation> operations = body.callees().operations(made);
         Optional<Value> modelled = evaluator.firstModel(model -> model.onNew(made, created, operations));
         if (modelled.isPresent()) {

@@ -2,12 +2,13 @@ package dev.fencing.code.dataflow;
 
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.Bindings.Source;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,7 +37,13 @@ record GeneratedSetters(MethodState body, ExpressionEvaluator evaluator) {
 
     /** A chain from {@code builder()} to {@code build()} that sets only other fields leaves the epoch at 0. */
     private void checkComplete(Expression.Call build, Known type) {
-        List<Expression.Call> chain = Trees.chain(build);
+        BodySyntax syntax = body.types().syntax();
+        List<Expression.Call> chain = new ArrayList<>();
+        // A variable with another use may have been given the epoch there.
+        syntax.chain(build)
+                .takeWhile(syntax::isOnlyUse)
+                .filter(Expression.Call.class::isInstance)
+                .forEach(each -> chain.add(0, (Expression.Call) each));
         String name = type.type().qualifiedName();
         EpochFields epochs = EpochFields.of(body.module());
         if (chain.get(0).name().equals("builder")

@@ -18,6 +18,9 @@ import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.JavaPlace.Permission;
+import dev.fencing.text.Expansion;
+import dev.fencing.text.Formats;
+import dev.fencing.text.TextExpression;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -129,7 +132,9 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
         Optional<Value> table =
                 text || type.isEmpty() ? new DecoratedTables(body.module()).of(call, callee, values) : Optional.empty();
         Optional<Value> given = table.or(() -> unknown)
-                .or(() -> text && !CallArguments.isMessage(call) ? onlyStatement(callee, values) : Optional.empty());
+                .or(() -> text && !CallArguments.isMessage(call)
+                        ? onlyStatement(callee, values, call.span().start())
+                        : Optional.empty());
         if (given.isPresent()) {
             return given.get();
         }
@@ -160,7 +165,7 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
      * Assumes that a method which transforms one statement, such as by prefixing its tables, returns a similar one,
      * which proves nothing. A query could be turned into a write, so it requires source code that adds nothing.
      */
-    private Optional<Value> onlyStatement(Optional<Callee> callee, List<Value> values) {
+    private Optional<Value> onlyStatement(Optional<Callee> callee, List<Value> values, int at) {
         List<Value> statements = values.stream().filter(SqlValues::isWhole).toList();
         if (statements.size() != 1) {
             return Optional.empty();
@@ -179,6 +184,12 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
                 || body.place().permission() instanceof Permission.FencedWrite;
         return Optional.of(statements.get(0))
                 .filter(any -> kept)
+                // MySQL would read the rest of "UPDATE #__orders" as a comment, but the method replaces that marker by
+                // a prefix.
+                .map(statement -> statement instanceof Value.Text text
+                                && Expansion.strings(text.text()).anyMatch(each -> each.contains("#__"))
+                        ? new Value.Text(Formats.replace(text.text(), "#__", TextExpression.hole(at), at))
+                        : statement)
                 .map(statement -> mayWrite ? StringModel.approximate(statement) : statement);
     }
 }

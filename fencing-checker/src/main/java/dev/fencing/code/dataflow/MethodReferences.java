@@ -63,9 +63,9 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
                                         call.span(), Optional.of(input), call.name(), call.arguments(), Facts.NONE),
                         operations);
         if (new InheritedWrites(body.module()).isCalled(body, call)) {
-    new ImplicitWrites(body, evaluator).own(call);
-}
-if (bound
+            new ImplicitWrites(body, evaluator).own(call);
+        }
+        if (bound
                 && first.flatMap(Value.DeclaredText::textOf).isEmpty()
                 && body.types()
                         .syntax()

@@ -30,7 +30,7 @@ public record SharedClaims(ProgramIndex module) {
             return Optional.empty();
         }
         return new Usages(module)
-                .accesses(known)
+                .aliases(known)
                 .filter(use -> !use.member().method().name().equals(BodySyntax.CONSTRUCTOR) && isOnSharedObject(use))
                 .filter(use -> stored(use)
                         .filter(value -> !Trees.isLiteral(value, "null"))
@@ -58,8 +58,9 @@ public record SharedClaims(ProgramIndex module) {
         BodyTypes types = BodyTypes.in(module, use.member());
         Expression object =
                 use.at() instanceof Expression.Reference reference ? reference.target() : types.receiver(use.at());
-        return !Trees.nameOf(object).isEmpty()
-                && types.syntax().variable(object).isEmpty();
+        return (!Trees.nameOf(object).isEmpty()
+                        && types.syntax().variable(object).isEmpty())
+                || types.fieldBehind(object).isPresent();
     }
 
     /** Whether a method only stores its one parameter, and perhaps returns its object. */

@@ -127,14 +127,13 @@ public final class NewChildren {
     private Set<State> find(Question question) {
         TypedBody body = graph.body(question.member());
         Expression value = question.value();
+        List<Expression> same = body.syntax().sources().operands(value);
         if (Trees.isLiteral(value, "null")) {
             return Set.of(State.LOADED);
-        } else if (value instanceof Expression.Cast cast) {
-            return states.get(question.about(cast.value()));
         } else if (value instanceof Expression.Element element) {
             return elements(question.about(element.array()));
-        } else if (value instanceof Expression.Conditional choice) {
-            return union(Stream.of(choice.whenTrue(), choice.whenFalse()).map(question::about));
+        } else if (!same.isEmpty()) {
+            return union(same.stream().map(question::about));
         } else if (value instanceof Expression.Lambda || value instanceof Expression.Reference) {
             return union(body.syntax().results(value).stream().map(question::about));
         } else if (value instanceof Expression.New || value instanceof Expression.Call) {
@@ -207,14 +206,8 @@ public final class NewChildren {
         Member member = question.member();
         List<Expression> uses = syntax.uses(variable.declaration());
         int position = BodySyntax.position(member.method().parameters(), variable.declaration());
-        Set<State> found = new HashSet<>(union(Stream.concat(
-                        variable.initialValue().stream(),
-                        uses.stream()
-                                .flatMap(use ->
-                                        syntax.change(use).orElse(null) instanceof Expression.Assignment assignment
-                                                ? Stream.of(assignment.value())
-                                                : Stream.empty()))
-                .map(question::about)));
+        Set<State> found =
+                new HashSet<>(union(syntax.sources().assigned(variable).stream().map(question::about)));
         if (position >= 0) {
             found.addAll(passed(question, position));
         } else if (!(variable.declaration() instanceof Statement.Local)

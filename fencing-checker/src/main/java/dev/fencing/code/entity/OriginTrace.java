@@ -128,28 +128,19 @@ final class OriginTrace {
     }
 
     private void visit(Expression value, Change change) {
+        List<Expression> same = syntax.sources().operands(value);
         if (Trees.isItself(value)) {
             origins.add(new Origin(change, Source.PARAMETER, TypedBody.RECEIVER));
+        } else if (value instanceof Expression.Element element) {
+            follow(element.array(), change.inElement());
+        } else if (!same.isEmpty()) {
+            follow(same, change);
         } else if (value instanceof Expression.Call call) {
             call(call, change);
         } else if (value instanceof Expression.New created) {
             created(value, storable(syntax.asCall(created)), change);
         } else if (value instanceof Expression.Array array) {
             follow(array.elements(), change);
-        } else if (value instanceof Expression.Cast cast) {
-            follow(cast.value(), change);
-        } else if (value instanceof Expression.Conditional choice) {
-            follow(List.of(choice.whenTrue(), choice.whenFalse()), change);
-        } else if (value instanceof Expression.Switch choice) {
-            choice.cases()
-                    .forEach(each -> each.body()
-                            .forEach(code -> Trees.forEachStatement(code, statement -> {
-                                if (statement instanceof Statement.Yield result) {
-                                    follow(result.value(), change);
-                                }
-                            })));
-        } else if (value instanceof Expression.Element element) {
-            follow(element.array(), change.inElement());
         } else if (value instanceof Expression.Lambda || value instanceof Expression.Reference) {
             follow(syntax.results(value), change);
         } else if (syntax.variable(value).isPresent()) {

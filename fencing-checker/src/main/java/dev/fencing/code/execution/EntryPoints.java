@@ -48,8 +48,10 @@ public final class EntryPoints {
         this.jobs = new JobMethods(graph);
         this.links = Links.of(graph);
         this.frameworks = FrameworkCalls.of(graph);
-        this.stepsLeaveThread = module.files().stream().filter(file -> SourceText.contains(file, BatchSteps.PACKAGE))
- .anyMatch(file -> file.types().stream().anyMatch(type -> BatchSteps.mayUseOtherThreads(SourceText.code(file, type.span()))));
+        this.stepsLeaveThread = module.files().stream()
+                .filter(file -> SourceText.contains(file, BatchSteps.PACKAGE))
+                .anyMatch(file -> file.types().stream()
+                        .anyMatch(type -> BatchSteps.mayUseOtherThreads(SourceText.code(file, type.span()))));
     }
 
     public static EntryPoints of(CallGraph graph) {

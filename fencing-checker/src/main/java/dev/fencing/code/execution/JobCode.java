@@ -68,7 +68,8 @@ public final class JobCode {
         this.roles = new Roles(module);
         this.mayHoldClaims = module.hasClaims()
                 || module.files().stream()
-                        .anyMatch(file -> SourceText.contains(file, "FencingEpoch") || SourceText.contains(file, "dev.fencing.runtime."));
+                        .anyMatch(file -> SourceText.contains(file, "FencingEpoch")
+                                || SourceText.contains(file, "dev.fencing.runtime."));
     }
 
     public static JobCode of(ProgramIndex module) {

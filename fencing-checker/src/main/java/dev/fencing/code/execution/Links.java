@@ -264,7 +264,9 @@ public final class Links {
 
     /** Whether a member, or a field of its class, names a type. */
     private static boolean names(Member member, String type) {
-        return (member.in().file().written(member.method().span()).contains(type) && SourceText.code(member.in().file(), member.method().span()).contains(type))
+        return (member.in().file().written(member.method().span()).contains(type)
+                        && SourceText.code(member.in().file(), member.method().span())
+                                .contains(type))
                 || member.in().type().fields().stream()
                         .anyMatch(field -> field.arguments().contains(type));
     }

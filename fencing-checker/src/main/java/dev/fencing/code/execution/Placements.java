@@ -10,15 +10,21 @@ import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.WrittenType;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -286,9 +292,51 @@ public final class Placements {
                 || (untyped && Containers.isTerminal(last(body.syntax(), call).name()));
 
         return container
-                ? !Containers.stores(call.name()) && !isParallel(body.syntax(), call)
+                ? !Containers.stores(call.name()) && !isParallel(body.syntax(), call) && !comesParallel(body, call)
                 : ThreadTransactions.runsCallbackInPlace(owner, call.name())
                         || graph.module().withSupertypes(owner).stream().anyMatch(Exposed::runsInPlace);
+    }
+
+    /** Whether a pipeline continues a stream that a caller or a callee has made parallel. */
+    private boolean comesParallel(TypedBody start, Expression.Call call) {
+        Set<Expression> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (Deque<Mention> pending = new ArrayDeque<>(List.of(new Mention(start.member(), start.receiver(call))));
+                !pending.isEmpty(); ) {
+            Mention next = pending.pop();
+            TypedBody body = graph.body(next.member());
+            for (Expression step : body.syntax().sources().ends(next.at())) {
+                if (!seen.add(step) || Containers.collects(Trees.methodOf(step))) {
+                    continue;
+                } else if (step instanceof Expression.Call made && makesParallel(made)) {
+                    return true;
+                } else if (body.type(step).name().endsWith("Stream")
+                        || (body.type(step).guessed() && body.type(step).isContainer())) {
+                    // Without a class path, a step of a stream keeps the type of the collection.
+                    earlier(body, step).forEach(pending::add);
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Returns the streams from which one comes: its receiver, its callee's results, or the callers' arguments. */
+    private Stream<Mention> earlier(TypedBody body, Expression stream) {
+        if (stream instanceof Expression.Call call) {
+            return Stream.concat(
+                    Stream.of(new Mention(body.member(), body.receiver(call))),
+                    body.targets(call).stream()
+                            .flatMap(callee -> graph.body(callee).syntax().results(callee.method()).stream()
+                                    .map(each -> new Mention(callee, each))));
+        }
+        int position = body.syntax()
+                .variable(stream)
+                .map(each -> BodySyntax.position(body.member().method().parameters(), each.declaration()))
+                .orElse(-1);
+        return position < 0
+                ? Stream.empty()
+                : graph.callers(body.member()).stream()
+                        .flatMap(site -> graph.body(site.caller()).operands(site.call(), position, false).stream()
+                                .map(each -> new Mention(site.caller(), each)));
     }
 
     /** Returns the last call of a pipeline. */
@@ -326,11 +374,13 @@ public final class Placements {
                         .takeWhile(
                                 each -> !(each instanceof Expression.Call step && Containers.collects(step.name()))));
         return Stream.concat(before, after)
-                .anyMatch(each -> each instanceof Expression.Call step
-                        && (step.name().startsWith("parallel")
-                                || (step.name().equals("stream")
-                                        && step.arguments().size() == 2
-                                        && step.arguments().get(1) instanceof Expression.Value flag
-                                        && flag.asWritten().equals("true"))));
+                .anyMatch(each -> each instanceof Expression.Call step && makesParallel(step));
+    }
+
+    private static boolean makesParallel(Expression.Call step) {
+        return step.name().startsWith("parallel")
+                || (step.name().equals("stream")
+                        && step.arguments().size() == 2
+                        && Trees.isLiteral(step.arguments().get(1), "true"));
     }
 }

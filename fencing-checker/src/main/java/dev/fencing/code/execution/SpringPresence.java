@@ -19,9 +19,10 @@ public final class SpringPresence {
 
     private SpringPresence(ProgramIndex module) {
         this.module = module;
-        this.isOtherApplication = module.files().stream().noneMatch(file -> SourceText.contains(file, Frameworks.SPRING))
-                && !module.outside().exists(Frameworks.SPRING_AOP)
-                && (usesOtherContainer() || hasMainMethod());
+        this.isOtherApplication =
+                module.files().stream().noneMatch(file -> SourceText.contains(file, Frameworks.SPRING))
+                        && !module.outside().exists(Frameworks.SPRING_AOP)
+                        && (usesOtherContainer() || hasMainMethod());
     }
 
     public static SpringPresence of(CallGraph graph) {

@@ -8,7 +8,6 @@ import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -65,7 +64,8 @@ final class TaskHolders {
                         words.stream()
                                 .flatMap(word -> module.mentions().filesWith(word).stream()
                                         .flatMap(file -> graph.members(file).stream()
-                                                .filter(each -> SourceText.names(file, each.method().span(), word)))))
+                                                .filter(each -> SourceText.names(
+                                                        file, each.method().span(), word)))))
                 .distinct()
                 .toList();
     }
@@ -84,7 +84,11 @@ final class TaskHolders {
     }
 
     private static Span header(Method method) {
-    int end = method.parameters().isEmpty() ? method.body().map(body -> body.span().start()).orElse(method.span().end()) : method.parameters().get(0).span().start();
-    return new Span(method.span().start(), Math.max(method.span().start(), end));
-}
+        int end = method.parameters().isEmpty()
+                ? method.body()
+                        .map(body -> body.span().start())
+                        .orElse(method.span().end())
+                : method.parameters().get(0).span().start();
+        return new Span(method.span().start(), Math.max(method.span().start(), end));
+    }
 }

@@ -56,8 +56,6 @@ public final class BatchSteps {
         return takesCallback(method) || method.equals("listener");
     }
 
-    
-
     /** Whether a step calls an object of this interface in its transaction. */
     public static boolean isCallback(String type) {
         return isBatch(type) && IN_TRANSACTION.containsKey(simple(type));
@@ -84,9 +82,11 @@ public final class BatchSteps {
     }
 
     /** Whether code that uses Spring Batch may make a job or a step run on other threads than its launcher's. */
-public static boolean mayUseOtherThreads(String code) {
-    return Stream.of("askExecutor(", ".partitioner(", "AsyncItem", "BatchTaskExecutor").anyMatch(code::contains) || (code.contains(".split(") && code.contains("Flow"));
-}
+    public static boolean mayUseOtherThreads(String code) {
+        return Stream.of("askExecutor(", ".partitioner(", "AsyncItem", "BatchTaskExecutor")
+                        .anyMatch(code::contains)
+                || (code.contains(".split(") && code.contains("Flow"));
+    }
 
     private static boolean isPart(String type) {
         return isBatch(type) && PART.matcher(simple(type)).matches();

@@ -98,8 +98,21 @@ public final class Containers {
     public static boolean returnsArgument(String method) {
         return method.startsWith("requireNonNull")
                 || method.equals("checkNotNull")
+                || method.equals("verifyNotNull")
                 || method.equals("unproxy")
                 || method.equals("cast");
+    }
+
+    /** Whether a method returns the first of its arguments that is not null. */
+    public static boolean returnsEitherArgument(String method) {
+        return method.equals("requireNonNullElse") || method.equals("firstNonNull") || method.equals("defaultIfNull");
+    }
+
+    /** Whether a static method makes a collection of its arguments. Unless {@code mayChange}, it must be immutable. */
+    public static boolean listsElements(String simpleType, String method, boolean mayChange) {
+        return method.equals("of")
+                ? simpleType.matches("(Immutable)?(List|Set)")
+                : mayChange && method.equals("asList");
     }
 
     public static boolean testsForNull(String method) {

@@ -99,6 +99,7 @@ public final class FencingRuntime {
             .method(new Passes(EXECUTION), "run")
             .types(DATA_SOURCE)
             .method(new Returns(DATA_SOURCE), "of")
+            .method(new Returns("java.sql.Connection"), "getConnection")
             .types(JOBS)
             .method(
                     new Returns(JOBS),

@@ -9,7 +9,7 @@ public final class Frameworks {
 
     public static final String SPRING = "org.springframework.";
 
-/** A type that every application with Spring's proxies has. */
+    /** A type that every application with Spring's proxies has. */
     public static final String SPRING_AOP = "org.springframework.aop.Advisor";
 
     private static final Pattern OTHER_CONTAINER = Pattern.compile(
@@ -28,8 +28,6 @@ public final class Frameworks {
     private static final Set<String> INJECTIONS = Set.of("Autowired", "Inject", "Resource");
 
     private Frameworks() {}
-
-    
 
     /** Whether a qualified name belongs to a container that creates beans without Spring. */
     public static boolean isOtherContainer(String name) {

@@ -34,8 +34,8 @@ final class JavaUtil {
             .types(UTIL + "Arrays")
             .method(new Operation.IgnoresSql(), "toString", "deepToString", "hashCode", "equals")
             .types("java.lang.StringBuilder", "java.lang.StringBuffer")
-.method(new Returns("java.lang.StringBuilder"), "append", "insert", "delete*", "replace")
-.types(TEXT)
+            .method(new Returns("java.lang.StringBuilder"), "append", "insert", "delete*", "replace")
+            .types(TEXT)
             .method(
                     new Returns(TEXT),
                     "concat",

@@ -56,36 +56,44 @@ public final class LibraryTypes {
             "getSessionFactory", Persistence.SESSIONS);
 
     /** Behind a wildcard import, the name of a repository may be unqualified. */
-private static final Pattern OTHER_STORE = Pattern.compile(
-    "(?:org\\.springframework\\.data|io\\.(?:micronaut\\.data|quarkus))"
-    + "\\.(?:elasticsearch|mongodb|redis|keyvalue|cassandra|couchbase|neo4j|ldap|solr)\\..*"
-    + "|org\\.hibernate\\.search\\..*|(?:Reactive)?(?:Elasticsearch|Mongo|Cassandra|Couchbase|Neo4j)Repository");
+    private static final Pattern OTHER_STORE = Pattern.compile(
+            "(?:org\\.springframework\\.data|io\\.(?:micronaut\\.data|quarkus))"
+                    + "\\.(?:elasticsearch|mongodb|redis|keyvalue|cassandra|couchbase|neo4j|ldap|solr)\\..*"
+                    + "|org\\.hibernate\\.search\\..*|(?:Reactive)?(?:Elasticsearch|Mongo|Cassandra|Couchbase|Neo4j)Repository");
 
-/** The types that have no table of methods, but that some list in this package knows by their qualified names. */
-private static final Pattern RECOGNISED = Pattern.compile(String.join("|",
-    "org\\.jobrunr\\.scheduling\\.(?:BackgroundJob(?:Request)?|Job(?:Request)?Scheduler|(?:Recurring)?JobBuilder)",
-    "com\\.github\\.kagkarlsson\\.scheduler\\.task\\.(?:ExecutionContext|helper\\.(?:Tasks|\\w+Task))",
-    "org\\.quartz\\.JobExecutionContext",
-    "org\\.springframework\\.scheduling\\.config\\.(?:Cron|Fixed\\w+|Interval|Trigger|OneTime)Task",
-    "org\\.springframework\\.retry\\.support\\.RetryTemplate",
-    "io\\.github\\.resilience4j\\.retry\\.Retry",
-    "io\\.micrometer\\.(?:core\\.instrument\\.Timer|observation\\.Observation)",
-    "(?:com\\.github\\.benmanes\\.caffeine|com\\.google\\.common|org\\.springframework)\\.cache\\.(?:Loading)?Cache",
-    "org\\.springframework\\.data\\.domain\\.(?:Page|Slice|Window)",
-    "org\\.jooq\\.(?:Configuration|SQLDialect|conf\\.Settings|impl\\.DefaultConfiguration)",
-    "org\\.mapstruct\\.Mapper|org\\.modelmapper\\.ModelMapper|\\w+(?:\\.fasterxml)?\\.jackson\\.databind\\.ObjectMapper",
-    "dev\\.fencing\\.runtime\\.(?:CurrentJob|NonJobWrite|FencedOutException|spring\\.LockedLoad)"));
+    /** The types that have no table of methods, but that some list in this package knows by their qualified names. */
+    private static final Pattern RECOGNISED = Pattern.compile(String.join(
+            "|",
+            "org\\.jobrunr\\.scheduling\\.(?:BackgroundJob(?:Request)?|Job(?:Request)?Scheduler|(?:Recurring)?JobBuilder)",
+            "com\\.github\\.kagkarlsson\\.scheduler\\.task\\.(?:ExecutionContext|helper\\.(?:Tasks|\\w+Task))",
+            "org\\.quartz\\.JobExecutionContext",
+            "org\\.springframework\\.batch\\.(?:infrastructure\\.)?item\\.Chunk",
+            "com\\.querydsl\\.core\\.types\\.(?:(?:Entity)?Path|dsl\\.(?:PathBuilder|EntityPathBase))",
+            ".*\\.tables\\.records\\.\\w+Record",
+            "org\\.springframework\\.scheduling\\.config\\.(?:Cron|Fixed\\w+|Interval|Trigger|OneTime)Task",
+            "org\\.springframework\\.retry\\.support\\.RetryTemplate",
+            "io\\.github\\.resilience4j\\.retry\\.Retry",
+            "io\\.micrometer\\.(?:core\\.instrument\\.Timer|observation\\.Observation)",
+            "(?:com\\.github\\.benmanes\\.caffeine|com\\.google\\.common|org\\.springframework)\\.cache\\.(?:Loading)?Cache",
+            "org\\.springframework\\.data\\.domain\\.(?:Page|Slice|Window)",
+            "org\\.jooq\\.(?:Configuration|SQLDialect|conf\\.Settings|impl\\.DefaultConfiguration)",
+            "org\\.mapstruct\\.Mapper|org\\.modelmapper\\.ModelMapper|\\w+(?:\\.fasterxml)?\\.jackson\\.databind\\.ObjectMapper",
+            "dev\\.fencing\\.runtime\\.(?:CurrentJob|NonJobWrite|FencedOutException|spring\\.LockedLoad)"));
 
-private static final Set<String> WRAPPED = Set.of("persist", "merge", "saveOrUpdate");
+    private static final Set<String> WRAPPED = Set.of("persist", "merge", "saveOrUpdate");
 
     private LibraryTypes() {}
 
     /** Whether a type is known to exist, so that an import on demand resolves to it without a class path. */
-public static boolean isRecognised(String type) {
-    return EPOCHS.contains(type) || RECOGNISED.matcher(type).matches() || (type.contains(".") && BackgroundWork.isListenerType(type));
-}
+    public static boolean isRecognised(String type) {
+        return EPOCHS.contains(type)
+                || FencingRuntime.ANSWERS.contains(type)
+                || EntityMapping.isNamingStrategy(type)
+                || RECOGNISED.matcher(type).matches()
+                || (type.contains(".") && BackgroundWork.isListenerType(type));
+    }
 
-/** Guesses the type of a field or getter from its name. */
+    /** Guesses the type of a field or getter from its name. */
     public static Optional<String> typeCalled(String name) {
         return Optional.ofNullable(CALLED.get(name));
     }
@@ -100,27 +108,33 @@ public static boolean isRecognised(String type) {
         return WRAPPED.contains(method);
     }
 
-    /** Whether repositories inherit a method of exactly this name. Their tables also match names such as {@code saveNote}. */
-public static boolean isUsualWrite(String method) {
-    return method.matches("(save|insert|update|delete|remove|persist|merge)(All|(In)?Batch|By(Ids?|Map)|OrUpdate|AndFlush)*+");
-}
+    /**
+     * Whether repositories inherit a method of exactly this name. Their tables also match names such as
+     * {@code saveNote}.
+     */
+    public static boolean isUsualWrite(String method) {
+        return method.matches(
+                "(save|insert|update|delete|remove|persist|merge)(All|(In)?Batch|By(Ids?|Map)|OrUpdate|AndFlush)*+");
+    }
 
-/** Whether a type holds or creates the conditions that an inherited {@code update} or {@code delete} takes. */
-public static boolean isWrapper(String type) {
-    return type.endsWith("Wrapper") || type.endsWith("Wrappers");
-}
+    /** Whether a type holds or creates the conditions that an inherited {@code update} or {@code delete} takes. */
+    public static boolean isWrapper(String type) {
+        return type.endsWith("Wrapper") || type.endsWith("Wrappers");
+    }
 
-/** Whether a type belongs to the JDK or Jakarta EE, whose repositories are all known. */
+    /** Whether a type belongs to the JDK or Jakarta EE, whose repositories are all known. */
     public static boolean isStandard(String type) {
         return Stream.of("java.", "javax.", "jakarta.").anyMatch(type::startsWith);
     }
 
-    /** Whether a type or annotation belongs to a search index or another store without SQL, which has no fenced table. */
-public static boolean isOfOtherStore(String type) {
-    return OTHER_STORE.matcher(type).matches();
-}
+    /**
+     * Whether a type or annotation belongs to a search index or another store without SQL, which has no fenced table.
+     */
+    public static boolean isOfOtherStore(String type) {
+        return OTHER_STORE.matcher(type).matches();
+    }
 
-/** Whether a constant of this type may be a table, column or condition. */
+    /** Whether a constant of this type may be a table, column or condition. */
     public static boolean mayBeFragment(String type) {
         return type.startsWith("org.jooq.");
     }
@@ -145,11 +159,11 @@ public static boolean isOfOtherStore(String type) {
     }
 
     /** Whether the application writes the classes that implement this interface, although it has generated writes. */
-public static boolean isService(String type) {
-    return MyBatis.isGeneric(type) && (type.endsWith(".IService") || type.endsWith(".IRepository"));
-}
+    public static boolean isService(String type) {
+        return MyBatis.isGeneric(type) && (type.endsWith(".IService") || type.endsWith(".IRepository"));
+    }
 
-/** Whether a field or getter that a service inherits writes the rows of the service's own entity. */
+    /** Whether a field or getter that a service inherits writes the rows of the service's own entity. */
     public static boolean isFieldOfItself(String qualifiedType, String field) {
         return MyBatisPlus.SERVICES.contains(qualifiedType)
                 && (field.equals("baseMapper") || field.equals("getBaseMapper"));

@@ -33,8 +33,8 @@ final class NameUses {
     private final IdentityHashMap<SourceFile, String> quoted = new IdentityHashMap<>();
     private final Map<Name, List<Mention>> values = new HashMap<>();
     private final Map<String, List<Mention>> statementIds = new HashMap<>();
-/** How the ids begin whose end is computed. */
-private final Set<String> computedIds = new HashSet<>();
+    /** How the ids begin whose end is computed. */
+    private final Set<String> computedIds = new HashSet<>();
 
     NameUses(CallGraph graph) {
         this.graph = graph;
@@ -54,14 +54,16 @@ private final Set<String> computedIds = new HashSet<>();
                                             body.member().in()));
                             String end = id.substring(id.lastIndexOf(SqlText.HOLE) + 1);
                             String start = id.substring(0, Math.max(0, id.indexOf(SqlText.HOLE)));
-if (!end.isEmpty()) {
-    statementIds.computeIfAbsent(end, key -> new ArrayList<>()).add(new Mention(body.member(), argument));
-} else if (!LibraryTypes.runsMappedQuery(body.owner(call), call.name())) {
-    computedIds.add("");
-} else if (!start.isEmpty()) {
-    // A query of whose id nothing is known is assumed to read.
-    computedIds.add(start);
-}
+                            if (!end.isEmpty()) {
+                                statementIds
+                                        .computeIfAbsent(end, key -> new ArrayList<>())
+                                        .add(new Mention(body.member(), argument));
+                            } else if (!LibraryTypes.runsMappedQuery(body.owner(call), call.name())) {
+                                computedIds.add("");
+                            } else if (!start.isEmpty()) {
+                                // A query of whose id nothing is known is assumed to read.
+                                computedIds.add(start);
+                            }
                         }));
     }
 
@@ -122,7 +124,8 @@ if (!end.isEmpty()) {
 
     /** Whether some code computes such a name, and so may run any. */
     boolean isComputed(Name name) {
-        return name.kind() == Kind.MAPPER_STATEMENT && computedIds.stream().anyMatch(start -> ("." + name.text()).contains("." + start));
+        return name.kind() == Kind.MAPPER_STATEMENT
+                && computedIds.stream().anyMatch(start -> ("." + name.text()).contains("." + start));
     }
 
     private Stream<Mention> literals(String word, Predicate<String> wanted) {

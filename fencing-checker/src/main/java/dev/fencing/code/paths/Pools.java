@@ -3,6 +3,7 @@ package dev.fencing.code.paths;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.Placements;
+import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.DataSources;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.Operation;
@@ -147,16 +148,25 @@ public final class Pools {
         Member member = use.member();
         TypedBody body = graph.body(member);
         Expression value = use.at();
+        List<Expression> same = body.syntax().sources().operands(value);
         if (graph.module().withSupertypes(body.type(value).name()).stream().anyMatch(DataSources::isReactive)) {
             return Optional.empty();
         } else if (body.type(value).name().equals(FencingRuntime.DATA_SOURCE)) {
             return Optional.of(Stream.empty());
-        } else if (value instanceof Expression.Cast cast) {
-            return in(member, Stream.of(cast.value()));
-        } else if (value instanceof Expression.Assignment assignment) {
-            return in(member, Stream.of(assignment.value()));
-        } else if (value instanceof Expression.Conditional choice) {
-            return in(member, Stream.of(choice.whenTrue(), choice.whenFalse()));
+        } else if (!same.isEmpty()) {
+            return in(member, same.stream());
+        } else if (value instanceof Expression.Element element) {
+            return in(member, Stream.of(element.array()));
+        } else if (value instanceof Expression.Array array) {
+            return in(member, array.elements().stream());
+        } else if ((value instanceof Expression.New || value instanceof Expression.Call)
+                && fillsContainer(body, body.syntax().asCall(value))) {
+            return in(
+                    member,
+                    Trees.children(value).stream()
+                            .filter(Expression.class::isInstance)
+                            .map(Expression.class::cast)
+                            .filter(each -> !Containers.isValue(body.type(each).name())));
         } else if (value instanceof Expression.New created) {
             return DataSources.isPool(created.type()) ? Optional.empty() : arguments(body, created.arguments());
         }
@@ -165,6 +175,12 @@ public final class Pools {
             return ofField(field.get());
         }
         return value instanceof Expression.Call call ? ofCall(body, call) : ofVariable(use);
+    }
+
+    /** A container stands for each of its elements, and for the fallback in {@code orElse(other)}. */
+    private static boolean fillsContainer(TypedBody body, Expression.Call call) {
+        return Containers.isContainer(body.owner(call))
+                && (body.types().isStatic(call) || Containers.hasFallback(call.name()));
     }
 
     private Optional<Stream<Mention>> ofCall(TypedBody body, Expression.Call call) {
@@ -209,7 +225,13 @@ public final class Pools {
         }
         List<Mention> assigned = Stream.concat(
                         known.field().initializer().map(value -> new Mention(Member.of(known), value)).stream(),
-                        new Usages(graph.module()).writes(known).stream())
+                        Stream.concat(
+                                new Usages(graph.module()).writes(known).stream(),
+                                Containers.isContainer(known.field().type())
+                                        ? new Usages(graph.module())
+                                                .accesses(known)
+                                                .flatMap(this::addedBy)
+                                        : Stream.empty()))
                 .toList();
         return assigned.isEmpty()
                 ? beans.injected(
@@ -228,7 +250,7 @@ public final class Pools {
             // A library passes its callback a connection of the object on which it is called.
             return in(member, syntax.consumer(callback.get()).flatMap(Expression.Call::receiver).stream());
         }
-        Stream<Mention> assigned = new Usages(graph.module()).definitions(use);
+        Stream<Mention> assigned = Stream.concat(new Usages(graph.module()).definitions(use), added(use));
         int position = syntax.variable(use.at())
                 .map(variable -> BodySyntax.position(member.method().parameters(), variable.declaration()))
                 .orElse(-1);
@@ -243,6 +265,24 @@ public final class Pools {
                         .flatMap(site -> graph.body(site.caller()).operands(site.call(), position, false).stream()
                                 .map(argument -> new Mention(site.caller(), argument))));
         return given.map(each -> Stream.concat(each, assigned));
+    }
+
+    /** Returns what the body puts into the container in a variable. */
+    private Stream<Mention> added(Mention name) {
+        BodySyntax syntax = graph.body(name.member()).syntax();
+        return syntax.variable(name.at()).stream()
+                .flatMap(variable -> syntax.uses(variable.declaration()).stream())
+                .flatMap(use -> addedBy(new Mention(name.member(), use)));
+    }
+
+    private Stream<Mention> addedBy(Mention use) {
+        TypedBody body = graph.body(use.member());
+        return body.type(use.at()).isContainer()
+                        && body.syntax().consumer(use.at()).isEmpty()
+                        && body.syntax().parent(use.at()).orElse(null) instanceof Expression.Call call
+                        && Containers.stores(call.name())
+                ? call.arguments().stream().map(each -> new Mention(use.member(), each))
+                : Stream.empty();
     }
 
     private static Optional<Stream<Mention>> arguments(TypedBody body, List<Expression> arguments) {

@@ -77,7 +77,7 @@ final class Runners {
     private final List<Mention> settings = new ArrayList<>();
 
     /** The calls that may run the statement, although they are not known to. */
-private final List<Mention> unexplained = new ArrayList<>();
+    private final List<Mention> unexplained = new ArrayList<>();
 
     private boolean stored;
     private boolean runsInPlace;
@@ -124,17 +124,23 @@ private final List<Mention> unexplained = new ArrayList<>();
 
     /** Whether the statement goes where the search cannot follow it. */
     boolean isLost() {
-        return !complete || !unexplained.stream().allMatch(each -> calls.stream().anyMatch(call -> standsFor(call, each)));
-}
+        return !complete
+                || !unexplained.stream().allMatch(each -> calls.stream().anyMatch(call -> standsFor(call, each)));
+    }
 
-/** Whether a call gets every finding that another would, as {@code execute()} does for a later {@code getResultList()}. */
-@SuppressWarnings("ReferenceEquality")
-private boolean standsFor(Mention known, Mention other) {
-    BodySyntax syntax = graph.body(other.member()).syntax();
-    return known.member().equals(other.member())
-        && syntax.function(known.at()).orElse(null) == syntax.function(other.at()).orElse(null)
-        && Pools.of(graph).isOfJob(other.member(), other.at()) == Pools.of(graph).isOfJob(known.member(), known.at());
-}
+    /**
+     * Whether a call gets every finding that another would, as {@code execute()} does for a later
+     * {@code getResultList()}.
+     */
+    @SuppressWarnings("ReferenceEquality")
+    private boolean standsFor(Mention known, Mention other) {
+        BodySyntax syntax = graph.body(other.member()).syntax();
+        return known.member().equals(other.member())
+                && syntax.function(known.at()).orElse(null)
+                        == syntax.function(other.at()).orElse(null)
+                && Pools.of(graph).isOfJob(other.member(), other.at())
+                        == Pools.of(graph).isOfJob(known.member(), known.at());
+    }
 
     boolean isStored() {
         return stored;

@@ -34,10 +34,8 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -50,13 +48,13 @@ public final class UnexplainedCalls {
     public record Found(Mention call, String callee, FencedTable table, Optional<OpenType> open) {}
 
     /**
- * Where the statements of a file end.
- *
- * @param waiting those that no known call executes, so that an unknown one may
- */
-public record Statements(Set<Integer> all, NavigableSet<Integer> waiting) {}
+     * Where the statements of a file end.
+     *
+     * @param waiting those that an unknown call may execute, unlike a query whose rows a known call fetches
+     */
+    public record Statements(Set<Integer> all, NavigableSet<Integer> waiting) {}
 
-private final CallGraph graph;
+    private final CallGraph graph;
     private final ProgramIndex module;
 
     private final CallSubjects subjects;
@@ -108,12 +106,12 @@ private final CallGraph graph;
     }
 
     /** Returns those of a file. */
-public List<Found> in(SourceFile file, Supplier<Statements> sql) {
+    public List<Found> in(SourceFile file, Supplier<Statements> sql) {
         if (!isNeeded()) {
             return List.of();
         }
-        boolean namesTable = hasClassPath
-                && hasWord(file.text()) && hasWord(SourceText.compact(file, SourceText.all(file)));
+        boolean namesTable =
+                hasClassPath && hasWord(file.text()) && hasWord(SourceText.compact(file, SourceText.all(file)));
         Predicate<String> wanted = name -> namesTable
                 || abstractMethods.contains(name)
                 || (hasClassPath && (signs.namesWrite(name) || Conventions.creates(name)));
@@ -138,7 +136,7 @@ public List<Found> in(SourceFile file, Supplier<Statements> sql) {
                         .forEachOrdered(call -> {
                             if (found.addAll(at(body, call, explained))) {
                                 explained.all().add(call.span().end());
-explained.waiting().add(call.span().end());
+                                explained.waiting().add(call.span().end());
                             }
                         });
             }
@@ -146,35 +144,49 @@ explained.waiting().add(call.span().end());
         return found;
     }
 
-    private boolean hasWord(String text) { return words.stream().anyMatch(text::contains); }
+    private boolean hasWord(String text) {
+        return words.stream().anyMatch(text::contains);
+    }
 
-private boolean mayCall(Member member, Predicate<String> names) {
+    private boolean mayCall(Member member, Predicate<String> names) {
         return member.method()
                 .body()
                 .flatMap(DeferredStatements::of)
                 .map(body -> body.anyWord((word, end) -> names.test(word)))
                 .orElseGet(() -> Trees.find(member.method(), Expression.class)
-                        .anyMatch(each -> (each instanceof Expression.Call || each instanceof Expression.New || each instanceof Expression.Reference) && mayBeOne(each, names)));
-}
-
-/** Rules most calls out by their name and by what the compiler has told, before anything is resolved. */
-private boolean mayBeOne(Expression call, Predicate<String> names) {
-    String name = Trees.methodOf(call);
-    if (!names.test(name) || signs.isAlwaysPassive(name)) {
-        return false;
-    } else if (name.equals(BodySyntax.CONSTRUCTOR)) {
-        Expression created = call instanceof Expression.Call made ? made.receiver().orElse(call) : call;
-        return created.facts().type().map(type -> module.withSupertypes(type).stream().anyMatch(each -> signs.namesWrite(Names.simple(each)))).orElse(true);
+                        .anyMatch(each -> (each instanceof Expression.Call
+                                        || each instanceof Expression.New
+                                        || each instanceof Expression.Reference)
+                                && mayBeOne(each, names)));
     }
-    String owner = call.facts().owner().orElse("");
-    return !owner.startsWith("java.") && module.type(owner).map(in -> module.methods().of(in, name).stream().anyMatch(method -> method.body().isEmpty())).orElse(true);
-}
+
+    /** Rules most calls out by their name and by what the compiler has told, before anything is resolved. */
+    private boolean mayBeOne(Expression call, Predicate<String> names) {
+        String name = Trees.methodOf(call);
+        if (!names.test(name) || signs.isAlwaysPassive(name)) {
+            return false;
+        } else if (name.equals(BodySyntax.CONSTRUCTOR)) {
+            Expression created =
+                    call instanceof Expression.Call made ? made.receiver().orElse(call) : call;
+            return created.facts()
+                    .type()
+                    .map(type ->
+                            module.withSupertypes(type).stream().anyMatch(each -> signs.namesWrite(Names.simple(each))))
+                    .orElse(true);
+        }
+        String owner = call.facts().owner().orElse("");
+        return !owner.startsWith("java.")
+                && module.type(owner)
+                        .map(in -> module.methods().of(in, name).stream()
+                                .anyMatch(method -> method.body().isEmpty()))
+                        .orElse(true);
+    }
 
     private List<Found> at(TypedBody body, Expression.Call call, Statements explained) {
-if (new Repositories(module).isOfOtherStore(body.owner(call))) {
-    return List.of();
-}
-// A library's base class for entities has code, but that leads to no statement.
+        if (new Repositories(module).isOfOtherStore(body.owner(call))) {
+            return List.of();
+        }
+        // A library's base class for entities has code, but that leads to no statement.
         List<Member> targets = body.targets(call).stream()
                 .filter(each -> !graph.compiled().isInOtherRoot(each.className())
                         || module.mappedType(each.className()).isEmpty())
@@ -199,24 +211,29 @@ if (new Repositories(module).isOfOtherStore(body.owner(call))) {
     }
 
     /**
- * Whether the call is made on a statement, or is given one. A query that has already run explains nothing about the
- * call that gets its result.
- */
-private boolean hasSql(TypedBody body, Expression.Call call, Statements explained) {
-    return explained.all().contains(call.span().end())
-        || steps(body, call.receiver().stream()).anyMatch(span -> explained.all().contains(span.end()))
-        || steps(body, Stream.concat(call.receiver().stream(), call.arguments().stream()))
-            .anyMatch(span -> !explained.waiting().subSet(span.start(), false, span.end(), true).isEmpty());
-}
+     * Whether the call is made on a statement, or is given one. A query that has already run explains nothing about the
+     * call that gets its result.
+     */
+    private boolean hasSql(TypedBody body, Expression.Call call, Statements explained) {
+        return explained.all().contains(call.span().end())
+                || steps(body, call.receiver().stream())
+                        .anyMatch(span -> explained.all().contains(span.end()))
+                || steps(body, Stream.concat(call.receiver().stream(), call.arguments().stream()))
+                        .anyMatch(span -> !explained
+                                .waiting()
+                                .subSet(span.start(), false, span.end(), true)
+                                .isEmpty());
+    }
 
-/** Returns the code in the same class that builds some operands, other than rows and keys. */
-private Stream<Span> steps(TypedBody body, Stream<Expression> operands) {
-    return operands
-        .filter(each -> !subjects.isRow(body.type(each)) && (!Containers.isValue(body.type(each).content().name()) || Names.isTextType(body.type(each).content().name())))
-        .flatMap(each -> subjects.steps(new Mention(body.member(), each)).stream())
-        .filter(step -> step.member().className().equals(body.member().className()))
-        .map(step -> step.at().span());
-}
+    /** Returns the code in the same class that builds some operands, other than rows and keys. */
+    private Stream<Span> steps(TypedBody body, Stream<Expression> operands) {
+        return operands.filter(each -> !subjects.isRow(body.type(each))
+                        && (!Containers.isValue(body.type(each).content().name())
+                                || Names.isTextType(body.type(each).content().name())))
+                .flatMap(each -> subjects.steps(new Mention(body.member(), each)).stream())
+                .filter(step -> step.member().className().equals(body.member().className()))
+                .map(step -> step.at().span());
+    }
 
     /**
      * Returns the class that declares a method or, where inference has lost it, the last one that is known in its
@@ -239,7 +256,8 @@ private Stream<Span> steps(TypedBody body, Stream<Expression> operands) {
     private boolean isUnmodelled(TypedBody body, Expression.Call call, String owner) {
         return !owner.isEmpty()
                 && !owner.startsWith("java.")
-                && !Exposed.has(owner) && !LibraryTypes.isOfOtherStore(owner)
+                && !Exposed.has(owner)
+                && !LibraryTypes.isOfOtherStore(owner)
                 && !owner.startsWith("dev.fencing.runtime.")
                 && module.type(owner).isEmpty()
                 && body.operations(call).isEmpty()

@@ -24,7 +24,7 @@ final class WriteSigns {
     private final ProgramIndex module;
     private final CallSubjects subjects;
     private final Map<String, Boolean> writingNames = new HashMap<>();
-private final Map<String, Boolean> passiveNames = new HashMap<>();
+    private final Map<String, Boolean> passiveNames = new HashMap<>();
 
     WriteSigns(ProgramIndex module, CallSubjects subjects) {
         this.module = module;
@@ -32,12 +32,13 @@ private final Map<String, Boolean> passiveNames = new HashMap<>();
     }
 
     boolean isPassive(TypedBody body, Expression.Call call) {
-        return isAlwaysPassive(call.name()) || (Conventions.registers(call.name()) && Conventions.isPassive(call.name()) && !takesRows(body, call));
-}
+        return isAlwaysPassive(call.name())
+                || (Conventions.registers(call.name()) && Conventions.isPassive(call.name()) && !takesRows(body, call));
+    }
 
-boolean isAlwaysPassive(String name) {
-    return passiveNames.computeIfAbsent(name, key -> Conventions.isPassive(name) && !Conventions.registers(name));
-}
+    boolean isAlwaysPassive(String name) {
+        return passiveNames.computeIfAbsent(name, key -> Conventions.isPassive(name) && !Conventions.registers(name));
+    }
 
     boolean namesWrite(String name) {
         return writingNames.computeIfAbsent(name, Conventions::namesWrite);
@@ -80,7 +81,8 @@ boolean isAlwaysPassive(String name) {
     boolean isStatic(TypedBody body, Expression.Call call, String owner) {
         return call.receiver().isPresent()
                 ? body.types().named(body.receiver(call)).isPresent()
-                : !owner.isEmpty() && body.types().callees().imported(call, true).isPresent();
+                : !owner.isEmpty()
+                        && body.types().callees().imported(call, true).isPresent();
     }
 
     /** Whether a call changes an object in memory, although it has a sign of a write. */

@@ -15,13 +15,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Decides whether a {@code @NonJobWriter} covers a write. On a class, it also covers the methods that it inherits. */
 final class Writers {
-
-    
 
     private final CallGraph graph;
     private final TypeArguments types;
@@ -55,11 +52,12 @@ final class Writers {
     }
 
     private static boolean usesNonJobWrite(SourceFile file) {
-    return file.types().stream().anyMatch(type -> SourceText.names(file, type.span(), "NonJobWrite"))
-        || file.imports().stream().anyMatch(each -> each.isStatic() && (each.name() + ".").contains(".NonJobWrite."));
-}
+        return file.types().stream().anyMatch(type -> SourceText.names(file, type.span(), "NonJobWrite"))
+                || file.imports().stream()
+                        .anyMatch(each -> each.isStatic() && (each.name() + ".").contains(".NonJobWrite."));
+    }
 
-/** Whether a method is inherited, and every subclass that may write the table with it is a non-job writer. */
+    /** Whether a method is inherited, and every subclass that may write the table with it is a non-job writer. */
     boolean coverEveryHeir(Member member, Reach reach) {
         return hasWriterBelow(member.className())
                 && !reach.table().hasEpochColumn()

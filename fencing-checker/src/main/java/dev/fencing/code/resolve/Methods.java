@@ -130,21 +130,26 @@ public final class Methods {
     }
 
     /**
- * Returns the class from which a file imports a static method. If nothing describes that class, an import on demand
- * is only a guess, which {@code guess} permits.
- */
-public Optional<String> imported(SourceFile file, String name, int arguments, boolean guess) {
-    List<String> owners = module.names(file).staticOwners(name);
-    return owners.stream()
-        .filter(type -> !named(module.withSupertypes(type), name, arguments).isEmpty()
-            || !Libraries.ALL.operations(type, name).isEmpty()
-            || PlatformClasses.staticMethods(type).filter(each -> each.contains(name)).isPresent()
-            || file.imports().contains(new SourceFile.Import(type + "." + name, true, false)))
-        .findFirst()
-        .or(() -> owners.stream().filter(type -> guess && module.signature(type).isEmpty() && !type.startsWith("java.")).findFirst());
-}
+     * Returns the class from which a file imports a static method. If nothing describes that class, an import on demand
+     * is only a guess, which {@code guess} permits.
+     */
+    public Optional<String> imported(SourceFile file, String name, int arguments, boolean guess) {
+        List<String> owners = module.names(file).staticOwners(name);
+        return owners.stream()
+                .filter(type ->
+                        !named(module.withSupertypes(type), name, arguments).isEmpty()
+                                || !Libraries.ALL.operations(type, name).isEmpty()
+                                || PlatformClasses.staticMethods(type)
+                                        .filter(each -> each.contains(name))
+                                        .isPresent()
+                                || file.imports().contains(new SourceFile.Import(type + "." + name, true, false)))
+                .findFirst()
+                .or(() -> owners.stream()
+                        .filter(type -> guess && module.signature(type).isEmpty() && !type.startsWith("java."))
+                        .findFirst());
+    }
 
-/** A fenced write among them, or else the nearest. */
+    /** A fenced write among them, or else the nearest. */
     public static Optional<Callee> first(List<Callee> found) {
         return found.stream()
                 .filter(Callee::isFencedWrite)

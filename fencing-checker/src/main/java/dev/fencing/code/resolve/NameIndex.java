@@ -56,7 +56,9 @@ public final class NameIndex {
                         .toList());
     }
 
-    /** Whether the code of a file contains a string, outside comments and literals. Each file is searched once for it. */
+    /**
+     * Whether the code of a file contains a string, outside comments and literals. Each file is searched once for it.
+     */
     public boolean contains(SourceFile file, String text) {
         return searched.computeIfAbsent(text, key -> new IdentityHashMap<>())
                 .computeIfAbsent(file, key -> SourceText.contains(file, text));

@@ -117,7 +117,10 @@ public final class Names {
         String first = dot < 0 ? written : written.substring(0, dot);
         String rest = dot < 0 ? "" : written.substring(dot);
         boolean mayBePackage = dot > 0 && Character.isLowerCase(first.charAt(0));
-return find(first, within).filter(each -> !mayBePackage || known.contains(each)).map(each -> each + rest).orElse(written);
+        return find(first, within)
+                .filter(each -> !mayBePackage || known.contains(each))
+                .map(each -> each + rest)
+                .orElse(written);
     }
 
     /** Returns the last segment of a qualified name. */
@@ -143,7 +146,11 @@ return find(first, within).filter(each -> !mayBePackage || known.contains(each))
         }
         for (SourceFile.Import each : onDemand) {
             String there = each.name() + "." + name;
-            if (exists(there) || Libraries.ALL.knows(there) || isOurs(there) || LibraryTypes.isRecognised(there) || PlatformClasses.staticMethods(there).isPresent()) {
+            if (exists(there)
+                    || Libraries.ALL.knows(there)
+                    || isOurs(there)
+                    || LibraryTypes.isRecognised(there)
+                    || PlatformClasses.staticMethods(there).isPresent()) {
                 return Optional.of(there);
             }
         }

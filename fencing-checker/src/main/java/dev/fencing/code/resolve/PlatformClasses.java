@@ -17,14 +17,19 @@ final class PlatformClasses {
 
     /** Returns the names of the static methods of a top-level class; nothing if the JDK has no such class. */
     static Optional<Set<String>> staticMethods(String type) {
-        return type.startsWith("java.") ? STATIC_METHODS.computeIfAbsent(type, PlatformClasses::load) : Optional.empty();
+        return type.startsWith("java.")
+                ? STATIC_METHODS.computeIfAbsent(type, PlatformClasses::load)
+                : Optional.empty();
     }
 
     private static Optional<Set<String>> load(String name) {
         try {
             Class<?> type = Class.forName(name, false, ClassLoader.getPlatformClassLoader());
-            return Optional.of(Stream.of(type.getMethods()).filter(each -> Modifier.isStatic(each.getModifiers())).map(each -> each.getName()).collect(Collectors.toSet()))
-                .filter(any -> Modifier.isPublic(type.getModifiers()));
+            return Optional.of(Stream.of(type.getMethods())
+                            .filter(each -> Modifier.isStatic(each.getModifiers()))
+                            .map(each -> each.getName())
+                            .collect(Collectors.toSet()))
+                    .filter(any -> Modifier.isPublic(type.getModifiers()));
         } catch (ClassNotFoundException | LinkageError e) {
             return Optional.empty();
         }

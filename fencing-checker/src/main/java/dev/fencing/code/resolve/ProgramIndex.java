@@ -23,8 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +33,6 @@ public final class ProgramIndex {
 
     /** A type and its file. */
     public record Known(SourceFile file, TypeDeclaration type) {
-        
 
         /** Returns the named types of a file, each before its member types. */
         public static List<Known> in(SourceFile file) {
@@ -51,7 +48,8 @@ public final class ProgramIndex {
 
         /** Whether it is an interface, or a class in the sources that is declared abstract. */
         public boolean isAbstract() {
-            return type.kind() == TypeDeclaration.Kind.INTERFACE || SourceText.hasModifier(file, type.span(), "abstract");
+            return type.kind() == TypeDeclaration.Kind.INTERFACE
+                    || SourceText.hasModifier(file, type.span(), "abstract");
         }
 
         public boolean isSame(Known other) {
@@ -85,7 +83,7 @@ public final class ProgramIndex {
     private final Map<String, List<String>> supertypes = new HashMap<>();
 
     private final Set<String> memberTypes = new HashSet<>();
-private final Set<String> simpleNames = new HashSet<>();
+    private final Set<String> simpleNames = new HashSet<>();
     private final ModuleGraph modules;
     private final List<SourceFile> withClaims;
     private final boolean compiledClaims;
@@ -118,7 +116,7 @@ private final Set<String> simpleNames = new HashSet<>();
 
         types.values().forEach(each -> each.type().types().forEach(inner -> memberTypes.add(inner.name())));
         types.values().forEach(each -> simpleNames.add(each.type().name()));
-compiledClaims = outside.hasClaimStatements();
+        compiledClaims = outside.hasClaimStatements();
         withClaims =
                 types.values().stream().filter(this::claimsIn).map(Known::file).toList();
     }
@@ -212,11 +210,11 @@ compiledClaims = outside.hasClaimStatements();
     }
 
     /** Whether a simple name is capitalised, or is that of a type among the sources. */
-public boolean mayNameType(String name) {
-    return simpleNames.contains(name) || (!name.isEmpty() && Character.isUpperCase(name.charAt(0)));
-}
+    public boolean mayNameType(String name) {
+        return simpleNames.contains(name) || (!name.isEmpty() && Character.isUpperCase(name.charAt(0)));
+    }
 
-public Optional<Known> type(String qualified) {
+    public Optional<Known> type(String qualified) {
         return Optional.ofNullable(types.get(qualified));
     }
 

@@ -51,19 +51,19 @@ public record TypeScope(ProgramIndex module, Known in, List<TypeParameter> varia
     /** Returns the arguments of the first mention of a generic type in a piece of source code. */
     public List<String> argumentsIn(Span code, String name) {
         String source = in.file().text();
-    String simple = Names.simple(name);
-    for (int i = code.start(); i < Math.min(code.end(), source.length()); i++) {
-        if (source.charAt(i) == '/' || (source.charAt(i) == '<' && i > 0 && source.charAt(i - 1) <= ' ')) {
-            // A comment or a space may stand before the arguments, and a comment may name other ones.
-            String compact = SourceText.code(in.file(), code);
-            int at = compact.indexOf(simple + "<");
-            return at < 0 ? List.of() : split(compact, at + simple.length());
-        } else if (source.charAt(i) == '<' && source.startsWith(simple, i - simple.length())) {
-            return split(source, i);
+        String simple = Names.simple(name);
+        for (int i = code.start(); i < Math.min(code.end(), source.length()); i++) {
+            if (source.charAt(i) == '/' || (source.charAt(i) == '<' && i > 0 && source.charAt(i - 1) <= ' ')) {
+                // A comment or a space may stand before the arguments, and a comment may name other ones.
+                String compact = SourceText.code(in.file(), code);
+                int at = compact.indexOf(simple + "<");
+                return at < 0 ? List.of() : split(compact, at + simple.length());
+            } else if (source.charAt(i) == '<' && source.startsWith(simple, i - simple.length())) {
+                return split(source, i);
+            }
         }
+        return List.of();
     }
-    return List.of();
-}
 
     private StaticType resolve(String written, List<String> open) {
         return resolve(erased(written), written.contains("<") ? split(written, written.indexOf('<')) : List.of(), open);

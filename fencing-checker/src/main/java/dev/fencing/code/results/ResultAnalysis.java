@@ -6,6 +6,7 @@ import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.models.async.AsyncOperators;
 import dev.fencing.code.results.Rejection.Phase;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
@@ -254,18 +255,26 @@ public final class ResultAnalysis {
         if (!(retries || discards) || call.receiver().isEmpty()) {
             return;
         }
-        List<Expression> stages = Trees.expressionsIn(call.receiver().get());
+        BodySyntax syntax = new BodySyntax(List.of(body));
+        // A variable may hold the earlier stages. If it has another use, that one may still see the failure.
+        List<Expression> earlier =
+                syntax.chain(call.receiver().get()).takeWhile(syntax::isOnlyUse).toList();
+        Predicate<Span> isStage = at -> call.span().contains(at)
+                || earlier.stream().anyMatch(each -> each.span().contains(at));
+        List<Expression> stages = earlier.stream()
+                .flatMap(each -> Trees.expressionsIn(each).stream())
+                .toList();
         if (calls.runsExecution(call.span())
                 || stages.stream().anyMatch(each -> calls.claimsPerIteration(each.span()))
-                || thrownIn(call.receiver().get().span()).isEmpty()
+                || earlier.stream().allMatch(each -> thrownIn(each.span()).isEmpty())
                 || stages.stream()
                         .map(calls::summary)
                         .anyMatch(each ->
                                 each.result().isPresent() && !each.thrown().isEmpty())
-                || defects.stream().anyMatch(each -> call.span().contains(each.at()))) {
+                || defects.stream().anyMatch(each -> isStage.test(each.at()))) {
             return;
         }
-        thrown.removeIf(each -> call.span().contains(each.at()));
+        thrown.removeIf(each -> isStage.test(each.at()));
         Rejection rejection = rejectionAt(call.span());
         if (!retries) {
             follow(rejection);

@@ -1,8 +1,10 @@
 package dev.fencing.code.scope;
 
+import dev.fencing.code.library.Containers;
 import dev.fencing.code.scope.Scopes.Context;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Facts;
+import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
@@ -28,6 +30,7 @@ public final class BodySyntax {
     private final List<Expression> expressions = new ArrayList<>();
     private final List<Expression.Call> calls = new ArrayList<>();
     private final Map<String, TypeDeclaration> localTypes = new HashMap<>();
+    private final Map<String, Optional<Expression>> getters = new HashMap<>();
     private final IdentityHashMap<Expression, Expression.Call> asCall = new IdentityHashMap<>();
     private final IdentityHashMap<Object, List<Expression>> uses = new IdentityHashMap<>();
     private final IdentityHashMap<Object, List<Expression>> results = new IdentityHashMap<>();
@@ -47,6 +50,18 @@ public final class BodySyntax {
                 }
             } else if (node instanceof Statement.Return exit) {
                 exit.value().ifPresent(value -> add(results, function(exit).orElse(exit), value));
+            } else if (node instanceof Statement.Yield exit) {
+                Object owner = exit;
+                while (!(owner instanceof Expression.Switch) && container(owner).isPresent()) {
+                    owner = container(owner).get();
+                }
+                add(results, owner, exit.value());
+            } else if (node instanceof Method method && method.parameters().isEmpty()) {
+                // Two classes of a file may have a method of this name, and then neither counts.
+                getters.merge(
+                        method.name(),
+                        Trees.onlyResult(method).filter(each -> variable(each).isPresent()),
+                        (one, other) -> Optional.empty());
             } else if (node instanceof Statement.Declare local) {
                 localTypes.put(local.type().name(), local.type());
             }
@@ -86,6 +101,13 @@ public final class BodySyntax {
 
     public List<Expression> uses(Object declaration) {
         return uses.getOrDefault(declaration, List.of());
+    }
+
+    /** Whether an expression is no variable, or is the only use of one. */
+    public boolean isOnlyUse(Expression name) {
+        return variable(name)
+                .filter(each -> uses(each.declaration()).size() > 1)
+                .isEmpty();
     }
 
     /** Returns the assignment, increment or decrement that changes an expression. */
@@ -138,13 +160,15 @@ public final class BodySyntax {
     }
 
     /** Whether an expression may stand before a dot or {@code ::}, where alone it can name a class. */
-public boolean isQualifier(Expression name) {
-    Object parent = context(name).parent();
-    return parent == null || parent instanceof Expression.Select || parent instanceof Expression.Reference
-        || (parent instanceof Expression.Call && consumer(name).isEmpty());
-}
+    public boolean isQualifier(Expression name) {
+        Object parent = context(name).parent();
+        return parent == null
+                || parent instanceof Expression.Select
+                || parent instanceof Expression.Reference
+                || (parent instanceof Expression.Call && consumer(name).isEmpty());
+    }
 
-/** Returns the local variable that an expression initializes. */
+    /** Returns the local variable that an expression initializes. */
     public Optional<Statement.Local> initialized(Expression value) {
         return context(value).parent() instanceof Statement.Local local ? Optional.of(local) : Optional.empty();
     }
@@ -177,6 +201,15 @@ public boolean isQualifier(Expression name) {
         return Optional.ofNullable(localTypes.get(name));
     }
 
+    public Sources sources() {
+        return new Sources(this);
+    }
+
+    /** Returns the field that one of the indexed methods returns, if that is all that it does. */
+    Optional<Expression> fieldOfGetter(String name) {
+        return getters.getOrDefault(name, Optional.empty());
+    }
+
     public boolean isReference(Expression.Call call) {
         return context(call).function() instanceof Expression.Reference;
     }
@@ -196,7 +229,7 @@ public boolean isQualifier(Expression name) {
         return variable(name).flatMap(LocalVariable::initialValue);
     }
 
-    /** Returns the expressions that a method, lambda, method reference or anonymous class returns. */
+    /** Returns the expressions that a method, lambda, method reference, anonymous class or switch returns. */
     public List<Expression> results(Object code) {
         if (code instanceof Expression.New created && created.body().isPresent()) {
             return created.body().get().methods().stream()
@@ -232,9 +265,32 @@ public boolean isQualifier(Expression name) {
     }
 
     private Optional<Expression> previous(Expression each) {
-        return each instanceof Expression.Call call
-                ? call.receiver()
-                : each instanceof Expression.Cast cast ? Optional.of(cast.value()) : initialValue(each);
+        List<Expression> same = sources().operands(each);
+        return same.size() == 1
+                ? Optional.of(same.get(0))
+                : each instanceof Expression.Call call ? call.receiver() : initialValue(each);
+    }
+
+    /** Returns the calls of the stream or other chain that a call belongs to, even if variables hold parts of it. */
+    public Stream<Expression.Call> pipeline(Expression.Call call) {
+        Stream<Expression> later = Stream.iterate(
+                        Optional.<Expression>of(call), Optional::isPresent, each -> next(each.orElseThrow()))
+                .map(Optional::orElseThrow);
+        return Stream.concat(chain(call).skip(1).takeWhile(each -> !Containers.collects(Trees.methodOf(each))), later)
+                .filter(Expression.Call.class::isInstance)
+                .map(Expression.Call.class::cast);
+    }
+
+    private Optional<Expression> next(Expression step) {
+        return Containers.isTerminal(Trees.methodOf(step))
+                ? Optional.empty()
+                : parent(step)
+                        .filter(each -> each instanceof Expression.Call
+                                && consumer(step).isEmpty())
+                        .or(() -> initialized(step)
+                                .map(this::uses)
+                                .filter(all -> all.size() == 1)
+                                .map(all -> all.get(0)));
     }
 
     /**

@@ -90,7 +90,9 @@ public final class SourceText {
             return close < 0 ? text.length() : close + 2;
         }
         boolean isComment = first == '/' && text.startsWith("/", at);
-        while (isComment ? at < text.length() && "\r\n".indexOf(text.charAt(at)) < 0 : isWordPart(text, start) && isWordPart(text, at)) {
+        while (isComment
+                ? at < text.length() && "\r\n".indexOf(text.charAt(at)) < 0
+                : isWordPart(text, start) && isWordPart(text, at)) {
             at++;
         }
         return at;

@@ -187,7 +187,8 @@ public final class BodyCalls implements CallFacts {
                                 .anyMatch(other -> earlier.contains(other.span())
                                         && (site(other).callee().isPresent()
                                                 || site(other).is(Operation.Fences.class))
-                                        && SourceText.compact(body.file(), other.span()).equals(written)));
+                                        && SourceText.compact(body.file(), other.span())
+                                                .equals(written)));
     }
 
     @Override
@@ -269,9 +270,10 @@ public final class BodyCalls implements CallFacts {
     public boolean iterates(Expression call) {
         return Callbacks.iterates(
                 Trees.methodOf(call),
-                body.calls().keySet().stream()
-                        .filter(each -> each.span().start() == call.span().start())
-                        .map(Trees::methodOf)
+                body.types()
+                        .syntax()
+                        .pipeline(body.types().syntax().asCall(call))
+                        .map(Expression.Call::name)
                         .collect(Collectors.toSet()));
     }
 

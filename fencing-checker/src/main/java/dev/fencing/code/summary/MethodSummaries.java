@@ -43,7 +43,7 @@ public final class MethodSummaries {
 
     private final ProgramIndex module;
     private final WriteClassifier sql;
-private final Function<Callee, List<ParsedSql>> declaredSql;
+    private final Function<Callee, List<ParsedSql>> declaredSql;
     private final Map<Callee, Optional<MethodState>> bodies = new HashMap<>();
     private final Fixpoint<Callee, RejectionSummary> rejections =
             new Fixpoint<>(key -> Set.of(Budget.separately(() -> summarize(key)).orElseGet(() -> declared(key))));
@@ -57,8 +57,8 @@ private final Function<Callee, List<ParsedSql>> declaredSql;
             reaching(each -> body(each).filter(MethodSummaries::stops).isPresent());
 
     /** {@code declaredSql} gives the statements of a method that has them in an annotation or a mapper file. */
-public MethodSummaries(ProgramIndex module, WriteClassifier sql, Function<Callee, List<ParsedSql>> declaredSql) {
-this.declaredSql = declaredSql;
+    public MethodSummaries(ProgramIndex module, WriteClassifier sql, Function<Callee, List<ParsedSql>> declaredSql) {
+        this.declaredSql = declaredSql;
         this.module = module;
         this.sql = sql;
     }
@@ -107,7 +107,8 @@ this.declaredSql = declaredSql;
                 ResultAnalysis.of(body.code().get(0), facts(body)).summary();
         boolean unseen = callee.isFencedWrite()
                 && derived.equals(RejectionSummary.NONE)
-                && body.uses().stream().noneMatch(sql::areFenced) && !onlyDelegates(body);
+                && body.uses().stream().noneMatch(sql::areFenced)
+                && !onlyDelegates(body);
         if (unseen || isCompletion(callee)) {
             return declared;
         }
@@ -118,25 +119,37 @@ this.declaredSql = declaredSql;
     }
 
     /** The signature counts only where no statement or implementation says more. */
-private RejectionSummary withoutBody(Callee callee, RejectionSummary declared) {
-    List<ParsedSql> statements = declaredSql.apply(callee);
-    if (!statements.isEmpty() && statements.stream().allMatch(sql::isPlainInsert)) {
-        return RejectionSummary.NONE;
+    private RejectionSummary withoutBody(Callee callee, RejectionSummary declared) {
+        List<ParsedSql> statements = declaredSql.apply(callee);
+        if (!statements.isEmpty() && statements.stream().allMatch(sql::isPlainInsert)) {
+            return RejectionSummary.NONE;
+        }
+        List<Callee> implementations = implementations(callee).toList();
+        boolean areSeen = statements.isEmpty()
+                && !implementations.isEmpty()
+                && !callee.signals()
+                && implementations.stream()
+                        .allMatch(each -> !rejection(each).equals(RejectionSummary.NONE) || hasEffect(each));
+        return callee.isFencedWrite() && !areSeen
+                ? declared
+                : implementations.stream()
+                        .map(this::rejection)
+                        .reduce(areSeen ? RejectionSummary.NONE : declared, RejectionSummary::join);
     }
-    List<Callee> implementations = implementations(callee).toList();
-    boolean areSeen = statements.isEmpty() && !implementations.isEmpty() && !callee.signals()
-        && implementations.stream().allMatch(each -> !rejection(each).equals(RejectionSummary.NONE) || hasEffect(each));
-    return callee.isFencedWrite() && !areSeen ? declared
-        : implementations.stream().map(this::rejection).reduce(areSeen ? RejectionSummary.NONE : declared, RejectionSummary::join);
-}
 
-/** Whether a method returns nothing but the results of other fenced writes, whose summaries then stand for it. */
-private static boolean onlyDelegates(MethodState body) {
-    List<Expression> results = body.types().syntax().results(body.place().method().orElseThrow());
-    return !results.isEmpty() && results.stream().allMatch(each -> Optional.ofNullable(body.calls().get(each)).flatMap(CallSite::callee).filter(Callee::isFencedWrite).isPresent());
-}
+    /** Whether a method returns nothing but the results of other fenced writes, whose summaries then stand for it. */
+    private static boolean onlyDelegates(MethodState body) {
+        List<Expression> results =
+                body.types().syntax().results(body.place().method().orElseThrow());
+        return !results.isEmpty()
+                && results.stream()
+                        .allMatch(each -> Optional.ofNullable(body.calls().get(each))
+                                .flatMap(CallSite::callee)
+                                .filter(Callee::isFencedWrite)
+                                .isPresent());
+    }
 
-private RejectionSummary declared(Callee callee) {
+    private RejectionSummary declared(Callee callee) {
         boolean signals = callee.signals() || (callee.isFencedWrite() && !Callee.COUNTS.contains(callee.result()));
         boolean compiled =
                 module.type(callee.owner()).isEmpty() && !callee.owner().startsWith("dev.fencing.");

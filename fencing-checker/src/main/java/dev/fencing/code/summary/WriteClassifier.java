@@ -47,11 +47,11 @@ public final class WriteClassifier {
     }
 
     /** Whether a statement inserts into a fenced table, and its update count cannot reveal a rejection. */
-boolean isPlainInsert(ParsedSql sql) {
-    return outcomes.insertsFenced(sql) && !outcomes.matters(sql, WriteContext.NONE);
-}
+    boolean isPlainInsert(ParsedSql sql) {
+        return outcomes.insertsFenced(sql) && !outcomes.matters(sql, WriteContext.NONE);
+    }
 
-private boolean isAny(SqlUse use, Alternative text, BiPredicate<UpdateCountRules, ParsedSql> wanted) {
+    private boolean isAny(SqlUse use, Alternative text, BiPredicate<UpdateCountRules, ParsedSql> wanted) {
         Budget.spend(10L * text.atUse().length());
         return MapperScripts.of(text, use.language()).orElse(List.of()).stream()
                 .map(each -> parser.parse(each.atUse()))

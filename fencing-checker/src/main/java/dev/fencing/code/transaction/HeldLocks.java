@@ -129,7 +129,12 @@ final class HeldLocks implements Analysis<HeldLocks.State> {
         boolean mayEnd = Transactions.ends(call.name())
                 || call.arguments().stream()
                         .anyMatch(each -> (variables.variable(each).equals(connection)
-                                        && !Transactions.wraps(call.name()))
+                                        && !Transactions.wraps(call.name())
+                                        && variables
+                                                .syntax()
+                                                .sources()
+                                                .operands(call)
+                                                .isEmpty())
                                 || (each instanceof Expression.Text sql
                                         && Transactions.ends(
                                                 sql.text().text().strip().toLowerCase(Locale.ROOT))));

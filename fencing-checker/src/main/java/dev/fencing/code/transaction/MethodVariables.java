@@ -25,8 +25,20 @@ final class MethodVariables {
     private final BodySyntax scopes;
 
     MethodVariables(TypeDeclaration type, Method method) {
-        scopes = new BodySyntax(
-                Stream.concat(type.fields().stream(), Stream.of(method)).toList());
+        scopes = new BodySyntax(Stream.of(
+                        type.fields().stream(),
+                        Stream.of(method),
+                        type.methods().stream()
+                                .filter(each -> isGetter(each) && !each.span().equals(method.span())))
+                .flatMap(each -> each)
+                .toList());
+    }
+
+    private static boolean isGetter(Method method) {
+        return method.parameters().isEmpty()
+                && Trees.onlyResult(method)
+                        .filter(each -> !Trees.nameOf(each).isEmpty())
+                        .isPresent();
     }
 
     private List<Expression> changes(LocalVariable variable) {
@@ -107,8 +119,9 @@ final class MethodVariables {
     }
 
     private Optional<Expression> step(Expression value) {
-        if (value instanceof Expression.Cast cast) {
-            return Optional.of(cast.value());
+        List<Expression> same = scopes.sources().operands(value);
+        if (same.size() == 1) {
+            return Optional.of(same.get(0));
         }
         return scopes.variable(value)
                 .filter(variable -> variable.declaration() instanceof Statement.Local)
@@ -158,7 +171,9 @@ final class MethodVariables {
     Optional<LocalVariable> connection(Expression call) {
         Expression current = call;
         while (true) {
-            if (current instanceof Expression.Call wrapper
+            if (scopes.sources().operands(current).size() == 1) {
+                current = step(current).orElseThrow();
+            } else if (current instanceof Expression.Call wrapper
                     && Transactions.wraps(wrapper.name())
                     && !wrapper.arguments().isEmpty()) {
                 current = wrapper.arguments().get(0);
@@ -167,7 +182,9 @@ final class MethodVariables {
                     && !opens(chained)) {
                 current = chained.receiver().get();
             } else if (step(current)
-                    .filter(next -> !(next instanceof Expression.Call made && opens(made)))
+                    .filter(next -> !(next instanceof Expression.Call made
+                            && opens(made)
+                            && step(made).isEmpty()))
                     .isPresent()) {
                 current = step(current).orElseThrow();
             } else {

@@ -218,7 +218,9 @@ final class ResultColumns {
                 .variable(first)
                 .filter(variable -> variable.type().name().equals("int"))
                 .isPresent();
-        return index && !getter ? Optional.empty() : Optional.of(new SelectedField(SourceText.compact(file, first.span())));
+        return index && !getter
+                ? Optional.empty()
+                : Optional.of(new SelectedField(SourceText.compact(file, first.span())));
     }
 
     /** A library maps a row to a scalar class by its first column, and to a record by the names of its components. */

@@ -143,18 +143,20 @@ public final class TransactionFlow {
         if (variable.declaration() instanceof Field) {
             alias(UNKNOWN, variable.declaration());
         }
-        variable.initialValue().ifPresent(value -> assign(value, variable));
+        scopes.sources().assigned(variable).stream()
+                .filter(value -> !Trees.isLiteral(value, "null"))
+                .forEach(value -> alias(value, variable.declaration()));
+        // The element that a loop visits is not among the expressions of the file.
+        variable.initialValue()
+                .filter(value -> scopes.container(value).isEmpty())
+                .ifPresent(this::connect);
     }
 
     private void connect(Expression expression) {
         scopes.variable(expression).ifPresent(variable -> alias(variable.declaration(), expression));
-        if (expression instanceof Expression.Assignment assignment) {
-            scopes.variable(assignment.target()).ifPresent(variable -> assign(assignment.value(), variable));
-        } else if (expression instanceof Expression.Cast cast) {
-            alias(cast.value(), cast);
-        } else if (expression instanceof Expression.Conditional conditional) {
-            alias(conditional.whenTrue(), conditional);
-            alias(conditional.whenFalse(), conditional);
+        List<Expression> same = scopes.sources().operands(expression);
+        if (!same.isEmpty()) {
+            same.stream().filter(each -> !Trees.isLiteral(each, "null")).forEach(each -> alias(each, expression));
         } else if (expression instanceof Expression.Lambda lambda) {
             lambda.parameters().forEach(parameter -> alias(UNKNOWN, parameter));
         } else if (expression instanceof Expression.New created) {
@@ -162,7 +164,7 @@ public final class TransactionFlow {
         } else if (expression instanceof Expression.Call call) {
             reconfigured(call)
                     .or(() -> wrapped(call, call.name(), call.arguments()))
-                    .or(call::receiver)
+                    .or(() -> call.receiver().filter(each -> !Trees.isThis(each)))
                     .ifPresent(from -> derivations.add(from, call));
         }
     }
@@ -210,7 +212,7 @@ public final class TransactionFlow {
                 if (varargs
                         ? call.arguments().size() >= fixed
                         : call.arguments().size() == fixed) {
-                    if (call.receiver().isEmpty()) {
+                    if (call.receiver().map(Trees::isThis).orElse(true)) {
                         connectResult(method, call);
                     }
                     for (int i = 0; i < fixed; i++) {
@@ -258,12 +260,6 @@ public final class TransactionFlow {
                 result.value().ifPresent(value -> alias(value, call));
             }
         });
-    }
-
-    private void assign(Expression value, LocalVariable variable) {
-        if (!Trees.isLiteral(value, "null")) {
-            alias(value, variable.declaration());
-        }
     }
 
     private void alias(Object from, Object to) {

@@ -42,13 +42,20 @@ public sealed interface Expression {
      * {@code new type(arguments) { body }}
      *
      * @param type as written, without its type arguments
- * @param outer the enclosing object in {@code outer.new Inner()}
- */
-record New(Span span, String type, List<Expression> arguments, Optional<TypeDeclaration> body, Facts facts, Optional<Expression> outer) implements Expression {
-    public New(Span span, String type, List<Expression> arguments, Optional<TypeDeclaration> body, Facts facts) {
-        this(span, type, arguments, body, facts, Optional.empty());
+     * @param outer the enclosing object in {@code outer.new Inner()}
+     */
+    record New(
+            Span span,
+            String type,
+            List<Expression> arguments,
+            Optional<TypeDeclaration> body,
+            Facts facts,
+            Optional<Expression> outer)
+            implements Expression {
+        public New(Span span, String type, List<Expression> arguments, Optional<TypeDeclaration> body, Facts facts) {
+            this(span, type, arguments, body, facts, Optional.empty());
+        }
     }
-}
 
     /** An array creation. It has no elements if only a length is given. */
     record Array(Span span, List<Expression> elements, boolean complete) implements Expression {}

@@ -217,7 +217,7 @@ public final class Trees {
             pushAll(rest, call.arguments());
         } else if (expression instanceof Expression.New made) {
             made.outer().ifPresent(rest::push);
-pushAll(rest, made.arguments());
+            pushAll(rest, made.arguments());
             made.body().ifPresent(rest::push);
         } else if (expression instanceof Expression.Array array) {
             pushAll(rest, array.elements());

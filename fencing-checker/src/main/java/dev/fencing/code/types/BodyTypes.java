@@ -16,7 +16,6 @@ import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Facts;
 import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -152,14 +151,12 @@ public final class BodyTypes {
         List<Expression> erased = member().in().file().isKotlin() ? new ErasedLocals(this).sources(value) : List.of();
         if (!erased.isEmpty()) {
             return erased;
-        } else if (value instanceof Expression.Conditional choice) {
-            return List.of(choice.whenTrue(), choice.whenFalse());
-        } else if (value instanceof Expression.Switch) {
-            return Trees.find(value, Statement.Yield.class)
-                    .map(Statement.Yield::value)
-                    .toList();
         } else if (value instanceof Expression.Element element) {
             return List.of(element.array());
+        } else if (!(value instanceof Expression.Cast)
+                && !syntax.sources().operands(value).isEmpty()) {
+            // The type of a cast says more than that of its operand.
+            return syntax.sources().operands(value);
         } else if (value instanceof Expression.Call call) {
             return !Containers.isContainer(callees.receiverType(call))
                     ? List.of()
@@ -200,45 +197,53 @@ public final class BodyTypes {
     }
 
     /**
- * Returns the type that an expression names, if it is not a value. Its place and the declarations decide that. The
- * letter case counts only for a name that nothing declares.
- */
-public Optional<String> named(Expression expression) {
-    String name = Names.simple(Trees.nameOf(expression));
-    if (name.isEmpty() || !module.mayNameType(name) || !syntax.isQualifier(expression)) {
-        return Optional.empty();
-    } else if (syntax.container(expression).flatMap(syntax::container).orElse(null) instanceof Expression.New created
-            && created.outer().isPresent() && created.span().equals(expression.span())) {
-        return module.withSupertypes(type(created.outer().get()).name()).stream()
-                .map(outer -> outer + "." + name)
-                .filter(callees::isKnown)
-                .findFirst();
-    }
-    Deque<String> path = new ArrayDeque<>();
-    Expression first = expression;
-    for (; first instanceof Expression.Select select; first = select.target()) {
-        path.push(select.name());
-    }
-    if (!(first instanceof Expression.Name start) || syntax.variable(first).isPresent() || field(first).isPresent()) {
-        return Optional.empty();
-    }
-    String written = start.name();
-    for (String next : path) {
-        if (module.mayNameType(Names.simple(written))
-                && module.fieldSignature(module.qualified(written, member.in()), next).isPresent()) {
+     * Returns the type that an expression names, if it is not a value. Its place and the declarations decide that. The
+     * letter case counts only for a name that nothing declares.
+     */
+    public Optional<String> named(Expression expression) {
+        String name = Names.simple(Trees.nameOf(expression));
+        if (name.isEmpty() || !module.mayNameType(name) || !syntax.isQualifier(expression)) {
+            return Optional.empty();
+        } else if (syntax.container(expression).flatMap(syntax::container).orElse(null)
+                        instanceof Expression.New created
+                && created.outer().isPresent()
+                && created.span().equals(expression.span())) {
+            return module.withSupertypes(type(created.outer().get()).name()).stream()
+                    .map(outer -> outer + "." + name)
+                    .filter(callees::isKnown)
+                    .findFirst();
+        }
+        Deque<String> path = new ArrayDeque<>();
+        Expression first = expression;
+        for (; first instanceof Expression.Select select; first = select.target()) {
+            path.push(select.name());
+        }
+        if (!(first instanceof Expression.Name start)
+                || syntax.variable(first).isPresent()
+                || field(first).isPresent()) {
             return Optional.empty();
         }
-        written += "." + next;
+        String written = start.name();
+        for (String next : path) {
+            if (module.mayNameType(Names.simple(written))
+                    && module.fieldSignature(module.qualified(written, member.in()), next)
+                            .isPresent()) {
+                return Optional.empty();
+            }
+            written += "." + next;
+        }
+        String type = module.qualified(written, member.in());
+        boolean looksLikeValue = !Character.isUpperCase(name.charAt(0))
+                || (name.length() > 1
+                        && name.equals(name.toUpperCase(Locale.ROOT))
+                        && (!path.isEmpty()
+                                || !type.contains(".")
+                                || module.names(member.in().file())
+                                        .staticOwners(name)
+                                        .contains(Names.parent(type))));
+        return Optional.of(type)
+                .filter(any -> !looksLikeValue || module.type(type).isPresent() || Libraries.ALL.knows(type));
     }
-    String type = module.qualified(written, member.in());
-    boolean looksLikeValue = !Character.isUpperCase(name.charAt(0))
-            || (name.length() > 1
-                && name.equals(name.toUpperCase(Locale.ROOT))
-                && (!path.isEmpty()
-                    || !type.contains(".")
-                    || module.names(member.in().file()).staticOwners(name).contains(Names.parent(type))));
-    return Optional.of(type).filter(any -> !looksLikeValue || module.type(type).isPresent() || Libraries.ALL.knows(type));
-}
 
     /** Returns the type in which the members of a value or of a type name are looked up. */
     public Optional<String> ofReceiver(Expression receiver) {
@@ -294,6 +299,24 @@ public Optional<String> named(Expression expression) {
     /** Returns the field in {@code name} or {@code this.name}. */
     public Optional<KnownField> ownField(Expression access) {
         return Trees.isThis(receiver(access)) ? field(access) : Optional.empty();
+    }
+
+    /** Like {@link #ownField}, also through a simple getter or a call such as {@code requireNonNull}. */
+    public Optional<KnownField> fieldBehind(Expression value) {
+        List<Expression> same = syntax.sources().operands(value);
+        if (same.size() == 1) {
+            return fieldBehind(same.get(0));
+        }
+        return !(value instanceof Expression.Call call)
+                ? ownField(value)
+                : !call.arguments().isEmpty() || !Trees.isThis(receiver(call))
+                        ? Optional.empty()
+                        : callees.of(call)
+                                .filter(getter -> module.type(getter.owner()).isPresent()
+                                        && module.implementations().of(getter).isEmpty())
+                                .flatMap(module.methods()::signature)
+                                .flatMap(getter ->
+                                        Trees.onlyResult(getter.method()).flatMap(in(module, getter)::ownField));
     }
 
     /** Returns the field of one of these types, possibly compiled, behind a field access or a generated accessor. */

@@ -74,36 +74,44 @@ public final class Callees {
     }
 
     /**
- * If no overload fits, the call is one of a library's inherited method, or else the code is incomplete, and the nearest
- * overload says more than none.
- */
-private Optional<Callee> best(Expression.Call call, String owner, String name) {
-    List<Callee> all = named(call, owner, name);
-    boolean inheritsSink = !all.isEmpty() && module.type(all.get(0).owner()).isPresent()
-        && listed(owner, name).stream().anyMatch(Operation::isSink);
-    return Methods.first(all.size() < 2 && !inheritsSink ? all : candidates(call, owner, name))
-            .or(() -> inheritsSink ? Optional.empty() : Methods.first(all));
-}
-
-/** Whether the types leave open that a call names a library's inherited overload, and not the application's own. */
-public boolean mayBeInherited(Expression.Call call) {
-    if (call.facts().owner().isPresent() || !hasSource(call) || operations(call).stream().noneMatch(Operation::isSink)) {
-        return false;
+     * If no overload fits, the call is one of a library's inherited method, or else the code is incomplete, and the
+     * nearest overload says more than none.
+     */
+    private Optional<Callee> best(Expression.Call call, String owner, String name) {
+        List<Callee> all = named(call, owner, name);
+        boolean inheritsSink = !all.isEmpty()
+                && module.type(all.get(0).owner()).isPresent()
+                && listed(owner, name).stream().anyMatch(Operation::isSink);
+        return Methods.first(all.size() < 2 && !inheritsSink ? all : candidates(call, owner, name))
+                .or(() -> inheritsSink ? Optional.empty() : Methods.first(all));
     }
-    Callee own = of(call).orElseThrow();
-    String type = receiverType(call);
-    boolean hasRival = isComplete(type)
-        ? candidates(call, type, call.name()).stream()
-            .anyMatch(other -> module.type(other.owner()).isEmpty()
-                && module.methods().signature(own).filter(each -> module.methods().overrides(each, other, type)).isEmpty())
-        : LibraryTypes.isUsualWrite(call.name());
-    return hasRival && new Overloads(types).isDoubtful(call, own);
-}
 
-/** Whether all supertypes of a type are among the sources or on the class path. */
-boolean isComplete(String type) {
-    return module.withSupertypes(type).stream().allMatch(each -> module.type(each).isPresent() || module.outside().exists(each));
-}
+    /** Whether the types leave open that a call names a library's inherited overload, and not the application's own. */
+    public boolean mayBeInherited(Expression.Call call) {
+        if (call.facts().owner().isPresent()
+                || !hasSource(call)
+                || operations(call).stream().noneMatch(Operation::isSink)) {
+            return false;
+        }
+        Callee own = of(call).orElseThrow();
+        String type = receiverType(call);
+        boolean hasRival = isComplete(type)
+                ? candidates(call, type, call.name()).stream()
+                        .anyMatch(other -> module.type(other.owner()).isEmpty()
+                                && module.methods()
+                                        .signature(own)
+                                        .filter(each -> module.methods().overrides(each, other, type))
+                                        .isEmpty())
+                : LibraryTypes.isUsualWrite(call.name());
+        return hasRival && new Overloads(types).isDoubtful(call, own);
+    }
+
+    /** Whether all supertypes of a type are among the sources or on the class path. */
+    boolean isComplete(String type) {
+        return module.withSupertypes(type).stream()
+                .allMatch(each ->
+                        module.type(each).isPresent() || module.outside().exists(each));
+    }
 
     /** Returns every method of a type, declared or inherited, that a call may name. The most likely comes first. */
     public List<Callee> candidates(Expression.Call call, String owner, String name) {
@@ -197,37 +205,53 @@ boolean isComplete(String type) {
 
     /** Returns the name of the type on which a method is called, even if that is a guess. */
     public String receiverType(Expression.Call call) {
-        return imported(call, true).orElseGet(() -> types.type(types.receiver(call)).name());
-}
-
-/** Returns the class from which a static import takes a method. A method of an enclosing class hides all imports. */
-public Optional<String> imported(Expression.Call call, boolean guess) {
-    Known in = types.member().in();
-    if (call.receiver().isPresent() || module.names(in.file()).staticOwners(call.name()).isEmpty()
-        || Trees.isItself(new Expression.Name(call.span(), call.name(), Facts.NONE))) {
-        return Optional.empty();
+        return imported(call, true)
+                .orElseGet(() -> types.type(types.receiver(call)).name());
     }
-    boolean isOwn = module.withEnclosing(in).stream().map(each -> each.type().qualifiedName())
-        .anyMatch(type -> !named(call, type, call.name()).isEmpty() || (call.facts().owner().isEmpty() && isInherited(type, call.name())));
-    return isOwn ? Optional.empty() : module.methods().imported(in.file(), call.name(), call.arguments().size(), guess);
-}
 
-private boolean isInherited(String type, String name) {
-    return !isComplete(type) && LibraryTypes.isUsualWrite(name) && !listed(type, name).isEmpty();
-}
+    /**
+     * Returns the class from which a static import takes a method. A method of an enclosing class hides all imports.
+     */
+    public Optional<String> imported(Expression.Call call, boolean guess) {
+        Known in = types.member().in();
+        if (call.receiver().isPresent()
+                || module.names(in.file()).staticOwners(call.name()).isEmpty()
+                || Trees.isItself(new Expression.Name(call.span(), call.name(), Facts.NONE))) {
+            return Optional.empty();
+        }
+        boolean isOwn = module.withEnclosing(in).stream()
+                .map(each -> each.type().qualifiedName())
+                .anyMatch(type -> !named(call, type, call.name()).isEmpty()
+                        || (call.facts().owner().isEmpty() && isInherited(type, call.name())));
+        return isOwn
+                ? Optional.empty()
+                : module.methods()
+                        .imported(in.file(), call.name(), call.arguments().size(), guess);
+    }
+
+    private boolean isInherited(String type, String name) {
+        return !isComplete(type)
+                && LibraryTypes.isUsualWrite(name)
+                && !listed(type, name).isEmpty();
+    }
 
     /** Returns what the library tables list for a call, method reference or object creation. */
     public List<Operation> operations(Expression expression) {
         Expression.Call call = types.syntax().asCall(expression);
-    List<Operation> found = ofAnyStore(call);
-    // The repository of a search index inherits the same save() as that of a table.
-    return (found.contains(new Operation.WritesOwn()) || found.contains(new Operation.MayWrite())) && new Repositories(module).isOfOtherStore(receiverType(call)) ? List.of() : found;
-}
+        List<Operation> found = ofAnyStore(call);
+        // The repository of a search index inherits the same save() as that of a table.
+        return (found.contains(new Operation.WritesOwn()) || found.contains(new Operation.MayWrite()))
+                        && new Repositories(module).isOfOtherStore(receiverType(call))
+                ? List.of()
+                : found;
+    }
 
-private List<Operation> ofAnyStore(Expression.Call call) {
-    String owner = ownerOrSelf(call).orElse("");
+    private List<Operation> ofAnyStore(Expression.Call call) {
+        String owner = ownerOrSelf(call).orElse("");
         List<Operation> found = listed(owner, call.name());
-if (!found.isEmpty()) { return found; }
+        if (!found.isEmpty()) {
+            return found;
+        }
         List<Operation> guessed =
                 owner.isEmpty() || owner.equals(Names.OBJECT) ? new UntypedCalls(types).operations(call) : List.of();
         if (!guessed.isEmpty()) {
@@ -246,14 +270,16 @@ if (!found.isEmpty()) { return found; }
     }
 
     private List<Operation> listed(String owner, String name) {
-    for (String type : module.withSupertypes(owner)) {
-        List<Operation> found = Libraries.ALL.operations(type, name);
-        if (!found.isEmpty()) { return found; }
+        for (String type : module.withSupertypes(owner)) {
+            List<Operation> found = Libraries.ALL.operations(type, name);
+            if (!found.isEmpty()) {
+                return found;
+            }
+        }
+        return List.of();
     }
-    return List.of();
-}
 
-public boolean isKnown(String type) {
+    public boolean isKnown(String type) {
         return module.type(type).isPresent()
                 || Libraries.ALL.knows(type)
                 || module.outside().exists(type);

@@ -11,7 +11,6 @@ import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
 import java.util.ArrayDeque;
@@ -57,13 +56,9 @@ public record Creations(ProgramIndex module) {
     private List<Mention> sources(Mention value) {
         BodyTypes types = BodyTypes.in(module, value.member());
         BodySyntax syntax = types.syntax();
-        if (value.at() instanceof Expression.Conditional choice) {
-            return List.of(
-                    new Mention(value.member(), choice.whenTrue()), new Mention(value.member(), choice.whenFalse()));
-        } else if (value.at() instanceof Expression.Cast cast) {
-            return List.of(new Mention(value.member(), cast.value()));
-        } else if (value.at() instanceof Expression.Assignment assignment) {
-            return List.of(new Mention(value.member(), assignment.value()));
+        List<Expression> same = syntax.sources().of(value.at());
+        if (!same.isEmpty()) {
+            return same.stream().map(each -> new Mention(value.member(), each)).toList();
         } else if (value.at() instanceof Expression.Call call) {
             return types.callees()
                     .of(call)
@@ -80,15 +75,9 @@ public record Creations(ProgramIndex module) {
                     ? new Usages(module).definitions(value).toList()
                     : List.of();
         }
-        Object declaration = variable.get().declaration();
-        int parameter = BodySyntax.position(value.member().method().parameters(), declaration);
-        if (parameter >= 0) {
-            return syntax.isReassigned(value.at()) ? List.of() : arguments(value.member(), parameter);
-        }
-        // The variable of a loop or of a lambda has values that no expression shows.
-        boolean assigned = declaration instanceof Statement.Local
-                && !(syntax.container(declaration).orElse(null) instanceof Statement.Loop);
-        return assigned ? new Usages(module).definitions(value).toList() : List.of();
+        int parameter = BodySyntax.position(
+                value.member().method().parameters(), variable.get().declaration());
+        return parameter < 0 || syntax.isReassigned(value.at()) ? List.of() : arguments(value.member(), parameter);
     }
 
     /**

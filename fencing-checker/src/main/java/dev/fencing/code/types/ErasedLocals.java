@@ -87,14 +87,7 @@ record ErasedLocals(BodyTypes types) {
     }
 
     private Stream<Expression> assigned(LocalVariable variable) {
-        BodySyntax syntax = types.syntax();
-        return Stream.concat(
-                        variable.initialValue().stream(),
-                        syntax.uses(variable.declaration()).stream()
-                                .flatMap(use -> syntax.change(use).orElse(null) instanceof Expression.Assignment change
-                                        ? Stream.of(change.value())
-                                        : Stream.empty()))
-                .filter(each -> !isEmpty(each));
+        return types.syntax().sources().assigned(variable).stream().filter(each -> !isEmpty(each));
     }
 
     /** A function that is given the container may add whatever its parameter allows. */

@@ -29,11 +29,13 @@ record LibraryResults(BodyTypes types) {
                 .anyMatch(each -> LibraryTypes.isFieldOfItself(each, name))) {
             Repositories repositories = new Repositories(types.module);
             return passedToLibrary(receiver)
-                .filter(each -> types.module.type(each.name()).orElseThrow().type().kind() == TypeDeclaration.Kind.INTERFACE)
-                .filter(each -> hasUsedMethod(each, access)
-                        || (repositories.entity(each).isPresent() && !repositories.isAssumed(each.name())))
-                .findFirst()
-                .or(() -> Optional.of(receiver));
+                    .filter(each ->
+                            types.module.type(each.name()).orElseThrow().type().kind()
+                                    == TypeDeclaration.Kind.INTERFACE)
+                    .filter(each -> hasUsedMethod(each, access)
+                            || (repositories.entity(each).isPresent() && !repositories.isAssumed(each.name())))
+                    .findFirst()
+                    .or(() -> Optional.of(receiver));
         } else if (!(access instanceof Expression.Call)) {
             return Libraries.typeOfField(receiver.name(), name).map(StaticType::of);
         }
@@ -51,28 +53,38 @@ record LibraryResults(BodyTypes types) {
         boolean inherited = Trees.isItself(types.receiver(access))
                 && types.module.withSupertypes(types.member().className()).stream()
                         .anyMatch(type -> types.module.type(type).isEmpty());
-        return (inherited ? LibraryTypes.typeInherited(name) : LibraryTypes.typeCalled(name)).map(StaticType::of)
-   // In a class that extends a missing Service<OrderDao>, dao.expire() may be the method of OrderDao.
-   .or(() -> !inherited || types.callees().isComplete(types.member().className()) ? Optional.empty() : passedToLibrary(types.type(types.receiver(access)))
-        .filter(each -> hasUsedMethod(each, access)).findFirst().map(StaticType::guess));
-}
+        return (inherited ? LibraryTypes.typeInherited(name) : LibraryTypes.typeCalled(name))
+                .map(StaticType::of)
+                // In a class that extends a missing Service<OrderDao>, dao.expire() may be the method of OrderDao.
+                .or(() ->
+                        !inherited || types.callees().isComplete(types.member().className())
+                                ? Optional.empty()
+                                : passedToLibrary(types.type(types.receiver(access)))
+                                        .filter(each -> hasUsedMethod(each, access))
+                                        .findFirst()
+                                        .map(StaticType::guess));
+    }
 
-/** Returns the types of the sources that a class gives as arguments to its supertypes without source. */
-private Stream<StaticType> passedToLibrary(StaticType heir) {
-    return types.module.withSupertypes(heir.name()).stream()
-        .filter(each -> types.module.type(each).isEmpty())
-        .flatMap(base -> types.generics.supertype(heir, base::equals).stream())
-        .flatMap(base -> base.arguments().stream())
-        .filter(each -> types.module.type(each.name()).isPresent());
-}
+    /** Returns the types of the sources that a class gives as arguments to its supertypes without source. */
+    private Stream<StaticType> passedToLibrary(StaticType heir) {
+        return types.module.withSupertypes(heir.name()).stream()
+                .filter(each -> types.module.type(each).isEmpty())
+                .flatMap(base -> types.generics.supertype(heir, base::equals).stream())
+                .flatMap(base -> base.arguments().stream())
+                .filter(each -> types.module.type(each.name()).isPresent());
+    }
 
-/** Whether a type has the method that is called on a value. */
-private boolean hasUsedMethod(StaticType type, Expression value) {
-    return types.syntax().isQualifier(value)
-        && types.syntax().container(value).orElse(null) instanceof Expression use
-        && types.module.type(type.name()).stream().flatMap(in -> types.module.hierarchy(in).stream())
-            .anyMatch(in -> !types.module.methods().of(in, Trees.methodOf(use)).isEmpty());
-}
+    /** Whether a type has the method that is called on a value. */
+    private boolean hasUsedMethod(StaticType type, Expression value) {
+        return types.syntax().isQualifier(value)
+                && types.syntax().container(value).orElse(null) instanceof Expression use
+                && types.module.type(type.name()).stream()
+                        .flatMap(in -> types.module.hierarchy(in).stream())
+                        .anyMatch(in -> !types.module
+                                .methods()
+                                .of(in, Trees.methodOf(use))
+                                .isEmpty());
+    }
 
     StaticType of(Expression.Call call) {
         StaticType receiver = types.type(types.receiver(call));

@@ -51,23 +51,34 @@ record Overloads(BodyTypes types) {
     }
 
     /** Whether a guess speaks against an overload, or it takes only keys and nothing shows that the call passes one. */
-boolean isDoubtful(Expression.Call call, Callee callee) {
-    List<StaticType> parameters = types.module.methods().parameters(callee);
-    boolean isLikely = parameters.isEmpty() || call.arguments().isEmpty() || !callee.epochs().isEmpty();
-    for (int i = 0; i < Math.min(parameters.size(), call.arguments().size()); i++) {
-        Expression argument = call.arguments().get(i);
-        StaticType wanted = parameters.get(i);
-        Fit fit = fit(StaticType.of(type(argument).name()), wanted);
-        List<String> origins = types.syntax().chain(argument).map(each -> types.type(each).name()).toList();
-        if (fit == Fit.NEVER || (fit == Fit.UNKNOWN && !wanted.isAny() && !LibraryTypes.isWrapper(wanted.name()) && origins.stream().anyMatch(LibraryTypes::isWrapper))) {
-            return true;
+    boolean isDoubtful(Expression.Call call, Callee callee) {
+        List<StaticType> parameters = types.module.methods().parameters(callee);
+        boolean isLikely = parameters.isEmpty()
+                || call.arguments().isEmpty()
+                || !callee.epochs().isEmpty();
+        for (int i = 0; i < Math.min(parameters.size(), call.arguments().size()); i++) {
+            Expression argument = call.arguments().get(i);
+            StaticType wanted = parameters.get(i);
+            Fit fit = fit(StaticType.of(type(argument).name()), wanted);
+            List<String> origins = types.syntax()
+                    .chain(argument)
+                    .map(each -> types.type(each).name())
+                    .toList();
+            if (fit == Fit.NEVER
+                    || (fit == Fit.UNKNOWN
+                            && !wanted.isAny()
+                            && !LibraryTypes.isWrapper(wanted.name())
+                            && origins.stream().anyMatch(LibraryTypes::isWrapper))) {
+                return true;
+            }
+            isLikely |= fit != Fit.UNKNOWN
+                    || !isValue(wanted.name())
+                    || origins.stream().anyMatch(Containers::isValue);
         }
-        isLikely |= fit != Fit.UNKNOWN || !isValue(wanted.name()) || origins.stream().anyMatch(Containers::isValue);
+        return !isLikely;
     }
-    return !isLikely;
-}
 
-private Candidate candidate(Callee callee, List<StaticType> arguments) {
+    private Candidate candidate(Callee callee, List<StaticType> arguments) {
         List<StaticType> parameters = types.module.methods().parameters(callee);
         boolean spreads = parameters.size() != arguments.size()
                 || types.module
@@ -188,7 +199,7 @@ private Candidate candidate(Callee callee, List<StaticType> arguments) {
                         .text()
                         .startsWith("'", argument.span().start())) {
             return StaticType.of("char");
-        } else if (argument instanceof Expression.Conditional) {
+        } else if (argument instanceof Expression.Conditional || argument instanceof Expression.Switch) {
             return types.type(argument).guess();
         }
         StaticType type = argument.facts().type().map(StaticType::of).orElseGet(() -> types.type(argument));

@@ -19,24 +19,38 @@ public record Repositories(ProgramIndex module) {
 
     /** Returns the entity of a repository, which may be a type variable. */
     public Optional<StaticType> entity(StaticType repository) {
-        return declaredEntity(repository).or(() -> assumedEntity(repository)).filter(any -> !isOfOtherStore(repository.name()));
-}
+        return declaredEntity(repository)
+                .or(() -> assumedEntity(repository))
+                .filter(any -> !isOfOtherStore(repository.name()));
+    }
 
-/** Whether a type stores its objects in a search index or the like, as its supertypes or those objects' class say. */
-public boolean isOfOtherStore(String type) {
-    return module.shared(Boolean.class, "other store " + type, () -> module.withSupertypes(type).stream().anyMatch(LibraryTypes::isOfOtherStore)
-        || declaredEntity(StaticType.of(type)).map(StaticType::name)
-            .filter(entity -> Entities.of(module).of(entity).isEmpty())
-            .flatMap(module::signature).stream()
-            .flatMap(in -> in.type().annotations().stream().map(each -> module.qualified(each.type(), in)))
-            .anyMatch(LibraryTypes::isOfOtherStore));
-}
+    /**
+     * Whether a type stores its objects in a search index or the like, as its supertypes or those objects' class say.
+     */
+    public boolean isOfOtherStore(String type) {
+        return module.shared(
+                Boolean.class,
+                "other store " + type,
+                () -> module.withSupertypes(type).stream().anyMatch(LibraryTypes::isOfOtherStore)
+                        || declaredEntity(StaticType.of(type))
+                                .map(StaticType::name)
+                                .filter(entity -> Entities.of(module).of(entity).isEmpty())
+                                .flatMap(module::signature)
+                                .stream()
+                                .flatMap(in ->
+                                        in.type().annotations().stream().map(each -> module.qualified(each.type(), in)))
+                                .anyMatch(LibraryTypes::isOfOtherStore));
+    }
 
-private Optional<StaticType> declaredEntity(StaticType repository) {
-    // A service lists its mapper before its entity.
-    return new Generics(module).supertype(repository, this::isBase)
-        .map(base -> base.arguments().stream().filter(each -> !isMapper(each.name())).findFirst().orElse(StaticType.ANY));
-}
+    private Optional<StaticType> declaredEntity(StaticType repository) {
+        // A service lists its mapper before its entity.
+        return new Generics(module)
+                .supertype(repository, this::isBase)
+                .map(base -> base.arguments().stream()
+                        .filter(each -> !isMapper(each.name()))
+                        .findFirst()
+                        .orElse(StaticType.ANY));
+    }
 
     /** Returns the result of a finder that an active record inherits, such as {@code Stock.findById(id)}. */
     public Optional<StaticType> found(StaticType entity, String method) {

@@ -138,13 +138,19 @@ final class TypeInference {
             return name(expression);
         }
         return expression instanceof Expression.Switch
-                ? StaticType.ANY
+                ? syntax.results(expression).stream()
+                        .map(this::of)
+                        .filter(StaticType::isKnown)
+                        .findFirst()
+                        .orElse(StaticType.ANY)
                 : expression instanceof Expression.Text ? StaticType.of("java.lang.String") : StaticType.FOREIGN;
     }
 
     /** A diamond takes its arguments from a class literal or from the container that is copied. */
     private StaticType created(Expression.New created) {
-        StaticType type = created.outer().isPresent() ? of(types.receiver(syntax.asCall(created))) : written(created.type(), created, created.arguments());
+        StaticType type = created.outer().isPresent()
+                ? of(types.receiver(syntax.asCall(created)))
+                : written(created.type(), created, created.arguments());
         if (!type.arguments().isEmpty() || created.arguments().isEmpty()) {
             return type;
         }

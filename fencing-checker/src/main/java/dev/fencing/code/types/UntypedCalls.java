@@ -30,10 +30,10 @@ record UntypedCalls(BodyTypes types) {
             return !writes.isEmpty() && mayBeRecord(call) ? writes : List.of();
         }
         if (Libraries.ALL.sinksNamed(call.name()).contains(new Operation.PreparesNamed())) {
-    // No other library has a method such as createNamedQuery(), and the name of a query does not look like SQL.
-    return List.of(new Operation.PreparesNamed());
-}
-List<Operation> writes = StoredRecords.writesOfContext(call.name());
+            // No other library has a method such as createNamedQuery(), and the name of a query does not look like SQL.
+            return List.of(new Operation.PreparesNamed());
+        }
+        List<Operation> writes = StoredRecords.writesOfContext(call.name());
         return !writes.isEmpty()
                         && (StoredRecords.identifiesContext(call.name())
                                 || isGenerated(call.arguments().get(0)))
@@ -48,7 +48,7 @@ List<Operation> writes = StoredRecords.writesOfContext(call.name());
      */
     private boolean mayBeRecord(Expression.Call call) {
         Expression receiver = types.receiver(call);
-        if (StoredRecords.isImportedBy(types.member().in().file())) {
+        if (StoredRecords.isUsedBy(types.member().in().file(), types.module)) {
             return call.name().equals("store")
                     || origins(receiver).anyMatch(this::isGenerated)
                     || sourceTypes(receiver).noneMatch(this::isOfOtherLibrary);
@@ -58,7 +58,9 @@ List<Operation> writes = StoredRecords.writesOfContext(call.name());
 
     private static boolean usesJooq(ProgramIndex module) {
         return module.shared(
-                Boolean.class, "uses jOOQ", () -> module.files().stream().anyMatch(StoredRecords::isImportedBy));
+                Boolean.class,
+                "uses jOOQ",
+                () -> module.files().stream().anyMatch(file -> StoredRecords.isUsedBy(file, module)));
     }
 
     private Stream<String> sourceTypes(Expression value) {
@@ -106,6 +108,6 @@ List<Operation> writes = StoredRecords.writesOfContext(call.name());
             return types.owners(value).stream().anyMatch(StoredRecords::isGenerated);
         }
         return StoredRecords.isOne(types.type(value).content().name(), types.module)
-                && StoredRecords.isImportedBy(types.member().in().file());
+                && StoredRecords.isUsedBy(types.member().in().file(), types.module);
     }
 }

@@ -59,6 +59,31 @@ public record Usages(ProgramIndex module) {
     }
 
     /**
+     * Returns the accesses of a field, the calls of its simple getters, and the calls that pass one of those through.
+     */
+    public Stream<Mention> aliases(KnownField field) {
+        return accesses(field)
+                .flatMap(use -> Stream.concat(
+                        Stream.of(use),
+                        use.member().method().parameters().isEmpty()
+                                        && Trees.onlyResult(use.member().method())
+                                                .filter(use.at()::equals)
+                                                .isPresent()
+                                ? calls(use.member()).stream()
+                                : Stream.empty()))
+                .flatMap(use -> Stream.concat(
+                        Stream.of(use),
+                        types(use)
+                                .syntax()
+                                .parent(use.at())
+                                .filter(outer -> BodySyntax.position(
+                                                types(use).syntax().sources().operands(outer), use.at())
+                                        >= 0)
+                                .map(outer -> new Mention(use.member(), outer))
+                                .stream()));
+    }
+
+    /**
      * Returns the reads of a field. An enum constant is also read through {@code values()}, {@code valueOf} and its
      * class.
      */
@@ -89,9 +114,7 @@ public record Usages(ProgramIndex module) {
     public Stream<Mention> definitions(Mention use) {
         BodySyntax syntax = types(use).syntax();
         Stream<Mention> local = syntax.variable(use.at()).stream()
-                .flatMap(variable -> Stream.concat(
-                        variable.initialValue().stream(),
-                        syntax.uses(variable.declaration()).stream().flatMap(each -> syntax.change(each).stream())))
+                .flatMap(variable -> syntax.sources().assigned(variable).stream())
                 .map(value -> new Mention(use.member(), value));
         Stream<Mention> fields = types(use).ownField(use.at()).stream()
                 .flatMap(field -> Stream.concat(

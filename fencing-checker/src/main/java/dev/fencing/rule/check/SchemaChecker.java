@@ -88,6 +88,19 @@ final class SchemaChecker {
             for (DeclaredTable declared : withEpochColumn(redefine.table(), redefine.column(), step, schema)) {
                 checkRedefinition(redefine, declared, oldColumn(redefine, schema), step);
             }
+        } else if (change instanceof SchemaChange.ReplaceValues values) {
+            for (DeclaredTable declared : declarationsOf(values.table(), schema)) {
+                // Discarded epochs have a rule of their own.
+                if (declared instanceof DeclaredTable.Fenced
+                        && timeline.isProtected(declared, step)
+                        && !(values.discards() && declared.epochColumn().equals(values.column()))) {
+                    results.add(result(
+                            step,
+                            values.at(),
+                            declared,
+                            SchemaMessages.valuesComputed(declared.name(), values.column())));
+                }
+            }
         } else if (change instanceof SchemaChange.DropTable drop) {
             for (DeclaredTable declared : declarationsOf(drop.table(), schema)) {
                 if (declared instanceof DeclaredTable.Fenced && timeline.isProtected(declared, step)) {

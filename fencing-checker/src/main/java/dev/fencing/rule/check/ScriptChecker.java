@@ -104,7 +104,7 @@ final class ScriptChecker {
     private void checkStatement(Step step) {
         for (SchemaChange change : step.changes()) {
             schemaChecker.before(change, step, schema());
-            if (change instanceof SchemaChange.ReplaceValues values) {
+            if (change instanceof SchemaChange.ReplaceValues values && values.discards()) {
                 schemaChecker
                         .resetEpochs(values, step, schema())
                         .forEach((table, pending) -> resetRules.add(pending, table));

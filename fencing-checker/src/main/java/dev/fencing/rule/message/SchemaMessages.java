@@ -28,6 +28,13 @@ public final class SchemaMessages {
                 Rule.EpochColumnChanged, "The epoch column " + table + "." + column + " " + change + ".", advice);
     }
 
+    public static Diagnostic valuesComputed(TableName table, String column) {
+        return Diagnostic.of(
+                Rule.UnverifiableSql,
+                "USING gives " + table + "." + column + " a new value in every row, and no fence or guard checks that.",
+                "Stop the jobs that write the table during this migration, and allow the statement with a fencing:allow comment.");
+    }
+
     public static Diagnostic tableDropped(DeclaredTable table) {
         if (!table.hasEpochColumn()) {
             return Diagnostic.of(

@@ -28,8 +28,9 @@ public final class AsyncOperators {
 
     /** Whether an operator subscribes again after any failure. A policy that is defined elsewhere may have a filter. */
     public static boolean retriesAnyFailure(Expression.Call call) {
-        Predicate<Expression> unfiltered = policy -> Trees.nameOf(Trees.root(policy))
-                        .equals("Retry")
+        Predicate<Expression> unfiltered = policy -> (Trees.nameOf(Trees.root(policy))
+                                .equals("Retry")
+                        || Trees.methodOf(Trees.root(policy)).matches("max(InARow)?|backoff|fixedDelay|indefinitely"))
                 && Trees.chain(policy).stream().noneMatch(step -> step.name().matches("filter|from|withThrowable"));
         return call.name().equals("retry")
                 || (call.name().equals("retryWhen") && call.arguments().stream().allMatch(unfiltered));

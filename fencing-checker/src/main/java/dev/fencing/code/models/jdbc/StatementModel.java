@@ -86,10 +86,10 @@ public final class StatementModel implements LibraryModel {
             generated.own(call);
         }
         if (body.callees().mayBeInherited(call)) {
-    // The call is evaluated both as the library's and as the application's own.
-    call(call, owner.orElse(""), operations);
-}
-return fencedRepositoryMethod || (!writesRow && body.callees().hasSource(call))
+            // The call is evaluated both as the library's and as the application's own.
+            call(call, owner.orElse(""), operations);
+        }
+        return fencedRepositoryMethod || (!writesRow && body.callees().hasSource(call))
                 ? Optional.empty()
                 : call(call, owner.orElse(""), operations);
     }
@@ -272,7 +272,10 @@ return fencedRepositoryMethod || (!writesRow && body.callees().hasSource(call))
     }
 
     private boolean isDescribed(String type) {
-        return body.module().type(type).isPresent() || Libraries.ALL.knows(type) || type.startsWith("java.") || LibraryTypes.isOfOtherStore(type);
+        return body.module().type(type).isPresent()
+                || Libraries.ALL.knows(type)
+                || type.startsWith("java.")
+                || LibraryTypes.isOfOtherStore(type);
     }
 
     /** Whether an argument may be the entity, rather than the entity name before it. */

@@ -8,6 +8,7 @@ import dev.fencing.code.spi.LibraryModel;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
@@ -160,8 +161,8 @@ public final class StringListModel implements LibraryModel {
 
     /** Joins the strings. {@code around} is the separator, optionally followed by a prefix and a suffix. */
     public Value joined(Value.StringList listed, List<Expression> around, Expression at) {
-        if (!evaluator.isLogging()) {
-            // The parts are checked as a whole, unless they are only joined for logging.
+        if (!evaluator.isLogging() && !isIterated(Trees.root(at))) {
+            // The parts are checked as a whole, unless they are only joined for logging, or may also run one by one.
             pieces.getOrDefault(listed.cells(), List.of()).forEach(SqlUse.Trait.CHECKED_ELSEWHERE::mark);
         }
         List<TextExpression> given = texts(around);
@@ -187,6 +188,15 @@ public final class StringListModel implements LibraryModel {
                     : joined.then(given.get(0)).then(text);
         }
         return within(given, joined);
+    }
+
+    private boolean isIterated(Expression list) {
+        BodySyntax syntax = body.types().syntax();
+        return syntax.variable(list).stream()
+                .flatMap(variable -> syntax.uses(variable.declaration()).stream())
+                .flatMap(use -> syntax.container(use).stream())
+                .anyMatch(user -> user instanceof Statement.Loop
+                        || (user instanceof Expression.Call call && call.name().equals("forEach")));
     }
 
     private List<TextExpression> texts(List<Expression> around) {

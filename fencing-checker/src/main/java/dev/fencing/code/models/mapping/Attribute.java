@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A field of an entity or embeddable, with the mapping annotations of the field and its getter. */
@@ -24,7 +23,6 @@ public record Attribute(
         boolean isPersistent,
         List<Annotation> annotations) {
 
-    
     private static final Set<String> DELETING = Set.of("ALL", "REMOVE", "DELETE", "DELETE_ORPHAN");
     private static final Set<String> MERGING = Set.of("ALL", "MERGE", "SAVE_UPDATE");
     private static final Set<String> SAVING = Set.of("ALL", "PERSIST", "MERGE", "SAVE_UPDATE");
@@ -46,7 +44,8 @@ public record Attribute(
                                     ? field.type()
                                     : field.arguments().get(field.arguments().size() - 1));
             boolean persistent = annotations.stream().noneMatch(each -> each.is("Transient") || each.is("Formula"))
-                    && Stream.of("static", "transient").noneMatch(each -> SourceText.hasModifier(known.in().file(), field.span(), each));
+                    && Stream.of("static", "transient")
+                            .noneMatch(each -> SourceText.hasModifier(known.in().file(), field.span(), each));
             return new Attribute(
                     owner,
                     field.name(),

@@ -27,8 +27,9 @@ public final class StoredRecords {
 
     private StoredRecords() {}
 
-    public static boolean isImportedBy(SourceFile file) {
-        return file.imports().stream().map(SourceFile.Import::name).anyMatch(Jooq::isImport);
+    public static boolean isUsedBy(SourceFile file, ProgramIndex module) {
+        return file.imports().stream().map(SourceFile.Import::name).anyMatch(Jooq::isImport)
+                || module.mentions().contains(file, "org.jooq.");
     }
 
     /** Whether a class has a name that the generator gives. */

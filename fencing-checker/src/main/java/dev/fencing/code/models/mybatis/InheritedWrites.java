@@ -31,23 +31,34 @@ import java.util.stream.Stream;
 public record InheritedWrites(ProgramIndex module) {
 
     /** A call from one such method to another is left to the callers of the first. */
-public boolean isCalled(MethodState body, Expression.Call call) {
-    return body.callees().of(call).filter(this::isOne).isPresent() && !isLeftToCallers(body, call);
-}
+    public boolean isCalled(MethodState body, Expression.Call call) {
+        return body.callees().of(call).filter(this::isOne).isPresent() && !isLeftToCallers(body, call);
+    }
 
-/** Whether one such method makes a call on its own mapper, whose table only its callers know. */
-public boolean isLeftToCallers(MethodState body, Expression.Call call) {
-    return Trees.isItself(body.types().receiver(call))
-        && body.place().method().filter(caller -> isOne(body.place().in(), caller)).isPresent();
-}
+    /** Whether one such method makes a call on its own mapper, whose table only its callers know. */
+    public boolean isLeftToCallers(MethodState body, Expression.Call call) {
+        return Trees.isItself(body.types().receiver(call))
+                && body.place()
+                        .method()
+                        .filter(caller -> isOne(body.place().in(), caller))
+                        .isPresent();
+    }
 
-private boolean isOne(Callee callee) {
-    Optional<Known> mapper = module.type(callee.owner()).or(() -> Optional.of(callee.owner()).filter(type -> !Libraries.ALL.knows(type) && isMapper(type)).flatMap(module::signature));
-    // Only the bytecode of a compiled mapper shows what its default methods do.
-    return mapper.filter(this::isMapper).stream().anyMatch(in -> Stream.concat(module.methods().declaration(callee).stream(),
-            module.type(callee.owner()).isPresent() ? Stream.empty() : module.outside().code(callee.owner(), callee.name()).stream().filter(each -> each.body().isPresent()))
-        .anyMatch(method -> isOne(in, method)));
-}
+    private boolean isOne(Callee callee) {
+        Optional<Known> mapper = module.type(callee.owner())
+                .or(() -> Optional.of(callee.owner())
+                        .filter(type -> !Libraries.ALL.knows(type) && isMapper(type))
+                        .flatMap(module::signature));
+        // Only the bytecode of a compiled mapper shows what its default methods do.
+        return mapper.filter(this::isMapper).stream()
+                .anyMatch(in -> Stream.concat(
+                                module.methods().declaration(callee).stream(),
+                                module.type(callee.owner()).isPresent()
+                                        ? Stream.empty()
+                                        : module.outside().code(callee.owner(), callee.name()).stream()
+                                                .filter(each -> each.body().isPresent()))
+                        .anyMatch(method -> isOne(in, method)));
+    }
 
     public boolean isOne(Known in, Method method) {
         if (!isMapper(in) || module.methods().callee(in, method).isFencedWrite()) {
@@ -56,33 +67,46 @@ private boolean isOne(Callee callee) {
         if (method.body().isPresent()) {
             return !in.type().parameters().isEmpty() && writes(new Member(in, method));
         }
-        return MyBatisPlus.writes(method.name()) && !isImplemented(in, method) && method.annotations().stream()
+        return MyBatisPlus.writes(method.name())
+                && !isImplemented(in, method)
+                && method.annotations().stream()
                         .map(each -> module.qualified(each.type(), in))
                         .noneMatch(each -> MyBatis.isProvider(each)
                                 || SqlAnnotations.holding(each, false).isPresent());
     }
 
-    /** Whether a method of a service's interface is the application's own, because each of its classes has code for it. */
-public boolean isImplemented(Known in, Method method) {
-    String service = in.type().qualifiedName();
-    if (module.withSupertypes(service).stream().noneMatch(LibraryTypes::isService)) {
-        return false;
+    /**
+     * Whether a method of a service's interface is the application's own, because each of its classes has code for it.
+     */
+    public boolean isImplemented(Known in, Method method) {
+        String service = in.type().qualifiedName();
+        if (module.withSupertypes(service).stream().noneMatch(LibraryTypes::isService)) {
+            return false;
+        }
+        List<Known> classes = module.implementations().subclasses(service).stream()
+                .filter(each -> !each.isAbstract())
+                .toList();
+        Callee declared = module.methods().callee(in, method);
+        return !classes.isEmpty()
+                && classes.stream()
+                        .allMatch(type -> module.hierarchy(type).stream()
+                                .flatMap(each -> each.type().methods().stream().map(own -> new Member(each, own)))
+                                .anyMatch(own -> own.method().body().isPresent()
+                                        && module.methods()
+                                                .overrides(
+                                                        own,
+                                                        declared,
+                                                        type.type().qualifiedName())));
     }
-    List<Known> classes = module.implementations().subclasses(service).stream().filter(each -> !each.isAbstract()).toList();
-    Callee declared = module.methods().callee(in, method);
-    return !classes.isEmpty() && classes.stream().allMatch(type -> module.hierarchy(type).stream()
-        .flatMap(each -> each.type().methods().stream().map(own -> new Member(each, own)))
-        .anyMatch(own -> own.method().body().isPresent() && module.methods().overrides(own, declared, type.type().qualifiedName())));
-}
 
-private boolean isMapper(Known in) {
+    private boolean isMapper(Known in) {
         return in.type().kind() == TypeDeclaration.Kind.INTERFACE
                 && isMapper(in.type().qualifiedName());
-}
+    }
 
-private boolean isMapper(String type) {
-    return module.withSupertypes(type).stream().anyMatch(MyBatisPlus::isRepository);
-}
+    private boolean isMapper(String type) {
+        return module.withSupertypes(type).stream().anyMatch(MyBatisPlus::isRepository);
+    }
 
     /** Whether a method, or one that it calls on the same mapper, writes the mapper's rows. */
     private boolean writes(Member start) {

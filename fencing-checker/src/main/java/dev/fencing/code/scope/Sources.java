@@ -1,0 +1,131 @@
+package dev.fencing.code.scope;
+
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The one step back from an expression to those whose value it may have. Every analysis that asks where a value comes
+ * from takes this step, and judges only the expressions at which it ends. The step ignores the order of statements.
+ */
+public record Sources(BodySyntax syntax) {
+
+    /** These make a value of their own, or take one from where the body does not show. */
+    private static final Set<Class<? extends Expression>> ENDS = Set.of(
+            Expression.Text.class,
+            Expression.Value.class,
+            Expression.ClassLiteral.class,
+            Expression.Name.class,
+            Expression.Select.class,
+            Expression.New.class,
+            Expression.Array.class,
+            Expression.Concatenation.class,
+            Expression.Lambda.class,
+            Expression.Reference.class,
+            Expression.Operation.class,
+            Expression.Annotated.class,
+            Expression.TooDeep.class,
+            Expression.TypePattern.class);
+
+    /** Returns all expressions whose value an expression may have; none if they are unknown. */
+    public List<Expression> of(Expression value) {
+        return syntax.variable(value)
+                .filter(variable -> variable.declaration() instanceof Statement.Local
+                        || (variable.declaration() instanceof Expression.TypePattern
+                                && variable.initialValue().isPresent()))
+                .map(this::assigned)
+                .orElseGet(() -> operands(value));
+    }
+
+    /** The same, but stops at variables, for an analysis that knows which of their assignments reach a use. */
+    public List<Expression> operands(Expression value) {
+        if (value instanceof Expression.Cast cast) {
+            return List.of(cast.value());
+        } else if (value instanceof Expression.Conditional choice) {
+            return List.of(choice.whenTrue(), choice.whenFalse());
+        } else if (value instanceof Expression.Switch choice) {
+            return syntax.results(choice);
+        } else if (value instanceof Expression.Assignment assignment) {
+            return assignment.operator().equals("=") ? List.of(assignment.value()) : List.of();
+        } else if (value instanceof Expression.Element element) {
+            return listed(element.array());
+        } else if (value instanceof Expression.Call call) {
+            return ofCall(call);
+        } else if (ENDS.contains(value.getClass())) {
+            return List.of();
+        }
+        throw new IllegalArgumentException("unknown kind of expression: " + value.getClass());
+    }
+
+    /** Returns the expressions at which the steps from a value end. */
+    public List<Expression> ends(Expression value) {
+        List<Expression> ends = new ArrayList<>();
+        Set<Expression> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (Deque<Expression> pending = new ArrayDeque<>(List.of(value)); !pending.isEmpty(); ) {
+            Expression next = pending.pop();
+            if (seen.add(next) && !pending.addAll(of(next))) {
+                ends.add(next);
+            }
+        }
+        return ends;
+    }
+
+    /** Returns the initial value of a variable, and each value that it is given later. */
+    public List<Expression> assigned(LocalVariable variable) {
+        return Stream.concat(
+                        variable.initialValue().stream(),
+                        syntax.uses(variable.declaration()).stream()
+                                .flatMap(use -> syntax.change(use).stream())
+                                .map(change -> change instanceof Expression.Assignment each
+                                                && each.operator().equals("=")
+                                        ? each.value()
+                                        : change))
+                .toList();
+    }
+
+    private List<Expression> ofCall(Expression.Call call) {
+        List<Expression> arguments = call.arguments();
+        if (arguments.isEmpty()) {
+            return call.receiver().map(Trees::isThis).orElse(true)
+                    ? syntax.fieldOfGetter(call.name()).stream().toList()
+                    : List.of();
+        } else if (Containers.returnsEitherArgument(call.name())) {
+            return arguments;
+        } else if (call.name().equals("requireNonNullElseGet")) {
+            List<Expression> fallback = syntax.results(arguments.get(arguments.size() - 1));
+            return fallback.isEmpty()
+                    ? List.of()
+                    : Stream.concat(Stream.of(arguments.get(0)), fallback.stream())
+                            .toList();
+        }
+        // Query builders and publishers have a cast() of another meaning.
+        return Containers.returnsArgument(call.name())
+                        && (!call.name().equals("cast")
+                                || call.receiver().orElse(null) instanceof Expression.ClassLiteral)
+                ? List.of(arguments.get(0))
+                : List.of();
+    }
+
+    /** Returns the elements of a container that lists them, and to which no other code can add any. */
+    private List<Expression> listed(Expression container) {
+        Expression made = syntax.isReassigned(container)
+                ? container
+                : syntax.initialValue(container).orElse(container);
+        boolean isInPlace = syntax.variable(container).isEmpty();
+        if (made instanceof Expression.Call call
+                && call.arguments().size() > 1
+                && Containers.listsElements(call.receiver().map(Trees::nameOf).orElse(""), call.name(), isInPlace)) {
+            return call.arguments();
+        }
+        return isInPlace && made instanceof Expression.Array array ? array.elements() : List.of();
+    }
+}

@@ -1,0 +1,107 @@
+package example.depot;
+
+import dev.fencing.annotations.FencedJob;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Service;
+
+@Service
+public class Pools {
+    @Autowired
+    JdbcTemplate jdbc;
+
+    @Autowired
+    @Qualifier("archive")
+    JdbcTemplate archive;
+
+    private final JdbcClient client;
+    int region;
+
+    Pools(@Qualifier("archive") JdbcClient client) {
+        this.client = Objects.requireNonNull(client, "client");
+    }
+
+    // expect: UnfencedWrite
+    @FencedJob("inASwitch")
+    public void inASwitch() {
+        var target = switch (region) {
+            case 1 -> jdbc;
+            default -> {
+                yield archive;
+            }
+        };
+        target.update("UPDATE crate SET open = false");
+    }
+
+    // expect: none
+    @FencedJob("ownInEveryCase")
+    public void ownInEveryCase() {
+        JdbcTemplate target = switch (region) {
+            case 1 -> jdbc;
+            default -> this.jdbc;
+        };
+        target.update("UPDATE crate SET open = false");
+    }
+
+    // expect: UnfencedWrite
+    @FencedJob("inALoop")
+    public void inALoop() {
+        for (JdbcTemplate target : List.of(jdbc, archive)) {
+            target.update("UPDATE crate SET open = false");
+        }
+    }
+
+    // expect: none
+    @FencedJob("ownInALoop")
+    public void ownInALoop() {
+        for (JdbcTemplate target : List.of(jdbc)) {
+            target.update("UPDATE crate SET open = false");
+        }
+    }
+
+    // expect: UnfencedWrite
+    @FencedJob("inAnArray")
+    public void inAnArray() {
+        JdbcTemplate[] all = {jdbc, archive};
+        all[region].update("UPDATE crate SET open = false");
+    }
+
+    // expect: UnfencedWrite
+    @FencedJob("inAFilledList")
+    public void inAFilledList() {
+        List<JdbcTemplate> all = new ArrayList<>();
+        all.add(archive);
+        all.forEach(target -> target.update("UPDATE crate SET open = false"));
+    }
+
+    // expect: UnfencedWrite
+    @FencedJob("inAMap")
+    public void inAMap() {
+        Map.of(1, jdbc, 2, archive).get(region).update("UPDATE crate SET open = false");
+    }
+
+    // expect: UnfencedWrite
+    @FencedJob("asAFallback")
+    public void asAFallback() {
+        Objects.requireNonNullElse(jdbc, archive).update("UPDATE crate SET open = false");
+    }
+
+    // expect: UnfencedWrite
+    @FencedJob("asTheFallbackOfAnOptional")
+    public void asTheFallbackOfAnOptional() {
+        Optional.ofNullable(jdbc).orElse(archive).update("UPDATE crate SET open = false");
+    }
+
+    // expect: UnfencedWrite
+    @FencedJob("checked")
+    public void checked() {
+        client.sql("UPDATE crate SET open = false").update();
+    }
+}

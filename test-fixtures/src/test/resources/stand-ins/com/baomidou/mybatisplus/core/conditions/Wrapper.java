@@ -1,0 +1,3 @@
+package com.baomidou.mybatisplus.core.conditions;
+
+public abstract class Wrapper<T> {}

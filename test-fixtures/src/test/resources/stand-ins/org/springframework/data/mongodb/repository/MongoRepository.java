@@ -1,0 +1,3 @@
+package org.springframework.data.mongodb.repository;
+
+public interface MongoRepository<T, I> extends org.springframework.data.repository.CrudRepository<T, I> {}
