@@ -19,4 +19,5 @@ ALTER TABLE inventory ALTER COLUMN writer_epoch TYPE bigint USING writer_epoch /
 -- expect: none
 ALTER TABLE inventory ALTER COLUMN quantity TYPE numeric(12, 2) USING CAST(quantity AS numeric(12, 2));
 ALTER TABLE inventory ALTER COLUMN quantity TYPE bigint USING (quantity::numeric(12, 0)::bigint);
+ALTER TABLE inventory ALTER COLUMN counted TYPE timestamptz USING counted AT TIME ZONE 'UTC';
 ALTER TABLE supplier ALTER COLUMN rating TYPE bigint USING rating * 100;

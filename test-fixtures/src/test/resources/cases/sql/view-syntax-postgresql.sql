@@ -17,7 +17,7 @@ CREATE VIEW wrapped AS ((SELECT * FROM inventory WHERE quantity > 0)) WITH CHECK
 UPDATE wrapped SET quantity = 0;
 
 -- The comma in the array does not start another action.
--- expect: none
+-- expect: UnverifiableSql
 ALTER TABLE inventory ALTER history TYPE bigint[] USING ARRAY[history, writer_epoch];
 
 -- PostgreSQL cannot write through a UNION, so the view's first table is not written.

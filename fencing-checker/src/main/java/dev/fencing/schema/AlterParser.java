@@ -217,7 +217,10 @@ final class AlterParser {
                 && type.list().stream().noneMatch(t -> t.isName() && t.value().equalsIgnoreCase(column));
     }
 
-    /** Whether a type change has a USING expression other than the column itself or a cast of it. */
+    /**
+     * Whether a type change has a USING expression other than the column itself, a cast of it, or its time in some
+     * zone.
+     */
     private static boolean computesValues(String column, Tokens type) {
         String value = type.list().stream()
                 .dropWhile(t -> !t.is("USING"))
@@ -227,8 +230,8 @@ final class AlterParser {
         String name = "(?:\\w++ \\. )?" + Pattern.quote(column);
         String target = "[\\w .\\[\\](),]++";
         return !value.isEmpty()
-                && !value.matches("(?i)[( ]*+(?:" + name + "[) ]*+(?:: ?: " + target + ")*+|CAST \\( " + name + " AS "
-                        + target + ")");
+                && !value.matches("(?i)[( ]*+(?:" + name + "[) ]*+(?:: ?: " + target + "|AT TIME ZONE .*+)*+|CAST \\( "
+                        + name + " AS " + target + ")");
     }
 
     private static void modify(Tokens at, TableName table, DdlCursor action, Dialect dialect, List<SchemaChange> into) {

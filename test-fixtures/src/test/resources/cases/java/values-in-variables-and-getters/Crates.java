@@ -21,7 +21,9 @@ class Crates {
     private static final String KEY = "clear";
     private static final String EMPTY = "truncate crate";
 
+    // expect: UnfencedWrite
     private final StringBuilder text = new StringBuilder("DELETE FROM ");
+
     private final AtomicReference<FencingToken> latest = new AtomicReference<>();
     JdbcTemplate jdbc;
 
@@ -65,7 +67,6 @@ class Crates {
         stampOrThrow(token);
     }
 
-    // expect: UnfencedWrite
     void builderBehindAGetter(Consumer<String> database) {
         text().append("crate WHERE open");
         database.accept(text().toString());

@@ -84,7 +84,10 @@ public final class LibraryTypes {
 
     private LibraryTypes() {}
 
-    /** Whether a type is known to exist, so that an import on demand resolves to it without a class path. */
+    /**
+     * Whether a name is that of a type which these lists describe, so that an import on demand resolves to it without a
+     * class path.
+     */
     public static boolean isRecognised(String type) {
         return EPOCHS.contains(type)
                 || FencingRuntime.ANSWERS.contains(type)

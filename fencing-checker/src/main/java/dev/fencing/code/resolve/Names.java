@@ -149,12 +149,17 @@ public final class Names {
             if (exists(there)
                     || Libraries.ALL.knows(there)
                     || isOurs(there)
-                    || LibraryTypes.isRecognised(there)
                     || PlatformClasses.staticMethods(there).isPresent()) {
                 return Optional.of(there);
             }
         }
-        return JAVA_LANG.contains(name) ? Optional.of("java.lang." + name) : Optional.empty();
+        // The form of a name is weaker evidence than a class that exists, so it comes last.
+        return JAVA_LANG.contains(name)
+                ? Optional.of("java.lang." + name)
+                : onDemand.stream()
+                        .map(each -> each.name() + "." + name)
+                        .filter(LibraryTypes::isRecognised)
+                        .findFirst();
     }
 
     private boolean exists(String qualified) {

@@ -4,6 +4,7 @@ import dev.fencing.code.library.Containers;
 import dev.fencing.code.scope.Scopes.Context;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Facts;
+import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
@@ -60,7 +61,10 @@ public final class BodySyntax {
                 // Two classes of a file may have a method of this name, and then neither counts.
                 getters.merge(
                         method.name(),
-                        Trees.onlyResult(method).filter(each -> variable(each).isPresent()),
+                        Trees.onlyResult(method)
+                                .filter(each -> variable(each)
+                                        .filter(found -> found.declaration() instanceof Field)
+                                        .isPresent()),
                         (one, other) -> Optional.empty());
             } else if (node instanceof Statement.Declare local) {
                 localTypes.put(local.type().name(), local.type());

@@ -85,7 +85,7 @@ public final class StatementModel implements LibraryModel {
         if (!fencedRepositoryMethod && new InheritedWrites(body.module()).isCalled(body, call)) {
             generated.own(call);
         }
-        if (body.callees().mayBeInherited(call)) {
+        if (!operations.isEmpty() && body.callees().mayBeInherited(call)) {
             // The call is evaluated both as the library's and as the application's own.
             call(call, owner.orElse(""), operations);
         }
