@@ -9,6 +9,8 @@ import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.table.Declarations;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Finds the shared counters that Java sources name. This type is internal. */

@@ -307,7 +307,8 @@ public final class Placements {
             for (Expression step : body.syntax().sources().ends(next.at())) {
                 if (!seen.add(step) || Containers.collects(Trees.methodOf(step))) {
                     continue;
-                } else if (step instanceof Expression.Call made && makesParallel(made)) {
+                }
+                if (step instanceof Expression.Call made && makesParallel(made)) {
                     return true;
                 } else if (body.type(step).name().endsWith("Stream")
                         || (body.type(step).guessed() && body.type(step).isContainer())) {
