@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The Markdown documentation in the plugin's jar: a page for each rule, and the guides. */
@@ -83,11 +84,19 @@ public final class HelpPage {
 
     private static final String RULES = "rules/README";
 
+    private static final Pattern RELATIVE_LINK = Pattern.compile("\\[([^\\[\\]]++)]\\((?!https?://)[\\w./#-]++\\)");
+
     private HelpPage() {}
 
     /** Returns the rule's page, or its summary if the page is missing. */
     static String of(Rule rule) {
         return read("rules/" + rule.id()).orElse(rule.summary() + ".");
+    }
+
+    /** Returns the rule's page for a viewer that has no other page to link to. */
+    static String standalone(Rule rule) {
+        return RELATIVE_LINK.matcher(of(rule)).replaceAll("$1")
+                + "\n\nFor the rest of the manual, run `mvn fencing:explain` or `gradle fencingExplain`.";
     }
 
     /** Returns the list of all rules. */

@@ -199,12 +199,13 @@ public final class SarifReport {
     private static Set<ReportingDescriptor> rules() {
         Set<ReportingDescriptor> rules = new LinkedHashSet<>();
         for (Rule rule : Rule.values()) {
+            String help = HelpPage.standalone(rule);
             rules.add(new ReportingDescriptor()
                     .withId(rule.id())
                     .withName(rule.id())
                     .withShortDescription(text(rule.summary() + "."))
                     .withFullDescription(text(rule.summary() + "."))
-                    .withHelp(text(HelpPage.of(rule)).withMarkdown(HelpPage.of(rule)))
+                    .withHelp(text(help).withMarkdown(help))
                     .withDefaultConfiguration(configuration(rule.defaultSeverity())));
         }
         return rules;

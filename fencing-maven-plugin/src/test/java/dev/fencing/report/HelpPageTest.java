@@ -92,4 +92,12 @@ class HelpPageTest {
                 .isNotEmpty()
                 .allSatisfy(link -> assertThat(HelpPage.named(link)).isPresent());
     }
+
+    @Test
+    void theHelpInSarifHasNoRelativeLink() {
+        assertThat(Rule.values())
+                .allSatisfy(rule -> assertThat(HelpPage.standalone(rule))
+                        .contains(rule.id())
+                        .doesNotContainPattern("]\\((?!https?://)"));
+    }
 }
