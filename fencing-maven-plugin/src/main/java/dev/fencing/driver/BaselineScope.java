@@ -3,6 +3,7 @@ package dev.fencing.driver;
 import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.input.InputReader;
 import dev.fencing.input.file.Location;
+import dev.fencing.input.file.ReportPath;
 import dev.fencing.input.file.ResourceDirectory;
 import dev.fencing.report.Coverage;
 import dev.fencing.report.Report;
@@ -152,7 +153,8 @@ final class BaselineScope {
 
     Optional<Path> file(String path) {
         try {
-            return Optional.of(config.root().resolve(path).toAbsolutePath().normalize());
+            return Optional.of(
+                    ReportPath.resolve(config.root(), path).toAbsolutePath().normalize());
         } catch (InvalidPathException notOnThisSystem) {
             return Optional.empty();
         }

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -65,12 +66,9 @@ public record Controls(Map<String, Severity> severities, List<String> excludes) 
     Overrides resolve(Inputs inputs, Path root, Path module) {
         Map<String, List<String>> excluded = new HashMap<>();
         for (String pattern : excludes) {
-            Glob file = new Glob(pattern);
-            Glob folder = new Glob(pattern + "/");
             List<String> matches = Stream.concat(
                             inputs.analysed().stream(), inputs.unread().stream().map(UnreadPart::path))
-                    .filter(path ->
-                            spellings(path, root, module).anyMatch(each -> file.matches(each) || folder.matches(each)))
+                    .filter(matching(pattern, root, module))
                     .distinct()
                     .sorted()
                     .toList();
@@ -79,8 +77,12 @@ public record Controls(Map<String, Severity> severities, List<String> excludes) 
         return new Overrides(severities, excluded);
     }
 
-    private static Stream<String> spellings(String path, Path root, Path module) {
-        return Stream.of(path, ReportPath.of(module, root.resolve(path)));
+    /** Returns whether a pattern matches a path, as reports show it. */
+    static Predicate<String> matching(String pattern, Path root, Path module) {
+        Glob file = new Glob(pattern);
+        Glob folder = new Glob(pattern + "/");
+        return path -> Stream.of(path, ReportPath.of(module, ReportPath.resolve(root, path)))
+                .anyMatch(each -> file.matches(each) || folder.matches(each));
     }
 
     private static Rule rule(String id) {

@@ -1,6 +1,7 @@
 package dev.fencing.driver;
 
 import dev.fencing.input.Inputs;
+import dev.fencing.input.file.ReportPath;
 import dev.fencing.input.format.LineComments;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.rule.check.UnreadPart;
@@ -44,7 +45,7 @@ record KotlinFiles(
         List<String> uncompiled = new ArrayList<>();
         for (String path :
                 inputs.analysed().stream().filter(KotlinFiles::isKotlin).toList()) {
-            Path file = config.root().resolve(path).toAbsolutePath().normalize();
+            Path file = ReportPath.resolve(config.root(), path).toAbsolutePath().normalize();
             KotlinCompilation.Result result = compilation.decompile(
                     file,
                     String.valueOf(inputs.texts().get(path)),

@@ -1,6 +1,7 @@
 package dev.fencing.driver;
 
 import dev.fencing.input.file.Location;
+import dev.fencing.input.file.ReportPath;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -68,7 +69,7 @@ public final class Locations {
 
     public static Path resolved(String option, String name, Path folder) {
         try {
-            return folder.resolve(name.strip()).normalize();
+            return ReportPath.resolve(folder, name.strip()).normalize();
         } catch (InvalidPathException e) {
             throw new ConfigurationException(
                     "The option " + option + " names '" + Shown.of(name) + "', which is not a valid path: correct it.");

@@ -8,6 +8,7 @@ import dev.fencing.guard.check.GuardedRuns;
 import dev.fencing.guard.check.GuardedSession;
 import dev.fencing.guard.check.Refused;
 import dev.fencing.input.Inputs;
+import dev.fencing.input.file.ReportPath;
 import dev.fencing.input.file.Step;
 import dev.fencing.input.flyway.FlywayLayout;
 import dev.fencing.migration.PlainScriptTarget;
@@ -200,8 +201,8 @@ public record RefusedWrites(
                 .flatMap(file -> Optional.ofNullable(versions.get(file)).stream())
                 .findFirst();
         TestResources tests = new TestResources(config);
-        Predicate<SqlSource> isLater = text -> Optional.ofNullable(
-                        versions.get(config.root().resolve(text.path()).normalize()))
+        Predicate<SqlSource> isLater = text -> Optional.ofNullable(versions.get(
+                        ReportPath.resolve(config.root(), text.path()).normalize()))
                 .map(own -> version.filter(guards -> FlywayLayout.compare(own, guards) > 0)
                         .isPresent())
                 .orElseGet(() -> tests.contains(text.path()));

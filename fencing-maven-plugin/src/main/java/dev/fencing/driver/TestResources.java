@@ -3,6 +3,7 @@ package dev.fencing.driver;
 import dev.fencing.input.InputReader;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.file.Project;
+import dev.fencing.input.file.ReportPath;
 import dev.fencing.input.file.ResourceDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ record TestResources(CheckConfig config) {
 
     /** Whether a path, as reports show it, is that of a test resource. */
     boolean contains(String path) {
-        return config.root().resolve(path).normalize().startsWith(folder());
+        return ReportPath.resolve(config.root(), path).normalize().startsWith(folder());
     }
 
     private Path folder() {

@@ -9,6 +9,7 @@ import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Location;
 import dev.fencing.input.file.MappingIncludes;
 import dev.fencing.input.file.Project;
+import dev.fencing.input.file.ReportPath;
 import dev.fencing.input.file.ResourceDirectory;
 import dev.fencing.input.file.Step;
 import dev.fencing.input.flyway.FlywayReader;
@@ -34,7 +35,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -67,7 +67,7 @@ public final class InputReader {
 
     private final InputLedger ledger;
     private final DialectChoice dialects;
-    private final Map<Path, Origin> found = new TreeMap<>(Comparator.comparing(Path::toString));
+    private final Map<Path, Origin> found = new TreeMap<>(FileTree.ORDER);
     private final Map<FileKind, List<TextFile>> files = new EnumMap<>(FileKind.class);
     private final List<Path> unsupported = new ArrayList<>();
 
@@ -264,7 +264,7 @@ public final class InputReader {
         }
         while (!pending.isEmpty()) {
             SqlSource source = pending.remove();
-            ledger.load(ledger.root().resolve(source.path()))
+            ledger.load(ReportPath.resolve(ledger.root(), source.path()))
                     .ifPresent(file -> includes.inSql(file, source.text())
                             .forEach(path -> ledger.load(path).ifPresent(addScript)));
         }

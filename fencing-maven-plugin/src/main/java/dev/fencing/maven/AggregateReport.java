@@ -66,7 +66,9 @@ final class AggregateReport {
         Path from = ProjectLayout.of(module, session).root();
         Path to = ProjectLayout.of(root, session).root();
         ModuleReport result = ModuleReport.of(
-                module.getArtifactId(), report, path -> from.equals(to) ? path : ReportPath.of(to, from.resolve(path)));
+                module.getArtifactId(),
+                report,
+                path -> from.equals(to) ? path : ReportPath.of(to, ReportPath.resolve(from, path)));
         synchronized (results) {
             own.write(report, ProjectLayout.title(module), version);
             put(module, execution, result);

@@ -212,7 +212,7 @@ public final class FlywayTarget implements MigrationTarget {
     }
 
     private Optional<String> database(Path file) {
-        return FlywayLayout.database(Path.of(ReportPath.of(root, folder(file))));
+        return FlywayLayout.database(ReportPath.of(root, folder(file)));
     }
 
     private boolean isJavaSource(Path path) {

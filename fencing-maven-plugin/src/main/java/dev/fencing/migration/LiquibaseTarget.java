@@ -112,7 +112,8 @@ public final class LiquibaseTarget implements MigrationTarget {
         }
         Path last = include.files().get(include.files().size() - 1);
         String next = nameAfter(List.of(last), now);
-        return unused(last.resolveSibling(next.compareTo(name(last)) > 0 ? next : stem(last) + "_fencing.sql"));
+        return unused(ReportPath.resolve(
+                last.resolveSibling(""), next.compareTo(name(last)) > 0 ? next : stem(last) + "_fencing.sql"));
     }
 
     /** Returns a name beside the included files, in a folder where no {@code includeAll} runs it too early. */
@@ -126,8 +127,13 @@ public final class LiquibaseTarget implements MigrationTarget {
                                 include.folder().filter(file::startsWith).isPresent()))
                 .toList();
         Path folder = earlier.isEmpty() ? masterFolder : folder(earlier.get(earlier.size() - 1));
-        return unused(folder.resolve(nameAfter(
-                earlier.stream().filter(file -> folder(file).equals(folder)).toList(), now)));
+        return unused(ReportPath.resolve(
+                folder,
+                nameAfter(
+                        earlier.stream()
+                                .filter(file -> folder(file).equals(folder))
+                                .toList(),
+                        now)));
     }
 
     private static String nameAfter(List<Path> files, LocalDateTime now) {
@@ -143,7 +149,7 @@ public final class LiquibaseTarget implements MigrationTarget {
     private static Path unused(Path wanted) {
         Path file = wanted;
         for (int i = 2; Files.exists(file); i++) {
-            file = wanted.resolveSibling(stem(wanted) + "_" + i + ".sql");
+            file = ReportPath.resolve(wanted.resolveSibling(""), stem(wanted) + "_" + i + ".sql");
         }
         return file;
     }
@@ -204,7 +210,7 @@ public final class LiquibaseTarget implements MigrationTarget {
     }
 
     private static String name(Path file) {
-        return String.valueOf(file.getFileName());
+        return ReportPath.of(file.resolveSibling(""), file);
     }
 
     private static String stem(Path file) {

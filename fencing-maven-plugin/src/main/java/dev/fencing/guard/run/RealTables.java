@@ -13,7 +13,6 @@ import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Identifier;
 import dev.fencing.table.Spelling;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -127,7 +126,7 @@ public record RealTables(RealNames names, Function<String, List<List<Step>>> sch
 
     private static Optional<String> database(SqlSource script) {
         return Stream.of(script.path().toLowerCase(Locale.ROOT).split("[^a-z0-9]+"))
-                .flatMap(word -> FlywayLayout.database(Path.of(word)).stream())
+                .flatMap(word -> FlywayLayout.database(word).stream())
                 .reduce((outer, inner) -> inner);
     }
 }

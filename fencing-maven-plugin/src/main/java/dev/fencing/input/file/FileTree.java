@@ -21,6 +21,10 @@ import java.util.Set;
 /** Lists the files below a folder, in an order that does not depend on the file system. Links are followed. */
 public final class FileTree extends SimpleFileVisitor<Path> {
 
+    /** Two names can have the same text if the locale cannot decode them. */
+    public static final Comparator<Path> ORDER =
+            Comparator.comparing(Path::toString).thenComparing(Comparator.naturalOrder());
+
     private static final Set<String> TOOL_FOLDERS = Set.of(".git", ".hg", ".svn", ".gradle", "node_modules");
 
     /**
@@ -49,7 +53,7 @@ public final class FileTree extends SimpleFileVisitor<Path> {
         } catch (IOException e) {
             ledger.inaccessible(start.path(), reason(e));
         }
-        return tree.files.stream().sorted(Comparator.comparing(Path::toString)).toList();
+        return tree.files.stream().sorted(ORDER).toList();
     }
 
     @Override

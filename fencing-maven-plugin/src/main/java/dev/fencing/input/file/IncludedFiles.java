@@ -113,7 +113,7 @@ public final class IncludedFiles {
 
     private static Stream<Path> existing(Path folder, String name) {
         try {
-            return Stream.of(folder.resolve(name).normalize())
+            return Stream.of(ReportPath.resolve(folder, name).normalize())
                     .filter(path -> Files.isRegularFile(path) || Files.isDirectory(path));
         } catch (InvalidPathException notAPath) {
             return Stream.empty();

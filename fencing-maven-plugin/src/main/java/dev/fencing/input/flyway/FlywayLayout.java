@@ -114,10 +114,10 @@ public record FlywayLayout(
     }
 
     /** Returns the last database name in a folder's path, such as {@code mysql} for {@code db/mysql/2024}. */
-    public static Optional<String> database(Path relativeFolder) {
+    public static Optional<String> database(String relativeFolder) {
         Optional<String> nearest = Optional.empty();
-        for (Path name : relativeFolder) {
-            String word = name.toString().toLowerCase(Locale.ROOT);
+        for (String name : relativeFolder.split("/", -1)) {
+            String word = name.toLowerCase(Locale.ROOT);
             if (DATABASE.matcher(word).matches()) {
                 nearest = Optional.of(word.startsWith("postgres") ? "postgresql" : word);
             }

@@ -5,6 +5,7 @@ import dev.fencing.input.config.Setting;
 import dev.fencing.input.config.Settings;
 import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Region;
+import dev.fencing.input.file.ReportPath;
 import dev.fencing.input.file.Step;
 import dev.fencing.input.flyway.FlywayHistories.MigrationFile;
 import dev.fencing.input.format.DialectChoice;
@@ -186,7 +187,7 @@ public final class FlywayReader {
                         .toList(),
                 config.outOfOrder() ? Migration.Timing.OUT_OF_ORDER : Migration.Timing.IN_ORDER,
                 java.map(TextFile::path).stream().toList(),
-                run.file().flatMap(file -> FlywayLayout.database(Path.of(file.folder()))),
+                run.file().flatMap(file -> FlywayLayout.database(file.folder())),
                 run.file()
                         .map(file -> scriptSettings(file).get("executeInTransaction"))
                         .or(() -> config.settings().value("executeInTransaction"))
@@ -223,7 +224,7 @@ public final class FlywayReader {
      */
     private Map<String, String> scriptSettings(TextFile script) {
         Map<String, String> settings = new HashMap<>();
-        Optional.of(script.file().resolveSibling(script.name() + ".conf"))
+        Optional.of(ReportPath.resolve(script.file().resolveSibling(""), script.name() + ".conf"))
                 .filter(Files::isRegularFile)
                 .flatMap(ledger::load)
                 .ifPresent(file -> {
