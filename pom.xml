@@ -46,7 +46,7 @@
         <error-prone.version>2.42.0</error-prone.version>
         <!-- Also tested: the oldest supported version, and the newest, which needs JDK 21. -->
         <error-prone.oldest.version>2.31.0</error-prone.oldest.version>
-        <error-prone.newest.version>2.52.0</error-prone.newest.version>
+        <error-prone.newest.version>2.54.0</error-prone.newest.version>
         <asm.version>9.10.1</asm.version>
         <jsqlparser.version>5.4</jsqlparser.version>
 
