@@ -11,10 +11,10 @@ def log = new File(basedir, 'build.log').text
 // The service is judged with its callers in later modules.
 assert findings('core/parallel.sarif') == []
 assert findings('parallel.sarif') == ['jobs/src/main/java/shop/Jobs.java:18 UnfencedWrite']
-assert findings('selected.sarif') == []
+assert findings('selected.sarif') == findings('parallel.sarif')
 
 assert log.count('These modules are not checked, because their POMs do not run the plugin: loose.') == 2
-assert log.count('their findings are not shown: jobs, last.') == 1
+assert log.count('read, but not checked: jobs, last.') == 1
 assert log.count('Jobs.reset (scheduled job), protected by nothing') == 1
 assert new File(basedir, 'target/fencing/survey.html').text.contains('Jobs.reset -&gt; ')
 // Modules that are not built yet are not looked for in repositories.

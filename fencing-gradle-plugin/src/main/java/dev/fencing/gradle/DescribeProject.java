@@ -4,24 +4,28 @@ import java.io.File;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gradle.api.DefaultTask;
 import org.gradle.api.Project;
 import org.gradle.api.artifacts.Configuration;
+import org.gradle.api.artifacts.ResolvableDependencies;
 import org.gradle.api.artifacts.component.ComponentIdentifier;
 import org.gradle.api.artifacts.component.ModuleComponentIdentifier;
 import org.gradle.api.artifacts.component.ProjectComponentIdentifier;
 import org.gradle.api.artifacts.result.DependencyResult;
 import org.gradle.api.artifacts.result.ResolvedComponentResult;
 import org.gradle.api.artifacts.result.ResolvedDependencyResult;
+import org.gradle.api.artifacts.result.UnresolvedDependencyResult;
 import org.gradle.api.file.ConfigurableFileCollection;
 import org.gradle.api.file.FileCollection;
 import org.gradle.api.file.RegularFile;
@@ -59,6 +63,10 @@ public abstract class DescribeProject extends DefaultTask {
     @Input
     public abstract SetProperty<String> getUsed();
 
+    /** Returns the libraries that cannot be found. */
+    @Input
+    public abstract SetProperty<String> getUnresolved();
+
     @InputFiles
     @PathSensitive(PathSensitivity.ABSOLUTE)
     public abstract ConfigurableFileCollection getLibraries();
@@ -76,6 +84,7 @@ public abstract class DescribeProject extends DefaultTask {
         Properties description = new Properties();
         description.putAll(getLayout().get());
         description.setProperty("used", String.join("\n", getUsed().get()));
+        description.setProperty("unresolved", String.join("\n", getUnresolved().get()));
         description.setProperty("libraries", lines(getLibraries().getFiles()));
         description.setProperty("testLibraries", lines(getTestLibraries().getFiles()));
         try (Writer out = Files.newBufferedWriter(getFile().get().getAsFile().toPath())) {
@@ -119,29 +128,48 @@ public abstract class DescribeProject extends DefaultTask {
         SourceSetContainer sets = project.getExtensions().getByType(SourceSetContainer.class);
         SourceSet main = sets.getByName(SourceSet.MAIN_SOURCE_SET_NAME);
         TaskProvider<JavaCompile> compiler = project.getTasks().named(main.getCompileJavaTaskName(), JavaCompile.class);
-        getLayout().putAll(project.provider(() -> layout(main, compiler.get())));
-        if (main.getExtensions().findByName("kotlin") instanceof SourceDirectorySet kotlin && hasKotlin(kotlin)) {
+        List<SourceSet> production = ProductionCode.in(project, sets);
+        getLayout().putAll(project.provider(() -> layout(production, compiler.get())));
+        List<SourceSet> withKotlin =
+                production.stream().filter(DescribeProject::hasKotlin).toList();
+        if (!withKotlin.isEmpty()) {
             // Kotlin is checked from its classes.
-            dependsOn(project.getTasks().named("compileKotlin"));
+            withKotlin.forEach(set -> dependsOn(project.getTasks().named(set.getCompileTaskName("kotlin"))));
             getLayout()
                     .put(
                             "classes",
-                            project.provider(() ->
-                                    lines(main.getOutput().getClassesDirs().getFiles())));
-            getLayout().put("kotlinSources", project.provider(() -> lines(kotlin.getSrcDirs())));
+                            project.provider(() -> lines(
+                                    production,
+                                    set -> set.getOutput().getClassesDirs().getFiles())));
+            getLayout()
+                    .put(
+                            "kotlinSources",
+                            project.provider(() -> lines(
+                                    withKotlin, set -> kotlin(set).orElseThrow().getSrcDirs())));
         }
-        // Java need not be compiled, but a compilation may generate files in the source folders.
-        mustRunAfter(project.getTasks().named(main.getClassesTaskName()));
-        for (String name :
-                List.of(main.getCompileClasspathConfigurationName(), main.getRuntimeClasspathConfigurationName())) {
-            Configuration classPath = project.getConfigurations().getByName(name);
-            getLibraries().from(files(classPath, id -> !isOneOf(projects, id)));
-            getUsed()
-                    .addAll(classPath
-                            .getIncoming()
-                            .getResolutionResult()
-                            .getRootComponent()
-                            .map(root -> used(root, projects)));
+        // The survey promises nothing, so it goes on without a library.
+        List<String> requested = project.getGradle().getStartParameter().getTaskNames();
+        boolean isLenient = !requested.isEmpty() && requested.stream().allMatch(name -> name.endsWith("fencingSurvey"));
+        for (SourceSet set : production) {
+            // Java need not be compiled, but a compilation may generate files in the source folders.
+            mustRunAfter(project.getTasks().named(set.getClassesTaskName()));
+            Spec<ComponentIdentifier> isLibrary =
+                    set.equals(main) ? id -> !isOneOf(projects, id) : id -> id instanceof ModuleComponentIdentifier;
+            for (String name :
+                    List.of(set.getCompileClasspathConfigurationName(), set.getRuntimeClasspathConfigurationName())) {
+                ResolvableDependencies classPath =
+                        project.getConfigurations().getByName(name).getIncoming();
+                FileCollection jars = classPath
+                        .artifactView(view -> view.lenient(isLenient).componentFilter(isLibrary))
+                        .getFiles();
+                // Another source set often depends on the output of main. A plain list does not make Gradle compile
+                // that.
+                getLibraries().from(set.equals(main) ? jars : project.provider(jars::getFiles));
+                Provider<ResolvedComponentResult> graph =
+                        classPath.getResolutionResult().getRootComponent();
+                getUsed().addAll(graph.map(root -> used(root, projects)));
+                getUnresolved().addAll(graph.map(DescribeProject::unresolved));
+            }
         }
         Configuration tests = project.getConfigurations()
                 .getByName(sets.getByName(SourceSet.TEST_SOURCE_SET_NAME).getRuntimeClasspathConfigurationName());
@@ -153,16 +181,29 @@ public abstract class DescribeProject extends DefaultTask {
                         .getFiles());
     }
 
-    private static boolean hasKotlin(SourceDirectorySet sources) {
-        return !sources.matching(files -> files.include("**/*.kt")).isEmpty();
+    private static Optional<SourceDirectorySet> kotlin(SourceSet set) {
+        return set.getExtensions().findByName("kotlin") instanceof SourceDirectorySet sources
+                ? Optional.of(sources)
+                : Optional.empty();
     }
 
-    private static Map<String, String> layout(SourceSet main, JavaCompile compiler) {
+    private static boolean hasKotlin(SourceSet set) {
+        return kotlin(set)
+                .filter(sources ->
+                        !sources.matching(files -> files.include("**/*.kt")).isEmpty())
+                .isPresent();
+    }
+
+    private static Map<String, String> layout(List<SourceSet> sets, JavaCompile compiler) {
         JavaInstallationMetadata jdk = compiler.getJavaCompiler().get().getMetadata();
         String encoding = compiler.getOptions().getEncoding();
         return Map.of(
-                "sources", lines(main.getJava().getSrcDirs()),
-                "resources", lines(main.getResources().getSrcDirs()),
+                "sources", lines(sets, set -> set.getJava().getSrcDirs()),
+                "processed",
+                        lines(
+                                sets,
+                                set -> set.getOutput().getGeneratedSourcesDirs().getFiles()),
+                "resources", lines(sets, set -> set.getResources().getSrcDirs()),
                 "encoding", encoding == null ? "" : encoding,
                 "release",
                         compiler.getOptions()
@@ -173,31 +214,45 @@ public abstract class DescribeProject extends DefaultTask {
                 "jdk", jdk.getInstallationPath().getAsFile().getPath());
     }
 
-    private static FileCollection files(Configuration classPath, Spec<ComponentIdentifier> wanted) {
-        return classPath
-                .getIncoming()
-                .artifactView(view -> view.componentFilter(wanted))
-                .getFiles();
-    }
-
     private static boolean isOneOf(Set<String> projects, ComponentIdentifier id) {
         return id instanceof ProjectComponentIdentifier project && projects.contains(project.getBuildTreePath());
     }
 
     private static List<String> used(ResolvedComponentResult root, Set<String> projects) {
-        Set<ComponentIdentifier> seen = new HashSet<>(Set.of(root.getId()));
-        Deque<DependencyResult> rest = new ArrayDeque<>(root.getDependencies());
-        while (!rest.isEmpty()) {
-            if (rest.pop() instanceof ResolvedDependencyResult dependency
-                    && seen.add(dependency.getSelected().getId())) {
-                rest.addAll(dependency.getSelected().getDependencies());
-            }
-        }
-        return seen.stream()
+        return dependencies(root).stream()
+                .flatMap(each -> each instanceof ResolvedDependencyResult found
+                        ? Stream.of(found.getSelected().getId())
+                        : Stream.empty())
                 .filter(id -> !id.equals(root.getId()) && isOneOf(projects, id))
                 .map(id -> ((ProjectComponentIdentifier) id).getBuildTreePath())
                 .sorted()
                 .toList();
+    }
+
+    private static List<String> unresolved(ResolvedComponentResult root) {
+        return dependencies(root).stream()
+                .filter(UnresolvedDependencyResult.class::isInstance)
+                .map(each -> each.getRequested().getDisplayName())
+                .toList();
+    }
+
+    private static List<DependencyResult> dependencies(ResolvedComponentResult root) {
+        Set<ComponentIdentifier> seen = new HashSet<>(Set.of(root.getId()));
+        List<DependencyResult> all = new ArrayList<>(root.getDependencies());
+        for (int i = 0; i < all.size(); i++) {
+            if (all.get(i) instanceof ResolvedDependencyResult dependency
+                    && seen.add(dependency.getSelected().getId())) {
+                all.addAll(dependency.getSelected().getDependencies());
+            }
+        }
+        return all;
+    }
+
+    private static String lines(List<SourceSet> sets, Function<SourceSet, Collection<File>> folders) {
+        return lines(sets.stream()
+                .flatMap(set -> folders.apply(set).stream())
+                .distinct()
+                .toList());
     }
 
     private static String lines(Collection<File> files) {

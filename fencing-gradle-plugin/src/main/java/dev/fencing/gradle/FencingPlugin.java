@@ -49,7 +49,7 @@ public final class FencingPlugin implements Plugin<Project> {
                 "fencingMigration",
                 "migration",
                 "Writes the lease table and the guards as the next migration.",
-                List.of("guardMode", "guardTables", "existingTables", "tableGroup"));
+                List.of("guardMode", "guardTables", "existingTables", "removeGuards", "tableGroup"));
         tasks.register(
                 "fencingVerifyDatabase",
                 "verify-database",

@@ -98,7 +98,11 @@ final class JavacChecks {
             if (!hasErrorProne) {
                 compiler.setCompilerArgs(joined(
                         compiler.getCompilerArgs(),
-                        List.of("-XDcompilePolicy=simple", "--should-stop=ifError=FLOW", plugin)));
+                        List.of(
+                                "-XDcompilePolicy=simple",
+                                "-XDaddTypeAnnotationsToSymbol=true",
+                                "--should-stop=ifError=FLOW",
+                                plugin)));
                 compiler.setFork(true);
                 compiler.getForkOptions()
                         .setJvmArgs(joined(

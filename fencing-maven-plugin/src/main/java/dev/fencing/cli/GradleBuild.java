@@ -15,6 +15,7 @@ import dev.fencing.guard.run.BuildModule;
 import dev.fencing.guard.run.Dependencies;
 import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ResourceDirectory;
+import dev.fencing.table.Declarations;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -94,6 +95,14 @@ final class GradleBuild {
                 .toList();
     }
 
+    List<Path> generated(ModuleConfig module) {
+        return flat(
+                projects.stream()
+                        .filter(each -> each.name().equals(module.name()))
+                        .toList(),
+                GradleProject::generated);
+    }
+
     List<Path> libraries() {
         return flat(projects, GradleProject::libraries);
     }
@@ -104,6 +113,7 @@ final class GradleBuild {
                         flat(projects, GradleProject::places).stream(),
                         flat(projects, GradleProject::resources).stream(),
                         flat(projects, GradleProject::classes).stream(),
+                        flat(projects, GradleProject::generated).stream(),
                         projects.stream().flatMap(project -> SETTINGS.stream().map(project.folder()::resolve)),
                         PATH_OPTIONS.stream()
                                 .flatMap(option -> list(option).stream().map(name -> path(option, name))),
@@ -139,7 +149,7 @@ final class GradleBuild {
                         List.of(),
                         project.classes(),
                         true),
-                new TableIndexes(List.of(), project.libraries()),
+                new TableIndexes(List.of(), project.libraries(), Declarations.none(), project.unresolved()),
                 option("dialect").orElse("auto"),
                 project.release(),
                 option("encoding").or(project::encoding).orElse("UTF-8"),

@@ -10,6 +10,7 @@ import dev.fencing.driver.BuildRun;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.FailOn;
 import dev.fencing.driver.FrontEnd;
+import dev.fencing.driver.GeneratedSources;
 import dev.fencing.driver.ModuleConfig;
 import dev.fencing.driver.Outputs;
 import dev.fencing.driver.SurveyRun;
@@ -103,11 +104,12 @@ final class GradleMain {
                 MigrationRun.of(
                                 build.withDependencies(),
                                 MigrationOptions.of(
-                                        build.option("guardMode").orElse(null),
-                                        build.option("guardTables").orElse(null),
-                                        build.option("existingTables").orElse(null)),
+                                                build.option("guardMode").orElse(null),
+                                                build.option("guardTables").orElse(null),
+                                                build.option("existingTables").orElse(null))
+                                        .removing(build.option("removeGuards").orElse(null), List.of()),
                                 LocalDateTime.now(ZoneOffset.UTC))
-                        .print(this::print, this::print);
+                        .print(this::print);
             case "explain" ->
                 print(ExplainCommand.text(build.option("page")) + "\n\nFor the task that replaces a goal of Maven, see "
                         + FrontEnd.GRADLE.explainCommand("gradle"));
@@ -134,6 +136,12 @@ final class GradleMain {
                 failures.add(prefix + threshold.verdict(report));
             }
         });
+        if (failures.isEmpty()) {
+            List<GeneratedSources> generated = modules.stream()
+                    .map(module -> GeneratedSources.of(module, build.generated(module), run.report(module.name())))
+                    .toList();
+            GeneratedSources.warning(generated, () -> modules, this::print).ifPresent(this::warn);
+        }
         Outputs outputs = outputs("fencing.sarif", "index.html");
         outputs.write(new BuildReport(build.required("title"), parts), Main.version());
         Outputs.write(
@@ -242,6 +250,10 @@ final class GradleMain {
                 ConsoleReport.of(report, FrontEnd.GRADLE.pruneCommand(), FrontEnd.GRADLE::explainCommand)) {
             print((message.level() == ConsoleReport.Level.INFO ? prefix : "") + ReportOptions.withLevel(message));
         }
+    }
+
+    private void warn(String text) {
+        print("warning: " + text);
     }
 
     private void print(String text) {

@@ -47,6 +47,19 @@ record GradleProject(Properties request, String prefix) {
                 .toList();
     }
 
+    /** Returns the folders of its generated Java sources. */
+    List<Path> generated() {
+        return Stream.concat(
+                        paths("sources").stream().filter(source -> source.startsWith(output())),
+                        paths("processed").stream())
+                .toList();
+    }
+
+    /** Returns the libraries that Gradle cannot find. Only the survey goes on without them. */
+    List<String> unresolved() {
+        return lines("unresolved");
+    }
+
     List<Path> resources() {
         List<Path> given = paths("resources");
         return given.isEmpty() ? List.of(folder().resolve("src/main/resources")) : given;

@@ -44,6 +44,13 @@ final class MigrationCommand implements Callable<Integer> {
     String existingTables;
 
     @Option(
+            names = "--remove-guards",
+            paramLabel = "LIST",
+            description = "Undeclared tables that lose their guards even if some declarations were not read.")
+    @Nullable
+    String removeGuards;
+
+    @Option(
             names = "--test-class-path",
             paramLabel = "PATHS",
             description = "The jars of the tests. If H2 is among them, it gets a migration too.")
@@ -59,7 +66,8 @@ final class MigrationCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        MigrationOptions options = MigrationOptions.of(guardMode, guardTables, existingTables);
+        MigrationOptions options =
+                MigrationOptions.of(guardMode, guardTables, existingTables).removing(removeGuards, List.of());
         CheckConfig config = input.withUsualResources(folder).config(folder);
         Dependencies dependencies = Dependencies.ofJars(
                 input.libraries(folder), InputOptions.entries(folder, "--test-class-path", testClassPath));
@@ -67,7 +75,7 @@ final class MigrationCommand implements Callable<Integer> {
                         List.of(new BuildModule(config, () -> dependencies)),
                         options,
                         LocalDateTime.now(ZoneOffset.UTC))
-                .print(terminal.out()::println, terminal.out()::println);
+                .print(terminal.out()::println);
         return Main.CLEAN;
     }
 }

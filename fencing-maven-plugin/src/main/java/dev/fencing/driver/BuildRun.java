@@ -31,6 +31,9 @@ public final class BuildRun {
 
     private final Set<String> withUnreadKotlin = new HashSet<>();
 
+    private boolean hasTables;
+    private boolean hasInput;
+
     private BuildRun() {}
 
     /**
@@ -76,6 +79,25 @@ public final class BuildRun {
     /** Whether a module was among those to check. */
     public boolean has(String module) {
         return reports.containsKey(module) || failures.containsKey(module);
+    }
+
+    /** Whether a module has an error or a finding that fails it. */
+    public boolean anyFails(FailOn threshold) {
+        return !failures.isEmpty() || reports.values().stream().anyMatch(threshold::fails);
+    }
+
+    /**
+     * Refuses a build in which nothing can be found, although each of its modules may be empty.
+     *
+     * @throws ConfigurationException if no module declares a table, or none has an input
+     */
+    public void requireSomething() {
+        if (failures.isEmpty() && !(hasTables && hasInput)) {
+            throw new ConfigurationException(frontEnd -> hasTables
+                    ? ModuleReports.noInput(frontEnd)
+                    : ModuleReports.noTable(frontEnd)
+                            + (withUnreadKotlin.isEmpty() ? "" : " " + KotlinFiles.howToCompile(frontEnd)));
+        }
     }
 
     /** Whether {@link #report} returns for a module. */
@@ -172,6 +194,8 @@ public final class BuildRun {
         LocalDate today = LocalDate.now(ZoneId.systemDefault());
         try (Build build = new Build(modules)) {
             failures.putAll(build.failures());
+            hasInput = build.modules().stream()
+                    .anyMatch(each -> !each.inputs().analysed().isEmpty());
             build.modules().stream()
                     .filter(each -> each.inputs().unread().stream().anyMatch(part -> KotlinFiles.isKotlin(part.path())))
                     .forEach(each -> withUnreadKotlin.add(each.name()));
@@ -180,6 +204,7 @@ public final class BuildRun {
                     Map<LoadedModule, ProgramCheck.Found> found =
                             new ProgramCheck(build, program, today, progress).run();
                     progress.now("preparing the report");
+                    hasTables |= !build.declarations(program).isEmpty();
                     ModuleReports reporter = new ModuleReports(build, program, today);
                     found.forEach((module, own) -> add(module, program, () -> reporter.of(module, own), modules));
                     program.close();

@@ -17,6 +17,7 @@ public enum FrontEnd {
         GUARD_MODE("guardMode", "--guard-mode"),
         GUARD_TABLES("guardTables", "--guard-tables"),
         EXISTING_TABLES("existingTables", "--existing-tables"),
+        REMOVE_GUARDS("removeGuards", "--remove-guards"),
         URL("url", "--url"),
         ENCODING("encoding", "--encoding"),
         BASELINE("baseline", "--baseline"),

@@ -23,8 +23,10 @@ public record ModuleConfig(
     /** Whether a run judges a module. The others are still read, for their tables, migrations and calls. */
     public enum Role {
         CHECKED,
-        /** Another run checks it, as when it is not selected. */
+        /** It is not selected. Its findings are shown only if their paths lead through a checked module. */
         LEFT_OUT,
+        /** It reports its own findings, at another time or by another standard. */
+        APART,
         /** No run checks it. */
         SKIPPED
     }
@@ -50,10 +52,18 @@ public record ModuleConfig(
         return role == Role.CHECKED;
     }
 
+    /** Whether another run checks it. */
+    boolean isCheckedElsewhere() {
+        return role == Role.LEFT_OUT || role == Role.APART;
+    }
+
     /** Returns the module as one that is only read, without the options that may have prevented that. */
     ModuleConfig withDefaultInputs() {
         CheckConfig plain = config.withMigrations().withMappers().withSources().withDialect("auto");
-        return new ModuleConfig(
-                name, plain, tableGroup, uses, usesInTests, checked() ? Role.LEFT_OUT : role, lacksModules);
+        return with(plain, checked() ? Role.APART : role);
+    }
+
+    ModuleConfig with(CheckConfig changed, Role as) {
+        return new ModuleConfig(name, changed, tableGroup, uses, usesInTests, as, lacksModules);
     }
 }

@@ -163,18 +163,24 @@ final class ModuleReports {
                     .findFirst()
                     .or(() -> uncompiledNeighbours().map(warning -> " " + warning))
                     .orElse("");
-            throw new ConfigurationException(
-                    frontEnd -> DeclaredNames.nothingDeclared(frontEnd) + orAllowEmpty(frontEnd) + unread);
+            throw new ConfigurationException(frontEnd -> noTable(frontEnd) + unread);
         }
         // A module that only packages others, for example, has nothing to check.
         if (coverage.nothing()
                 && build.modules().stream()
                         .allMatch(each ->
                                 each.equals(module) || each.inputs().analysed().isEmpty())) {
-            throw new ConfigurationException(
-                    frontEnd -> "No SQL, mapper or Java file was found: correct or add paths with "
-                            + frontEnd.pathArguments() + orAllowEmpty(frontEnd));
+            throw new ConfigurationException(ModuleReports::noInput);
         }
+    }
+
+    static String noTable(FrontEnd frontEnd) {
+        return DeclaredNames.nothingDeclared(frontEnd) + orAllowEmpty(frontEnd);
+    }
+
+    static String noInput(FrontEnd frontEnd) {
+        return "No SQL, mapper or Java file was found: correct or add paths with " + frontEnd.pathArguments()
+                + orAllowEmpty(frontEnd);
     }
 
     private static String orAllowEmpty(FrontEnd frontEnd) {

@@ -54,13 +54,13 @@ public final class Program implements AutoCloseable {
 
     /**
      * Returns the checked modules, and those left to another run that none of them depends on. The findings of the
-     * latter are not shown. They stay where a run of the whole build has them, and where baselines expect them.
+     * latter stay where a run of the whole build has them, and where baselines expect them.
      */
     private List<LoadedModule> judged() {
         List<LoadedModule> checked = checked();
         return own.stream()
                 .filter(each -> each.module().checked()
-                        || (each.module().role() == ModuleConfig.Role.LEFT_OUT
+                        || (each.module().isCheckedElsewhere()
                                 && Collections.disjoint(relations.withUsers(each), checked)))
                 .toList();
     }
@@ -77,7 +77,7 @@ public final class Program implements AutoCloseable {
     /** Whether no module with sources that is connected to these is left to another run. */
     boolean hasAllPaths() {
         return relations.connectedTo(own.get(0)).stream()
-                .noneMatch(each -> each.module().role() == ModuleConfig.Role.LEFT_OUT
+                .noneMatch(each -> each.module().isCheckedElsewhere()
                         && !each.inputs().sources().isEmpty());
     }
 

@@ -9,6 +9,7 @@ import dev.fencing.report.Counted;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.FenceChecker;
+import dev.fencing.rule.Finding;
 import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.NamedWrite;
@@ -28,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -125,13 +127,23 @@ final class ProgramCheck {
         KotlinFindings kotlin = new KotlinFindings(program);
         CheckResult inJava = kotlin.moved(MapperCheck.continuePaths(java.result(), mappers, this::text)
                 .and(incomparableEpochs(java.result(), mappers)));
-        Map<LoadedModule, Found> found = new LinkedHashMap<>();
-        results.forEach((module, own) -> {
-            Set<String> paths =
-                    module.inputs().sources().stream().map(TextFile::path).collect(Collectors.toSet());
+        Function<LoadedModule, CheckResult> inSources = module -> {
             KotlinComments comments =
                     new KotlinComments(module, strings -> sources.checkLookedUp(strings, declarations, ofCode, today));
-            own.add(migrations(module, checker).inHistory(comments.apply(in(paths, inJava))));
+            return migrations(module, checker).inHistory(comments.apply(in(sourcePaths(module), inJava)));
+        };
+        program.own().stream()
+                .filter(module -> module.module().role() == ModuleConfig.Role.LEFT_OUT)
+                .filter(module -> !in(sourcePaths(module), inJava).findings().isEmpty())
+                .flatMap(module -> inSources.apply(module).findings().stream())
+                .forEach(finding -> results.entrySet().stream()
+                        .filter(each -> leadsThrough(finding, each.getKey()))
+                        .findFirst()
+                        .ifPresent(each -> each.getValue().add(new CheckResult(List.of(finding), List.of()))));
+        Map<LoadedModule, Found> found = new LinkedHashMap<>();
+        results.forEach((module, own) -> {
+            Set<String> paths = sourcePaths(module);
+            own.add(inSources.apply(module));
             found.put(
                     module,
                     new Found(
@@ -145,6 +157,20 @@ final class ProgramCheck {
                             schema(module)));
         });
         return found;
+    }
+
+    private static Set<String> sourcePaths(LoadedModule module) {
+        return module.inputs().sources().stream().map(TextFile::path).collect(Collectors.toSet());
+    }
+
+    /** A change in a selected module can cause a finding at a job that is not selected, and must not pass for that. */
+    private static boolean leadsThrough(Finding finding, LoadedModule module) {
+        return finding.paths().stream()
+                .flatMap(paths -> Stream.concat(
+                        paths.entries().stream().flatMap(entry -> entry.calls().stream()),
+                        paths.writes().stream().flatMap(write -> write.calls().stream())))
+                .anyMatch(
+                        place -> module.inputs().texts().containsKey(place.at().path()));
     }
 
     /** @param afterwards a checker that knows the schema after the module's migrations */

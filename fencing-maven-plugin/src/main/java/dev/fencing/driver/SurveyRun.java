@@ -91,6 +91,11 @@ public final class SurveyRun {
                     .findings()
                     .forEach(finding ->
                             finding.paths().ifPresent(paths -> paths.entries().forEach(entry -> note(entry, files))));
+            module.config()
+                    .declaring()
+                    .unresolved()
+                    .forEach(name ->
+                            unread.add("Cannot resolve " + name + ", so writes through its classes may be missed."));
             module.inputs().unread().stream()
                     .filter(part -> part.kind().isForDatabase() || part.path().matches(".*\\.(kt|groovy|scala)"))
                     .forEach(part -> unread.add(part.path() + ": " + part.reason()));

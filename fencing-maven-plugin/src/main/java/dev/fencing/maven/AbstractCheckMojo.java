@@ -3,6 +3,7 @@ package dev.fencing.maven;
 import dev.fencing.driver.BuildRun;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.FailOn;
+import dev.fencing.driver.GeneratedSources;
 import dev.fencing.driver.ModuleConfig;
 import dev.fencing.driver.Outputs;
 import dev.fencing.report.Report;
@@ -10,10 +11,12 @@ import dev.fencing.table.DeclarationException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.project.MavenProject;
 
@@ -30,15 +33,14 @@ abstract class AbstractCheckMojo extends AbstractFencingMojo {
      *
      * @param runs the latest analysis for each execution and policy
      * @param reported the modules that have had their result
+     * @param generated the generated sources of those modules, by module
      */
-    private record Shared(Map<String, BuildRun> runs, Set<MavenProject> reported) {
+    private record Shared(
+            Map<String, BuildRun> runs, Set<MavenProject> reported, Map<String, GeneratedSources> generated) {
         Shared() {
-            this(new HashMap<>(), new HashSet<>());
+            this(new HashMap<>(), new HashSet<>(), new LinkedHashMap<>());
         }
     }
-
-    /** Returns the least severe finding that fails the module. */
-    abstract String failOn();
 
     @Override
     final void run(List<AbstractFencingMojo> goals) throws MojoFailureException {
@@ -54,7 +56,7 @@ abstract class AbstractCheckMojo extends AbstractFencingMojo {
     }
 
     private void checkInTurn(Shared shared) throws MojoFailureException {
-        WaitingChecks earlier = new WaitingChecks(goals());
+        WaitingChecks earlier = new WaitingChecks(goals(), module -> ((AbstractCheckMojo) in(module)).makeUp(shared));
         if (earlier.postpone(project(), () -> failure(shared))) {
             getLog().info("This module is checked when all Kotlin modules have been compiled.");
             // The result replaces this entry. Without it, a build that stops would leave the previous report in place.
@@ -72,6 +74,16 @@ abstract class AbstractCheckMojo extends AbstractFencingMojo {
         }
     }
 
+    private Optional<String> makeUp(Shared shared) {
+        if (isSkipped()) {
+            return Optional.empty();
+        }
+        moduleLog()
+                .accept(
+                        "Maven has not run the goal in this module, as when a build cache restores it. Checking it now.");
+        return failure(shared);
+    }
+
     /** Checks the module under the heading of another one, and returns why it fails. */
     private Optional<String> failure(Shared shared) {
         try {
@@ -83,7 +95,7 @@ abstract class AbstractCheckMojo extends AbstractFencingMojo {
     }
 
     private static void checkAll(List<AbstractFencingMojo> goals, Shared shared) throws MojoFailureException {
-        List<String> failures = new ArrayList<>();
+        Map<String, List<String>> failures = new LinkedHashMap<>();
         for (AbstractFencingMojo goal : goals) {
             try {
                 ((AbstractCheckMojo) goal).check(shared);
@@ -92,11 +104,14 @@ abstract class AbstractCheckMojo extends AbstractFencingMojo {
                     // It is most likely the same in all modules.
                     throw new ConfigurationException(String.valueOf(failed.getMessage()));
                 }
-                failures.add(goal.project().getArtifactId() + ": " + failed.getMessage());
+                failures.computeIfAbsent(String.valueOf(failed.getMessage()), message -> new ArrayList<>())
+                        .add(goal.project().getArtifactId());
             }
         }
         if (!failures.isEmpty()) {
-            throw new MojoFailureException(String.join("; ", failures));
+            throw new MojoFailureException(failures.entrySet().stream()
+                    .map(each -> String.join(", ", each.getValue()) + ": " + each.getKey())
+                    .collect(Collectors.joining("; ")));
         }
     }
 
@@ -144,15 +159,45 @@ abstract class AbstractCheckMojo extends AbstractFencingMojo {
                 getLog().debug("Analysing this module and those that are still to come.");
                 // A finding must not move to a module that has had its turn, or is checked by a lower standard.
                 run = BuildRun.of(
-                        build(
-                                own,
+                        withOthers(
+                                List.of(own),
                                 other -> !shared.reported().contains(other.project())
                                         && ((AbstractCheckMojo) other).policy().equals(policy())),
                         moduleLog());
                 shared.runs().put(key, run);
+                if (run.anyFails(FailOn.named(failOn()))) {
+                    // If this module were saved as green, the next build could restore all modules and check none.
+                    session().getUserProperties().setProperty("maven.build.cache.skipSave", "true");
+                }
             }
             shared.reported().add(project());
-            return run.report(own.name());
+            // Single modules may be empty, but not the whole build. In the life cycle, later modules may still change.
+            if (!allowsEmpty() && project().getModules().isEmpty() && goals().isFromCommandLine()) {
+                run.requireSomething();
+            }
+            Report report = run.report(own.name());
+            if (project().getFile() != null) {
+                if (shared.generated().isEmpty()) {
+                    SessionState.atEnd(
+                            session(),
+                            () -> warnOfGenerated(List.copyOf(shared.generated().values())));
+                }
+                shared.generated()
+                        .put(own.name(), GeneratedSources.of(own, new ModulePom(project()).generatedRoots(), report));
+            }
+            return report;
+        }
+    }
+
+    /** It runs at the end, so that one analysis serves all modules. */
+    private void warnOfGenerated(List<GeneratedSources> all) {
+        if (!session().getResult().hasExceptions()) {
+            GeneratedSources.warning(
+                            all,
+                            () -> withOthers(
+                                    all.stream().map(GeneratedSources::module).toList(), other -> false),
+                            getLog()::info)
+                    .ifPresent(getLog()::warn);
         }
     }
 

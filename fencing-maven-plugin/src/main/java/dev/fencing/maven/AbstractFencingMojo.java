@@ -194,6 +194,19 @@ abstract class AbstractFencingMojo extends AbstractMojo {
      */
     abstract void run(List<AbstractFencingMojo> goals) throws MojoFailureException;
 
+    /** Returns the least severe finding that fails the module. */
+    String failOn() {
+        return "never";
+    }
+
+    final boolean isSkipped() {
+        return skip;
+    }
+
+    final boolean allowsEmpty() {
+        return allowEmpty;
+    }
+
     final MavenSession session() {
         return session;
     }
@@ -218,27 +231,31 @@ abstract class AbstractFencingMojo extends AbstractMojo {
         return new ModuleGoals(plugins, session, execution);
     }
 
-    private AbstractFencingMojo in(MavenProject module) {
+    final AbstractFencingMojo in(MavenProject module) {
         return module.equals(project) ? this : (AbstractFencingMojo) goals().in(module);
     }
 
     /** Describes all modules of the build, with those of some goals first and as the ones to check. */
     final List<ModuleConfig> build(List<AbstractFencingMojo> checked) {
-        return withOthers(checked.stream().map(goal -> goal.checkedModule(true)).toList(), goal -> false);
+        return build(checked, true);
     }
 
-    /** Describes this module, and after it all others. Those that will run the goal and pass a test are checked too. */
-    final List<ModuleConfig> build(ModuleConfig own, Predicate<AbstractFencingMojo> alsoChecked) {
-        return withOthers(List.of(own), alsoChecked);
+    /** @param complete whether a library that cannot be resolved is an error */
+    final List<ModuleConfig> build(List<AbstractFencingMojo> checked, boolean complete) {
+        return withOthers(
+                checked.stream().map(goal -> goal.checkedModule(complete)).toList(), goal -> false);
     }
 
-    private List<ModuleConfig> withOthers(List<ModuleConfig> first, Predicate<AbstractFencingMojo> alsoChecked) {
+    /**
+     * Describes some modules, and after them all others. Those that will run the goal and pass a test are checked too.
+     */
+    final List<ModuleConfig> withOthers(List<ModuleConfig> first, Predicate<AbstractFencingMojo> alsoChecked) {
         return Stream.concat(
                         first.stream(),
                         reactor().modules().stream()
                                 .filter(module -> first.stream()
                                         .noneMatch(each -> each.name().equals(Reactor.name(module))))
-                                .map(module -> in(module).asOtherModule(alsoChecked)))
+                                .map(module -> in(module).asOtherModule(alsoChecked, failOn())))
                 .toList();
     }
 
@@ -248,7 +265,7 @@ abstract class AbstractFencingMojo extends AbstractMojo {
     }
 
     /** Its warnings and errors are left to its own turn. */
-    private ModuleConfig asOtherModule(Predicate<AbstractFencingMojo> alsoChecked) {
+    private ModuleConfig asOtherModule(Predicate<AbstractFencingMojo> alsoChecked, String failOn) {
         // A property that the module's own build sets has no value yet.
         ModulePom.Tables known = tableOptions().isUnresolved()
                         || given(tables).contains("")
@@ -263,7 +280,9 @@ abstract class AbstractFencingMojo extends AbstractMojo {
             }
         }
         boolean isEverChecked = !skip && (goals().isFromCommandLine() || ModuleGoals.isBoundIn(project));
-        return module(isEverChecked ? Role.LEFT_OUT : Role.SKIPPED, known, false, warning -> {});
+        Role elsewhere =
+                session.getProjects().contains(project) || !failOn().equals(failOn) ? Role.APART : Role.LEFT_OUT;
+        return module(isEverChecked ? elsewhere : Role.SKIPPED, known, false, warning -> {});
     }
 
     private ModulePom.Tables tableOptions() {

@@ -32,11 +32,20 @@ final class MigrationMojo extends AbstractFencingMojo {
     @Parameter(property = "fencing.existingTables")
     private @Nullable String existingTables;
 
+    /**
+     * Undeclared tables that lose their guards even if this run has not read everything that could declare them,
+     * separated by commas.
+     */
+    @Parameter(property = "fencing.removeGuards")
+    private @Nullable String removeGuards;
+
     @Override
     void run(List<AbstractFencingMojo> goals) {
         MigrationRun.of(
                         withDependencies(goals),
-                        MigrationOptions.of(guardMode, guardTables, existingTables),
+                        MigrationOptions.of(guardMode, guardTables, existingTables)
+                                .removing(
+                                        removeGuards, NotLoaded.declarations(reactor(), session(), searchesModules())),
                         LocalDateTime.now(ZoneOffset.UTC))
                 .print(getLog()::info, getLog()::warn);
     }

@@ -9,6 +9,8 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Function;
@@ -30,6 +32,12 @@ record ModulePom(MavenProject project) {
     private static final String FENCING = "fencing-maven-plugin";
     private static final String COMPILER = "maven-compiler-plugin";
     private static final List<String> OTHER_LANGUAGES = List.of("src/main/kotlin", "src/main/groovy", "src/main/scala");
+    /** The plugins that name further source folders, each with its option. */
+    private static final List<Map.Entry<String, String>> SOURCE_OPTIONS = List.of(
+            Map.entry("build-helper-maven-plugin", "sources"),
+            Map.entry(COMPILER, "compileSourceRoots"),
+            Map.entry("kotlin-maven-plugin", "sourceDirs"));
+
     private static final Pattern COMPILER_OPTION = Pattern.compile("-XepOpt:Fencing:(Claim)?Tables=(\\S+)");
 
     /** The values of a pair of table options. */
@@ -135,7 +143,6 @@ record ModulePom(MavenProject project) {
                         OTHER_LANGUAGES.stream(),
                         PomInputs.originalSources(project.getModel(), folder()).stream()
                                 .map(Path::toString),
-                        configurations(COMPILER).flatMap(each -> values(each.getChild("compileSourceRoots"))),
                         addedSourceRoots().stream().map(Path::toString),
                         configurations(FENCING)
                                 .flatMap(each -> Stream.of(option(each, "sources", new Properties())
@@ -143,9 +150,27 @@ record ModulePom(MavenProject project) {
                 .flatMap(Function.identity()));
     }
 
-    /** The source folders that Maven learns of only when it builds the module. */
+    /** The source folders that Maven learns of only when it builds the module, or that only a compiler knows. */
     List<Path> addedSourceRoots() {
-        return existing(configurations("build-helper-maven-plugin").flatMap(each -> values(each.getChild("sources"))));
+        return existing(configuredRoots());
+    }
+
+    /** The source folders in the build folder, as far as this run knows them. */
+    List<Path> generatedRoots() {
+        return Stream.concat(List.copyOf(project.getCompileSourceRoots()).stream(), configuredRoots())
+                .map(this::resolve)
+                .filter(root -> root.startsWith(buildFolder()))
+                .distinct()
+                .toList();
+    }
+
+    private Stream<String> configuredRoots() {
+        Path tests = resolve(Objects.requireNonNullElse(project.getBuild().getTestSourceDirectory(), "src/test"));
+        return SOURCE_OPTIONS.stream()
+                .flatMap(option ->
+                        configurations(option.getKey()).flatMap(each -> values(each.getChild(option.getValue()))))
+                .filter(name ->
+                        !resolve(name).startsWith(tests) && !resolve(name).startsWith(resolve("src/test")));
     }
 
     private List<Path> existing(Stream<String> folders) {
@@ -210,8 +235,11 @@ record ModulePom(MavenProject project) {
 
     private static boolean isForTests(PluginExecution execution) {
         return execution.getId().equals("default-testCompile")
-                || execution.getGoals().equals(List.of("testCompile"))
-                || execution.getGoals().equals(List.of("add-test-source"));
+                || (!execution.getGoals().isEmpty()
+                        && execution.getGoals().stream().allMatch(goal -> goal.contains("test")))
+                || (execution.getConfiguration() instanceof Xpp3Dom options
+                        && values(options.getChild("outputDirectory"))
+                                .anyMatch(folder -> folder.endsWith("test-classes")));
     }
 
     private static Stream<String> values(@Nullable Xpp3Dom element) {

@@ -5,10 +5,4 @@ import org.apache.maven.plugins.annotations.Mojo;
 
 /** Writes the reports of {@code check} and never fails the build for a finding. */
 @Mojo(name = "report", defaultPhase = LifecyclePhase.VERIFY, threadSafe = true, requiresProject = false)
-final class ReportMojo extends AbstractCheckMojo {
-
-    @Override
-    String failOn() {
-        return "never";
-    }
-}
+final class ReportMojo extends AbstractCheckMojo {}

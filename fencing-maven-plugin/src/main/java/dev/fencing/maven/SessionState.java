@@ -1,8 +1,10 @@
 package dev.fencing.maven;
 
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.apache.maven.execution.AbstractExecutionListener;
 import org.apache.maven.execution.ExecutionListener;
@@ -25,9 +27,17 @@ final class SessionState {
         return (T) data.get(scoped);
     }
 
-    /** Maven offers a plugin no callback for the end of a build, so this wraps the listener that logs it. */
+    /**
+     * Maven offers a plugin no callback for the end of a build, so this wraps the listener that logs it. Actions run in
+     * the order of their arrival.
+     */
     static void atEnd(MavenSession session, Runnable action) {
         synchronized (session.getRequest()) {
+            List<Runnable> actions = of(session, "at end", ArrayList::new);
+            actions.add(action);
+            if (of(session, "listens", AtomicBoolean::new).getAndSet(true)) {
+                return;
+            }
             ExecutionListener logger = Objects.requireNonNullElseGet(
                     session.getRequest().getExecutionListener(), AbstractExecutionListener::new);
             session.getRequest().setExecutionListener((ExecutionListener) Proxy.newProxyInstance(
@@ -35,7 +45,10 @@ final class SessionState {
                     new Class<?>[] {ExecutionListener.class},
                     (proxy, method, arguments) -> {
                         if (method.getName().equals("sessionEnded")) {
-                            action.run();
+                            // An action can add another.
+                            while (!actions.isEmpty()) {
+                                actions.remove(0).run();
+                            }
                         }
                         return method.invoke(logger, arguments);
                     }));

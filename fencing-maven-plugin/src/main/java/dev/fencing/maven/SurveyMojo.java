@@ -14,7 +14,7 @@ final class SurveyMojo extends AbstractFencingMojo {
     @Override
     void run(List<AbstractFencingMojo> goals) {
         SurveyRun.publish(
-                build(goals),
+                build(goals, false),
                 ProjectLayout.title(project()),
                 Path.of(session().getExecutionRootDirectory(), "target", "fencing", "survey.html"),
                 getLog()::info);

@@ -29,12 +29,18 @@ final class Unchecked {
         }
         String leftOut = names(modules, runsCheck.and(each -> !selected.contains(each)));
         if (!leftOut.isEmpty()) {
-            log.info("This is a partial check. These modules are read, but their findings are not shown: " + leftOut
-                    + ".");
+            log.warn("This is a partial check. These modules are read, but not checked: " + leftOut
+                    + ". Let CI check the whole build.");
+        }
+        List<String> inactive = NotLoaded.modules(modules);
+        if (!inactive.isEmpty()) {
+            log.warn("These modules are in inactive profiles, so their tables, jobs and writes are unknown: "
+                    + String.join(", ", inactive)
+                    + ". Activate the profiles, or set the property fencing.skip in these modules.");
         }
         if (!searched) {
-            log.info("fencing.searchModules is false, so the tables and callers in modules that Maven has not loaded"
-                    + " are unknown.");
+            log.warn("fencing.searchModules is false, so the tables and callers in modules that Maven has not loaded"
+                    + " are unknown. Let CI check the whole build.");
         }
     }
 

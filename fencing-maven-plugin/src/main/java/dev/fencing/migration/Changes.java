@@ -4,6 +4,7 @@ import dev.fencing.guard.GuardDialect;
 import dev.fencing.guard.GuardedTable;
 import dev.fencing.guard.LockWait;
 import dev.fencing.input.file.Step;
+import dev.fencing.table.TableName;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -33,12 +35,14 @@ public record Changes(
      * Compares the declarations with the result of the migrations.
      *
      * @param declared the tables to guard
+     * @param isGone whether another table may lose its guards
      * @param histories the alternative sequences of migrations; what one of them does counts as done
      */
     public static Changes of(
             String dialect,
             List<GuardedTable> declared,
             ModeChoice modes,
+            Predicate<TableName> isGone,
             String leaseTable,
             List<String> counterNames,
             List<List<Step>> histories) {
@@ -76,17 +80,19 @@ public record Changes(
         if (counters.created().isEmpty()) {
             tables.insert(0, lease.table());
         }
-        GuardChanges guards = GuardChanges.of(dialect, declared, modes, own);
+        GuardChanges guards = GuardChanges.of(dialect, declared, modes, isGone, own);
         summary.addAll(guards.summary());
         return new Changes(
                 dialect, lease, counters, tables.toString(), List.copyOf(altered), guards, List.copyOf(summary));
     }
 
-    /** Drops all guards, and leaves everything that an instance with Fencing still needs. */
-    public static Changes removal(String dialect, List<List<Step>> histories) {
+    /**
+     * Drops the guards of the tables that are gone, and leaves everything that an instance with Fencing still needs.
+     */
+    public static Changes removal(String dialect, Predicate<TableName> isGone, List<List<Step>> histories) {
         List<List<Step>> own =
                 histories.stream().map(history -> Step.on(dialect, history)).toList();
-        GuardChanges guards = GuardChanges.of(dialect, List.of(), ModeChoice.NONE, own);
+        GuardChanges guards = GuardChanges.of(dialect, List.of(), ModeChoice.NONE, isGone, own);
         return new Changes(
                 dialect,
                 new LeaseChanges("", "", List.of()),

@@ -8,6 +8,7 @@ import dev.fencing.guard.GuardedTable;
 import dev.fencing.guard.ModeTable;
 import dev.fencing.guard.ScriptedGuard;
 import dev.fencing.input.file.Step;
+import dev.fencing.table.TableName;
 import dev.fencing.table.TableOptions;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,6 +16,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -27,6 +29,7 @@ import java.util.stream.Collectors;
  * @param transitions an entry for each declared table, even if its guards stay as they are
  * @param locked the tables whose triggers are created, or from which the last guards are dropped
  * @param exclusive whether existing triggers may be dropped
+ * @param removed the undeclared tables that lose their guards
  * @param requested the mode that the user asked for
  * @param summary a phrase for each change
  */
@@ -36,6 +39,7 @@ public record GuardChanges(
         List<Transition> transitions,
         List<GuardedTable> locked,
         boolean exclusive,
+        List<TableName> removed,
         Optional<GuardMode> requested,
         List<String> summary) {
 
@@ -53,7 +57,13 @@ public record GuardChanges(
         }
     }
 
-    static GuardChanges of(String dialect, List<GuardedTable> declared, ModeChoice modes, List<List<Step>> histories) {
+    /** @param isGone whether a table that is not among the declared ones may lose its guards */
+    static GuardChanges of(
+            String dialect,
+            List<GuardedTable> declared,
+            ModeChoice modes,
+            Predicate<TableName> isGone,
+            List<List<Step>> histories) {
         GuardDialect generator = GuardDialect.named(dialect);
         List<GuardState> states = histories.stream()
                 .map(history -> GuardState.after(
@@ -100,11 +110,15 @@ public record GuardChanges(
             summary.add(
                     keepsMode && earlier.isPresent() ? "upgrades the guards of " + table.name() : transition.phrase());
         }
-        List<ScriptedGuard> obsolete = obsolete(dialect, declared, states);
-        obsolete.stream()
-                .map(ScriptedGuard::table)
-                .distinct()
-                .map(table -> declared.stream().anyMatch(each -> each.name().matches(table))
+        Predicate<TableName> isDeclared =
+                table -> declared.stream().anyMatch(each -> each.name().matches(table));
+        List<ScriptedGuard> obsolete = obsolete(dialect, declared, states).stream()
+                .filter(guard -> isDeclared.or(isGone).test(guard.table()))
+                .toList();
+        List<TableName> dropped =
+                obsolete.stream().map(ScriptedGuard::table).distinct().toList();
+        dropped.stream()
+                .map(table -> isDeclared.test(table)
                         ? "drops outdated guards of " + table
                         : "REMOVES the guards of " + table + ", which is no longer declared")
                 .forEach(summary::add);
@@ -136,6 +150,7 @@ public record GuardChanges(
                         || declared.isEmpty()
                         || transitions.stream()
                                 .anyMatch(each -> each.before().isPresent() && locked.contains(each.table())),
+                dropped.stream().filter(isDeclared.negate()).toList(),
                 modes.mode(),
                 List.copyOf(summary));
     }

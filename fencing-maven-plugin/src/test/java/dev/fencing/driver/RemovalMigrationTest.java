@@ -3,7 +3,15 @@ package dev.fencing.driver;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fencing.driver.ModuleConfig.Role;
+import dev.fencing.guard.run.BuildModule;
+import dev.fencing.migration.run.MigrationOptions;
+import dev.fencing.migration.run.MigrationRun;
 import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,6 +85,94 @@ final class RemovalMigrationTest extends MigratedProject {
         write("src/main/java/Account.java", DECLARED);
 
         assertThatThrownBy(() -> migrate("postgresql")).hasMessageContainingAll("Account.java", "Nothing was written");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "other/src/main/java/Account.java, " + DECLARED + "}",
+        "build.gradle, if (billing) fencing.tables.add('account')"
+    })
+    void keepsThoseOfATableThatIsDeclaredElsewhereAndWritesTheRest(String file, String text) throws IOException {
+        replaceAccountWithSeat();
+        write(file, text);
+
+        assertThat(migrate("postgresql").warnings())
+                .singleElement()
+                .asString()
+                .contains("guards of account are kept", file, "-Dfencing.removeGuards=account");
+        assertThat(read("db/migration/V4__fencing.sql")).contains("seat").doesNotContain("account");
+    }
+
+    @Test
+    void keepsThemIfTheBuildToolLeftSomethingOutUntilTheTableIsNamed() throws IOException {
+        replaceAccountWithSeat();
+
+        assertThat(migrateWithoutProfile(null).warnings())
+                .singleElement()
+                .asString()
+                .contains("are kept", "the profile billing");
+        assertThat(read("db/migration/V4__fencing.sql")).doesNotContain("account");
+        assertThatThrownBy(() -> migrateWithoutProfile("seat")).hasMessageContaining("still declared");
+        assertThatThrownBy(() -> migrateWithoutProfile("acount")).hasMessageContaining("has no guards");
+
+        assertThat(migrateWithoutProfile("account").warnings())
+                .singleElement()
+                .asString()
+                .contains("drops the guards of account");
+        assertThat(read("db/migration/V5__fencing.sql"))
+                .contains("DROP TRIGGER", "account")
+                .doesNotContain("seat");
+    }
+
+    @Test
+    void namingOneTableKeepsTheGuardsOfTheOthers() throws IOException {
+        replaceAccountWithSeat();
+        migrateWithoutProfile(null);
+        tables = "";
+
+        assertThatThrownBy(() -> migrateWithoutProfile(null))
+                .hasMessageContainingAll("account", "seat", "Nothing was written");
+        assertThat(migrateWithoutProfile("seat").deployment()).isEmpty();
+        assertThat(read("db/migration/V5__fencing.sql"))
+                .contains("DROP TRIGGER", "seat")
+                .doesNotContain("account");
+    }
+
+    @Test
+    void keepsThemIfAModuleIsNotSelected() throws IOException {
+        replaceAccountWithSeat();
+        write("app/src/main/java/App.java", "class App {}");
+        List<BuildModule> build = Stream.of(
+                        new ModuleConfig("db", project(), "", Set.of(), Set.of(), Role.CHECKED),
+                        new ModuleConfig("app", module("app"), "", Set.of("db"), Set.of(), Role.LEFT_OUT))
+                .map(module -> new BuildModule(module, () -> drivers("postgresql")))
+                .toList();
+
+        assertThat(MigrationRun.of(build, NOW).warnings())
+                .singleElement()
+                .asString()
+                .contains("are kept", "module app");
+    }
+
+    @Test
+    void anOptionThatNamesOnlyOtherTablesDoesNotKeepThem() throws IOException {
+        replaceAccountWithSeat();
+        write("pom.xml", "<artifactId>account-service</artifactId><fencing.tables>seat</fencing.tables>");
+
+        assertThat(migrate("postgresql").warnings()).singleElement().asString().contains("drops the guards of account");
+    }
+
+    private MigrationRun.Result migrateWithoutProfile(@Nullable String removed) {
+        return MigrationRun.of(
+                List.of(new BuildModule(project(), () -> drivers("postgresql"))),
+                MigrationOptions.NONE.removing(removed, List.of("the profile billing")),
+                NOW);
+    }
+
+    private void replaceAccountWithSeat() throws IOException {
+        adoptAndUndeclare("postgresql");
+        resource("db/migration/V3__seat.sql", "CREATE TABLE seat (id INT);");
+        tables = "seat:-:TRANSACTION";
     }
 
     private void adoptAndUndeclare(String driver) throws IOException {

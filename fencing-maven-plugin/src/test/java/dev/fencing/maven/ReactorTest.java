@@ -23,6 +23,8 @@ import org.apache.maven.model.io.xpp3.MavenXpp3Reader;
 import org.apache.maven.project.MavenProject;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which declarations and files belong to a module. The Invoker project {@code reactor} covers Maven's part. */
 final class ReactorTest {
@@ -184,6 +186,66 @@ final class ReactorTest {
         assertThat(ModulePlaces.of(root, List.of(folder.resolve("root/db")), modules, false))
                 .filteredOn(path -> !path.endsWith("pom.xml"))
                 .containsExactlyInAnyOrder(loose, own);
+    }
+
+    @Test
+    void theSourceRootsOfAllCompilationsAreReadApartFromTests() throws Exception {
+        String roots = "<compileSourceRoots><r>%s</r></compileSourceRoots>";
+        module("a", plugin("maven-compiler-plugin", "compile", roots.formatted("src/main/java21")));
+        module("b", plugin("maven-compiler-plugin", "testCompile", roots.formatted("it")));
+        module("c", plugin("maven-compiler-plugin", "compile", roots.formatted("src/test/java21")));
+        module(
+                "d",
+                plugin(
+                        "maven-compiler-plugin",
+                        "compile",
+                        roots.formatted("it") + "<outputDirectory>target/test-classes</outputDirectory>"));
+        module("e", plugin("kotlin-maven-plugin", "compile", "<sourceDirs><d>more</d><d>target/made</d></sourceDirs>"));
+        for (String root :
+                List.of("a/src/main/java21", "b/it", "c/src/test/java21", "d/it", "e/more", "e/target/made")) {
+            write(root + "/A.java", "");
+        }
+
+        assertThat(modules.stream().flatMap(each -> new ModulePom(each).addedSourceRoots().stream()))
+                .containsExactly(folder.resolve("a/src/main/java21"), folder.resolve("e/more"));
+        assertThat(modules.stream().flatMap(each -> new ModulePom(each).generatedRoots().stream()))
+                .containsExactly(folder.resolve("e/target/made"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            true  | <modules><module>billing</module></modules>
+            true  | <properties><fencing.tables>invoice</fencing.tables></properties>
+            true  | <properties><fenced>invoice</fenced></properties>
+            true  | <build><plugins><plugin><configuration><claimTables>jobs</claimTables></configuration></plugin></plugins></build>
+            true  | <build><plugins><plugin><configuration><a>-XepOpt:Fencing:Tables=a</a></configuration></plugin></plugins></build>
+            true  | <dependencies><dependency><artifactId>billing</artifactId></dependency></dependencies>
+            false | <dependencies><dependency><artifactId>junit</artifactId><scope>test</scope></dependency></dependencies>
+            false | <properties><skipTests>true</skipTests></properties>
+            """)
+    void anInactiveProfileMayDeclareTables(boolean mayDeclare, String profile) throws Exception {
+        MavenProject parent = module("parent", "<profiles><profile><id>more</id>" + profile + "</profile></profiles>");
+        MavenProject app = module("app", "<properties><fencing.tables>${fenced}</fencing.tables></properties>");
+        app.getProperties().setProperty("fencing.tables", "account");
+        app.setParent(parent);
+        Reactor reactor = new Reactor(List.of(app));
+
+        assertThat(NotLoaded.declarations(reactor, new Properties()))
+                .isEqualTo(mayDeclare ? List.of("the inactive profile more of parent") : List.of());
+        parent.setActiveProfiles(parent.getModel().getProfiles());
+        assertThat(NotLoaded.declarations(reactor, new Properties())).isEmpty();
+    }
+
+    @Test
+    void theModulesOfInactiveProfilesAreNamedUnlessTheyNeedNoCheck() throws Exception {
+        String listed = "<module>billing</module><module>it</module><module>docs</module><module>app</module>";
+        module("root", "<profiles><profile><id>all</id><modules>" + listed + "</modules></profile></profiles>");
+        module("root/app", "");
+        write("root/billing/pom.xml", "<project/>");
+        write("root/it/src/test/java/ShopIT.java", "");
+        write("root/docs/pom.xml", "<fencing.skip>true</fencing.skip>");
+
+        assertThat(NotLoaded.modules(modules)).containsExactly("billing (-Pall)");
     }
 
     private Declarations declared(MavenProject project) {

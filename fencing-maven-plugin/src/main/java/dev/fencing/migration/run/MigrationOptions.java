@@ -16,10 +16,13 @@ import org.jspecify.annotations.Nullable;
  * The options of the goal {@code migration}.
  *
  * @param existing the declared tables that exist although no migration creates them
+ * @param removed the undeclared tables that lose their guards even if some declarations were not read
+ * @param leftOut the parts of the build that the build tool has not loaded, and that may declare tables
  */
-public record MigrationOptions(ModeChoice modes, List<TableName> existing) {
+public record MigrationOptions(
+        ModeChoice modes, List<TableName> existing, List<TableName> removed, List<String> leftOut) {
 
-    public static final MigrationOptions NONE = new MigrationOptions(ModeChoice.NONE, List.of());
+    public static final MigrationOptions NONE = new MigrationOptions(ModeChoice.NONE, List.of(), List.of(), List.of());
 
     /**
      * Reads {@code fencing.guardMode}, {@code fencing.guardTables} and {@code fencing.existingTables}.
@@ -33,7 +36,14 @@ public record MigrationOptions(ModeChoice modes, List<TableName> existing) {
         }
         return new MigrationOptions(
                 new ModeChoice(mode(mode), tables(Option.GUARD_TABLES, tables)),
-                tables(Option.EXISTING_TABLES, existing));
+                tables(Option.EXISTING_TABLES, existing),
+                List.of(),
+                List.of());
+    }
+
+    /** Reads {@code fencing.removeGuards}, and notes what the build tool has left out. */
+    public MigrationOptions removing(@Nullable String tables, List<String> leftOut) {
+        return new MigrationOptions(modes, existing, tables(Option.REMOVE_GUARDS, tables), leftOut);
     }
 
     /**
@@ -66,8 +76,15 @@ public record MigrationOptions(ModeChoice modes, List<TableName> existing) {
     private static List<TableName> tables(Option option, @Nullable String list) {
         return Stream.ofNullable(list)
                 .flatMap(names -> Stream.of(names.split(",", -1)))
-                .map(name -> TableName.parse(name).orElseThrow(() -> undeclared(option, name)))
+                .map(name -> TableName.parse(name)
+                        .orElseThrow(() -> option == Option.REMOVE_GUARDS ? unguarded(name) : undeclared(option, name)))
                 .toList();
+    }
+
+    static ConfigurationException unguarded(String table) {
+        return new ConfigurationException(
+                Option.REMOVE_GUARDS,
+                "names '" + Shown.of(table) + "', which has no guards or is still declared: correct or remove it.");
     }
 
     private static ConfigurationException undeclared(Option option, String table) {

@@ -55,16 +55,30 @@ public final class MigrationRun {
      *
      * @param written the new files
      * @param messages what was done
+     * @param warnings the undeclared tables that lose their guards, and those that keep them
      * @param steps what the user still has to do in the project
      * @param deployment how to deploy the migration while the application is running
      */
-    public record Result(List<Path> written, List<String> messages, List<String> steps, List<String> deployment) {
+    public record Result(
+            List<Path> written,
+            List<String> messages,
+            List<String> warnings,
+            List<String> steps,
+            List<String> deployment) {
+
+        /** Passes each line of the outcome to a log that has no levels. */
+        public void print(Consumer<String> log) {
+            print(log, line -> log.accept(warnings.contains(line) ? "warning: " + line : line));
+        }
 
         /** Passes each line of the outcome to one of two logs. */
         public void print(Consumer<String> info, Consumer<String> warning) {
             messages.forEach(message -> info.accept(Printable.clean(message)));
+            warnings.forEach(message -> warning.accept(Printable.clean(message)));
             if (steps.isEmpty() && deployment.isEmpty()) {
-                info.accept("Nothing remains to be done.");
+                if (warnings.isEmpty()) {
+                    info.accept("Nothing remains to be done.");
+                }
                 return;
             }
             warning.accept("What remains to be done:");
@@ -78,17 +92,20 @@ public final class MigrationRun {
 
     private final List<Loaded> modules;
     private final MigrationOptions options;
+    private final GuardRemovals removals;
     private final Map<Path, String> files = new LinkedHashMap<>();
     private final Map<String, NamedCounters> countersByGroup = new HashMap<>();
     private final List<String> messages = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
     private final List<String> steps = new ArrayList<>();
     private final List<String> deployment = new ArrayList<>();
 
     /** List the existing files that new guards would refuse. They read the new migrations, and so run last. */
     private final List<Supplier<List<String>>> brokenFiles = new ArrayList<>();
 
-    private MigrationRun(List<Loaded> modules, MigrationOptions options) {
+    private MigrationRun(List<Loaded> modules, MigrationOptions options, GuardRemovals removals) {
         this.modules = modules;
+        this.removals = removals;
         this.options = options;
     }
 
@@ -108,12 +125,10 @@ public final class MigrationRun {
     public static Result of(List<BuildModule> modules, MigrationOptions options, LocalDateTime now) {
         MigrationRun run;
         List<String> effects;
-        UnreadDeclarations unread;
         try (Build build =
                 Build.complete(modules.stream().map(BuildModule::module).toList())) {
-            run = new MigrationRun(load(modules, build), options);
+            run = new MigrationRun(load(modules, build), options, new GuardRemovals(build, options));
             effects = UnfencedEffects.in(build);
-            unread = new UnreadDeclarations(build);
             for (LoadedModule module : build.modules()) {
                 run.countersByGroup.computeIfAbsent(
                         module.module().tableGroup(), group -> NamedCounters.in(build, group));
@@ -128,12 +143,7 @@ public final class MigrationRun {
         if (targets.isEmpty() && (abandoned.isEmpty() || options.modes().mode().isPresent())) {
             throw new ConfigurationException(frontEnd -> DeclaredNames.nothingDeclared(frontEnd) + ".");
         }
-        if (!abandoned.isEmpty() || targets.stream().anyMatch(MigrationRun::hasUndeclaredGuards)) {
-            unread.requireNoneInInputs();
-        }
-        if (targets.isEmpty()) {
-            unread.requireNoneElsewhere();
-        }
+        run.warnings.addAll(run.removals.decide(targets, abandoned));
         options.requireDeclared(
                 run.modules.stream().flatMap(each -> each.declared().stream()).toList());
         targets.forEach(target -> run.plan(target, targets, now));
@@ -148,6 +158,7 @@ public final class MigrationRun {
         return new Result(
                 List.copyOf(run.files.keySet()),
                 run.messages,
+                run.warnings.stream().distinct().toList(),
                 run.steps.stream().distinct().toList(),
                 run.deployment.stream().distinct().toList());
     }
@@ -242,6 +253,7 @@ public final class MigrationRun {
                                 .map(table -> real.place(table, dialect, target.target() instanceof PlainScriptTarget))
                                 .toList(),
                         options.modes(),
+                        removals.gone(target),
                         leaseTable,
                         counters(module).on(dialect),
                         target.target().histories()))
@@ -274,13 +286,6 @@ public final class MigrationRun {
         deployment.addAll(RolloutSteps.after(changes, module.config().frontEnd()));
     }
 
-    private static boolean hasUndeclaredGuards(Candidate target) {
-        List<GuardedTable> declared = target.in().declared();
-        return MigrationTargets.guarded(target.target().histories()).stream()
-                .anyMatch(
-                        table -> declared.stream().noneMatch(each -> each.name().matches(table)));
-    }
-
     private void planRemoval(Candidate target, LocalDateTime now) {
         Loaded module = target.in();
         List<Changes> changes = module
@@ -288,12 +293,14 @@ public final class MigrationRun {
                 .get()
                 .dialects(module.config().dialect())
                 .stream()
-                .map(dialect -> Changes.removal(dialect, target.applied(dialect)))
+                .map(dialect -> Changes.removal(dialect, removals.gone(target), target.applied(dialect)))
                 .toList();
         MigrationTarget.Plan plan = describe(target, changes, now);
         files.putAll(plan.files());
         steps.addAll(plan.steps());
-        deployment.addAll(RolloutSteps.afterRemoval(changes, module.config().frontEnd()));
+        if (MigrationTargets.guarded(target.applied("")).stream().allMatch(removals.gone(target))) {
+            deployment.addAll(RolloutSteps.afterRemoval(changes, module.config().frontEnd()));
+        }
     }
 
     private MigrationTarget.Plan describe(Candidate target, List<Changes> changes, LocalDateTime now) {
@@ -304,6 +311,14 @@ public final class MigrationRun {
                         ? "The migrations for " + each.dialect() + " in "
                                 + target.shown(target.target().path()) + " are up to date."
                         : "On " + each.dialect() + " it " + String.join("; ", each.summary()) + "."));
+        if (!plan.files().isEmpty()) {
+            changes.stream()
+                    .flatMap(each -> each.guards().removed().stream())
+                    .forEach(
+                            table -> warnings.add(
+                                    "The new migration drops the guards of " + table
+                                            + ", because this run found no declaration of it. If it is still fenced, delete the new files."));
+        }
         return plan;
     }
 

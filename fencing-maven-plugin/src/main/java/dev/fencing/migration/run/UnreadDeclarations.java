@@ -1,12 +1,11 @@
 package dev.fencing.migration.run;
 
 import dev.fencing.driver.Build;
-import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.ForeignDeclarations;
 import dev.fencing.driver.LoadedModule;
 import dev.fencing.driver.Program;
 import dev.fencing.input.Inputs;
-import dev.fencing.report.Printable;
+import dev.fencing.input.file.ReportPath;
 import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.source.JavaFile;
 import dev.fencing.source.JavaSources;
@@ -20,12 +19,14 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Keeps a table from losing its guards only because its declaration has not been read. */
+/** Finds what may declare a table and has not been read. */
 final class UnreadDeclarations {
 
     private static final Pattern SOURCE = Pattern.compile(".*\\.(?:java|kt|groovy|scala)");
@@ -37,7 +38,7 @@ final class UnreadDeclarations {
             Pattern.compile("(?s)/\\*.*?\\*/|//[^\\n]*+|\"[^\"\\n]*+\"|(@[\\w.]*(?:Fenced|Claim)Table)\\b");
 
     private static final Pattern OPTION = Pattern.compile(
-            "(?s)<!--.*?-->|(?://|#)[^\\n]*+|(?<!/|/fencing\\.)\\b(tables|claimTables)(?:>\\s*+(?!</)\\S|\\s*+=|\\.(?:set|add))");
+            "(?s)<!--.*?-->|(?://|#)[^\\n]*+|(?<!/|/fencing\\.)\\b(tables|claimTables)(?:>\\s*+(?!</)\\S|\\s*+(?:\\+?=|<<)|\\.(?:set|add))");
 
     private final Set<Path> roots = new TreeSet<>();
     private final Set<Path> read = new HashSet<>();
@@ -75,13 +76,18 @@ final class UnreadDeclarations {
         }
     }
 
-    /** Refuses if an input of the build that may declare a table could not be read. */
-    void requireNoneInInputs() {
-        unread.stream().findFirst().ifPresent(UnreadDeclarations::refuse);
+    /** Returns an input of the build that could not be read. */
+    Optional<String> inInputs() {
+        return unread.stream().findFirst();
     }
 
-    /** If nothing is declared at all, the likelier cause is that the sources or a profile were left out of this run. */
-    void requireNoneElsewhere() {
+    /**
+     * Returns the files that are no input of this run, such as the sources of a project that the settings leave out.
+     *
+     * @param mayName whether the text of a build file may name the table. Its option may apply only under a condition.
+     */
+    List<String> elsewhere(Predicate<String> mayName) {
+        List<String> found = new ArrayList<>();
         for (Path root : roots) {
             try {
                 Files.walkFileTree(root, new SimpleFileVisitor<>() {
@@ -95,34 +101,30 @@ final class UnreadDeclarations {
 
                     @Override
                     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                        if (!read.contains(file) && Files.isRegularFile(file) && declares(file)) {
-                            refuse(root.relativize(file).toString());
+                        if (!read.contains(file) && Files.isRegularFile(file) && declares(file, mayName)) {
+                            found.add(ReportPath.of(root, file));
                         }
                         return FileVisitResult.CONTINUE;
                     }
                 });
             } catch (IOException e) {
-                refuse(String.valueOf(e.getMessage()));
+                found.add(String.valueOf(e.getMessage()));
             }
         }
+        return found.stream().sorted().toList();
     }
 
-    private static boolean declares(Path file) throws IOException {
+    private static boolean declares(Path file, Predicate<String> mayName) throws IOException {
         String name = String.valueOf(file.getFileName());
         boolean isSource = SOURCE.matcher(name).matches();
         String text = isSource || BUILD_FILE.matcher(name).matches()
                 ? Files.readString(file, StandardCharsets.ISO_8859_1)
                 : "";
-        return text.contains("fencing") && declares(isSource ? ANNOTATION : OPTION, text);
+        return text.contains("fencing")
+                && (isSource ? declares(ANNOTATION, text) : declares(OPTION, text) && mayName.test(text));
     }
 
     private static boolean declares(Pattern declaration, String text) {
         return declaration.matcher(text).results().anyMatch(found -> found.group(1) != null);
-    }
-
-    private static void refuse(String input) {
-        throw new ConfigurationException(Printable.clean("The migration would drop guards, but " + input
-                + " may declare their table, and its declarations were not read."
-                + " Correct it and include it in this run, or remove the declaration. Nothing was written."));
     }
 }
