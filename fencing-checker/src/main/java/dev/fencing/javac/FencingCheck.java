@@ -8,6 +8,7 @@ import com.google.errorprone.fixes.Fix;
 import com.google.errorprone.fixes.SuggestedFix;
 import com.google.errorprone.matchers.Description;
 import com.sun.source.tree.CompilationUnitTree;
+import com.sun.tools.javac.main.Arguments;
 import com.sun.tools.javac.util.JCDiagnostic.SimpleDiagnosticPosition;
 import dev.fencing.rule.Edit;
 import dev.fencing.rule.Finding;
@@ -58,9 +59,19 @@ public abstract class FencingCheck extends BugChecker implements CompilationUnit
 
     /** A rule that is off unless switched on. */
     private boolean isOff(VisitorState state) {
-        return rule.defaultSeverity() == Severity.OFF
-                && !state.errorProneOptions().getSeverityMap().containsKey(rule.id())
-                && !state.errorProneOptions().isEnableAllChecksAsWarnings();
+        if (rule.defaultSeverity() != Severity.OFF) {
+            return false;
+        }
+        try {
+            return !state.errorProneOptions().getSeverityMap().containsKey(rule.id())
+                    && !state.errorProneOptions().isEnableAllChecksAsWarnings();
+        } catch (NoSuchMethodError newer) {
+            // Error Prone 2.54 has neither method, so read the arguments of its plugin.
+            return Arguments.instance(state.context).getPluginOpts().stream()
+                    .flatMap(List::stream)
+                    .noneMatch(word -> word.equals("-XepAllDisabledChecksAsWarnings")
+                            || (word + ":").startsWith("-Xep:" + rule.id() + ":"));
+        }
     }
 
     private Description description(Finding finding, CharSequence source) {
