@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -29,6 +30,7 @@ public final class BuildView implements SourceView {
     /** The writes that have no finding, by their file. */
     private final Map<String, List<ReportedSite>> accepted;
 
+    private final Set<String> withFindings;
     private final Map<String, SourceMethods> methods = new HashMap<>();
     private final Map<String, Boolean> inView = new HashMap<>();
 
@@ -37,6 +39,12 @@ public final class BuildView implements SourceView {
                 .filter(each -> BaselineScope.UNREAD.contains(each.rule()))
                 .suppressing(baseline);
         this.modules = modules;
+        this.withFindings = modules.stream()
+                .flatMap(each -> each.report().findings().stream())
+                .map(each -> each.finding())
+                .filter(each -> each.paths().isPresent())
+                .map(each -> each.path())
+                .collect(Collectors.toSet());
         this.scopes = modules.stream().map(each -> each.scope(unread)).toList();
         this.accepted = modules.stream()
                 // A dump can have millions of writes, which matter only to a baseline.
@@ -84,7 +92,9 @@ public final class BuildView implements SourceView {
 
     @Override
     public boolean hasLostJob(BaselineEntry entry) {
-        return !isUnread(entry.path()) && !methods(entry.path()).declaresJob(entry);
+        // A job of a module that is not selected has been judged too, if its finding is shown.
+        return (withFindings.contains(entry.path()) || !isUnread(entry.path()))
+                && !methods(entry.path()).declaresJob(entry);
     }
 
     @Override
