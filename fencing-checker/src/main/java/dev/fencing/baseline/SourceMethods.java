@@ -17,10 +17,15 @@ public final class SourceMethods {
         this.tokens = new JavaTokens(text).all();
     }
 
-    /** Whether the job of an entry is still declared. A registered task has no declaration. */
+    /**
+     * Whether the method of an entry's job is still declared, with an annotation. One without any has lost its
+     * schedule, and a registered task has no declaration.
+     */
     public boolean declaresJob(BaselineEntry entry) {
         return entry.owner().job().endsWith(")")
-                && declarations(entry.owner().method()).findAny().isPresent();
+                && declarations(entry.owner().method())
+                        .anyMatch(name ->
+                                IntStream.range(boundary(name, -1) + 1, name).anyMatch(i -> is(i, "@")));
     }
 
     public boolean declaresWriter(BaselineEntry entry) {
