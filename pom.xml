@@ -729,6 +729,8 @@
                         <groups>${test.groups}</groups>
                         <excludedGroups>${test.excludedGroups}</excludedGroups>
                         <trimStackTrace>false</trimStackTrace>
+                        <!-- Prints the failures and each module's totals, but no line for each class. -->
+                        <printSummary>false</printSummary>
                         <properties>
                             <configurationParameters>
                                 jqwik.database = ${project.build.directory}/jqwik-database
