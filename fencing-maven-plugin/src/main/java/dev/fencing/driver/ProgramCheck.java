@@ -2,18 +2,15 @@ package dev.fencing.driver;
 
 import dev.fencing.input.Inputs;
 import dev.fencing.input.config.Setting;
-import dev.fencing.input.format.TextFile;
 import dev.fencing.input.mybatis.MapperStatement;
 import dev.fencing.migration.check.MigrationCheck;
 import dev.fencing.report.Counted;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.FenceChecker;
-import dev.fencing.rule.Finding;
 import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.NamedWrite;
-import dev.fencing.rule.Rule;
 import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.rule.result.ResultMerger;
 import dev.fencing.schema.Schema;
@@ -29,11 +26,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Checks the SQL of each module of a program, and then all their Java sources at once. */
+/**
+ * Checks the SQL of each module of a program, and then all their Java sources at once. The findings then pass the
+ * {@link FindingStages}.
+ */
 final class ProgramCheck {
 
     /**
@@ -125,52 +124,30 @@ final class ProgramCheck {
         NamedWrites named = new NamedWrites(sources.size() == 0 ? Map.of() : results, declarations, methods.keySet());
         JavaSources.Checked java = java(ofCode, mappers, named.all());
         KotlinFindings kotlin = new KotlinFindings(program);
-        CheckResult inJava = kotlin.moved(MapperCheck.continuePaths(java.result(), mappers, this::text)
-                .and(incomparableEpochs(java.result(), mappers)));
-        Function<LoadedModule, CheckResult> inSources = module -> {
-            KotlinComments comments =
-                    new KotlinComments(module, strings -> sources.checkLookedUp(strings, declarations, ofCode, today));
-            return migrations(module, checker).inHistory(comments.apply(in(sourcePaths(module), inJava)));
-        };
-        program.own().stream()
-                .filter(module -> module.module().role() == ModuleConfig.Role.LEFT_OUT)
-                .filter(module -> !in(sourcePaths(module), inJava).findings().isEmpty())
-                .flatMap(module -> inSources.apply(module).findings().stream())
-                .forEach(finding -> results.entrySet().stream()
-                        .filter(each -> leadsThrough(finding, each.getKey()))
-                        .findFirst()
-                        .ifPresent(each -> each.getValue().add(new CheckResult(List.of(finding), List.of()))));
+        Map<LoadedModule, CheckResult> sql = new LinkedHashMap<>();
+        results.forEach((module, own) -> sql.put(module, ResultMerger.all(own)));
+        FindingStages stages = new FindingStages(
+                program,
+                mappers,
+                sql,
+                named,
+                java.followed(),
+                indirect,
+                kotlin,
+                module -> new KotlinComments(
+                        module, strings -> sources.checkLookedUp(strings, declarations, ofCode, today)),
+                (module, result) -> migrations(module, checker).inHistory(result));
         Map<LoadedModule, Found> found = new LinkedHashMap<>();
-        results.forEach((module, own) -> {
-            Set<String> paths = sourcePaths(module);
-            own.add(inSources.apply(module));
-            found.put(
-                    module,
-                    new Found(
-                            TemplateStatements.resolve(
-                                    indirect.apply(named.without(java.followed(), ResultMerger.all(own))),
-                                    module.inputs().texts()),
-                            java.entryPoints().stream()
-                                    .filter(each -> paths.contains(each.path()))
-                                    .map(kotlin::moved)
-                                    .toList(),
-                            schema(module)));
-        });
+        stages.apply(java.result().and(incomparableEpochs(java.result(), mappers)))
+                .forEach((module, result) -> {
+                    Set<String> paths = FindingStages.sourcePaths(module);
+                    List<EntryPoint> entryPoints = java.entryPoints().stream()
+                            .filter(each -> paths.contains(each.path()))
+                            .map(kotlin::moved)
+                            .toList();
+                    found.put(module, new Found(result, entryPoints, schema(module)));
+                });
         return found;
-    }
-
-    private static Set<String> sourcePaths(LoadedModule module) {
-        return module.inputs().sources().stream().map(TextFile::path).collect(Collectors.toSet());
-    }
-
-    /** A change in a selected module can cause a finding at a job that is not selected, and must not pass for that. */
-    private static boolean leadsThrough(Finding finding, LoadedModule module) {
-        return finding.paths().stream()
-                .flatMap(paths -> Stream.concat(
-                        paths.entries().stream().flatMap(entry -> entry.calls().stream()),
-                        paths.writes().stream().flatMap(write -> write.calls().stream())))
-                .anyMatch(
-                        place -> module.inputs().texts().containsKey(place.at().path()));
     }
 
     /** @param afterwards a checker that knows the schema after the module's migrations */
@@ -239,14 +216,6 @@ final class ProgramCheck {
                                 (one, other) -> one)));
     }
 
-    private String text(String path) {
-        return program.checked().stream()
-                .flatMap(each -> Stream.ofNullable(each.inputs().texts().get(path)))
-                .findFirst()
-                .map(String::valueOf)
-                .orElse("");
-    }
-
     /** Only for a table without an epoch column does it matter who calls the mapper of an unchecked module. */
     private List<MapperStatement> otherStatements() {
         List<LoadedModule> checked = program.checked();
@@ -257,19 +226,6 @@ final class ProgramCheck {
                         .filter(each -> !checked.contains(each))
                         .flatMap(each -> each.inputs().statements().stream())
                         .toList();
-    }
-
-    /** Returns the part of a result that is in some files. The unseen callers of a test kit are tests. */
-    private CheckResult in(Set<String> paths, CheckResult result) {
-        boolean servesTests = program.servesTests();
-        return new CheckResult(
-                result.findings().stream()
-                        .filter(each -> paths.contains(each.path()))
-                        .filter(each -> !servesTests || each.rule() != Rule.UnknownEntryPoint)
-                        .toList(),
-                result.sites().stream()
-                        .filter(each -> paths.contains(each.path()))
-                        .toList());
     }
 
     private Schema schema(LoadedModule module) {
