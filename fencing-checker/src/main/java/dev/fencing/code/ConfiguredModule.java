@@ -33,6 +33,11 @@ public final class ConfiguredModule {
                                 && !Libraries.ALL.knows(type));
     }
 
+    /** Returns what the analyses read, which the released {@link Module} does not show. */
+    public static ProgramIndex index(Module module) {
+        return module.index();
+    }
+
     /** Creates one program from the files of several modules. */
     public static Module of(
             List<SourceFile> files, Outside outside, List<MappedClass> mapped, SqlParser sql, ModuleGraph modules) {

@@ -20,8 +20,8 @@ import dev.fencing.baseline.BaselineException;
 import dev.fencing.code.ConfiguredModule;
 import dev.fencing.code.JavaChecker;
 import dev.fencing.code.Module;
-import dev.fencing.code.TableDeclarations;
 import dev.fencing.code.classpath.ClassPath;
+import dev.fencing.code.declarations.TableDeclarations;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.Finding;
 import dev.fencing.table.DeclarationException;
@@ -166,7 +166,7 @@ final class Compilation {
                         paths::classesBelow),
                 List.of(),
                 Options.sqlParser(state.errorProneOptions().getFlags()));
-        Declarations own = TableDeclarations.in(module)
+        Declarations own = TableDeclarations.in(ConfiguredModule.index(module))
                 .and(retained.declarations())
                 .and(Options.declared(state.errorProneOptions().getFlags()));
         Declarations all = CompilerNaming.of(JavacElements.instance(context), paths)

@@ -3,10 +3,11 @@ package dev.fencing.javac;
 import com.sun.tools.javac.code.Symbol.ClassSymbol;
 import com.sun.tools.javac.model.JavacElements;
 import com.sun.tools.javac.util.Context;
+import dev.fencing.code.ConfiguredModule;
 import dev.fencing.code.Module;
 import dev.fencing.code.Outside;
-import dev.fencing.code.TableDeclarations;
 import dev.fencing.code.classpath.ClassSignatures;
+import dev.fencing.code.declarations.TableDeclarations;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.DeclarationException;
@@ -65,7 +66,7 @@ final class RetainedClasses {
                         file -> file.usesAnnotation("FencedTable") || file.usesAnnotation("ClaimTable"))
                 .flatMap(file -> signature(file).stream())
                 .toList();
-        return TableDeclarations.in(Module.of(signatures, Outside.unknown()));
+        return TableDeclarations.in(ConfiguredModule.index(Module.of(signatures, Outside.unknown())));
     }
 
     List<String> entities() {

@@ -1,20 +1,21 @@
 package dev.fencing.source;
 
 import dev.fencing.code.ConfiguredModule;
-import dev.fencing.code.CounterCheck;
-import dev.fencing.code.FencedWriteTables;
-import dev.fencing.code.JobEffects;
-import dev.fencing.code.MappedQueries;
-import dev.fencing.code.MappedRelations;
-import dev.fencing.code.MappedTables;
-import dev.fencing.code.MapperMethods;
 import dev.fencing.code.Module;
 import dev.fencing.code.Outside;
 import dev.fencing.code.ProjectChecker;
-import dev.fencing.code.SharedCounters;
 import dev.fencing.code.Surroundings;
-import dev.fencing.code.TableDeclarations;
-import dev.fencing.code.UnseenStatements;
+import dev.fencing.code.checks.jobs.JobEffects;
+import dev.fencing.code.counters.CounterCheck;
+import dev.fencing.code.counters.SharedCounters;
+import dev.fencing.code.declarations.FencedWriteTables;
+import dev.fencing.code.declarations.MappedTables;
+import dev.fencing.code.declarations.TableDeclarations;
+import dev.fencing.code.mappers.MappedQueries;
+import dev.fencing.code.mappers.MappedRelations;
+import dev.fencing.code.mappers.MapperMethods;
+import dev.fencing.code.mappers.UnseenStatements;
+import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;
@@ -179,17 +180,17 @@ public final class JavaSources {
      * @throws DeclarationException if a declaration cannot be understood; the message is one sentence
      */
     public Declarations declared() {
-        return TableDeclarations.in(module);
+        return TableDeclarations.in(index());
     }
 
     /** The tables that {@code @FencedWrite} annotations name, whether they are declared or not. */
     public Set<TableName> fencedWrites() {
-        return FencedWriteTables.in(module);
+        return FencedWriteTables.in(index());
     }
 
     /** The methods of interfaces and where they stand, by fully qualified name: a mapper file may hold their text. */
     public Map<String, JavaPlace> mapperMethods() {
-        return MapperMethods.in(module);
+        return MapperMethods.in(index());
     }
 
     /** Returns the qualified names of the types that are checked, rather than only known. */
@@ -203,20 +204,20 @@ public final class JavaSources {
      * @param statements the methods whose statements were read, by their fully qualified names
      */
     public CheckResult checkMappers(Set<String> statements) {
-        UnseenStatements unseen = new UnseenStatements(module, statements);
+        UnseenStatements unseen = new UnseenStatements(index(), statements);
         return read.stream().map(unseen::in).reduce(CheckResult.empty(), CheckResult::and);
     }
 
     /** Checks the JPQL and HQL writes in mapping files. */
     public CheckResult checkQueries(List<SqlSource> queries, Declarations declarations, LocalDate today) {
-        MappedQueries rules = new MappedQueries(module, declarations, today);
+        MappedQueries rules = new MappedQueries(index(), declarations, today);
         return queries.stream().map(rules::check).reduce(CheckResult.empty(), CheckResult::and);
     }
 
     /** Checks the statements that a program looks up by name, which may be SQL or JPQL. */
     public CheckResult checkLookedUp(
             List<SqlSource> texts, Declarations declarations, FenceChecker checker, LocalDate today) {
-        MappedQueries rules = new MappedQueries(module, declarations, today);
+        MappedQueries rules = new MappedQueries(index(), declarations, today);
         return SharedAllowances.of(
                 texts,
                 texts.stream()
@@ -226,13 +227,13 @@ public final class JavaSources {
 
     /** Checks the cascades that mapping files declare. */
     public CheckResult checkRelations(List<MappedClass> mapped, Declarations declarations, LocalDate today) {
-        MappedRelations rules = new MappedRelations(module, declarations, today);
+        MappedRelations rules = new MappedRelations(index(), declarations, today);
         return mapped.stream().map(rules::check).reduce(CheckResult.empty(), CheckResult::and);
     }
 
     /** Returns the queries that cannot be checked, because the class of the entity that they write is missing. */
     public List<SqlSource> ofUnknownEntities(List<SqlSource> queries, Declarations declarations, LocalDate today) {
-        MappedQueries rules = new MappedQueries(module, declarations, today);
+        MappedQueries rules = new MappedQueries(index(), declarations, today);
         return queries.stream().filter(query -> !rules.isKnown(query)).toList();
     }
 
@@ -252,17 +253,17 @@ public final class JavaSources {
 
     /** Returns the shared counters that the sources name. */
     public EpochCounters counters(Declarations declarations) {
-        return SharedCounters.in(module, declarations);
+        return SharedCounters.in(index(), declarations);
     }
 
     /** Returns the shared counters that the sources pass to the runtime. */
     public List<String> runtimeCounters() {
-        return SharedCounters.ofRuntime(module);
+        return SharedCounters.ofRuntime(index());
     }
 
     /** Returns the shared counter of each job table that the sources build with one. */
     public Map<String, String> jobTableCounters() {
-        return SharedCounters.ofJobTables(module);
+        return SharedCounters.ofJobTables(index());
     }
 
     /** Finds the tables that are written with epochs of different counters. */
@@ -275,17 +276,18 @@ public final class JavaSources {
         return writes.isEmpty() || declarations.fenced().stream().noneMatch(FencedTable::hasEpochColumn)
                 ? CheckResult.empty()
                 : new CheckResult(
-                        new CounterCheck(module, declarations, leaseCounter, mapperSql.get()).check(writes), List.of());
+                        new CounterCheck(index(), declarations, leaseCounter, mapperSql.get()).check(writes),
+                        List.of());
     }
 
     /** Whether only fenced jobs call a mapper's method, on the pool of their lease. */
     public boolean runsOnlyInJobs(String method) {
-        return MapperMethods.runsOnlyInJobs(module, method);
+        return MapperMethods.runsOnlyInJobs(index(), method);
     }
 
     /** Returns the tables of the entities and repositories. */
     public Stream<TableName> mappedTables() {
-        return MappedTables.in(module);
+        return MappedTables.in(index());
     }
 
     /** Returns the jobs, with the writes that the last {@link #check} has found. */
@@ -295,7 +297,7 @@ public final class JavaSources {
 
     /** Describes each call by which a job has an effect outside the database. */
     public List<String> effects() {
-        return JobEffects.in(module).stream()
+        return JobEffects.in(index()).stream()
                 .map(each -> each.path() + ":" + each.line() + ": " + each.call() + " in " + each.caller())
                 .toList();
     }
@@ -362,5 +364,9 @@ public final class JavaSources {
                 Optional.empty(),
                 "This file cannot be parsed as Java and was not checked: " + why + ".",
                 Optional.of("Correct the syntax, or set maven.compiler.release to the file's Java version."));
+    }
+
+    private ProgramIndex index() {
+        return ConfiguredModule.index(module);
     }
 }

@@ -1,8 +1,9 @@
 package dev.fencing.source;
 
+import dev.fencing.code.ConfiguredModule;
 import dev.fencing.code.Module;
 import dev.fencing.code.Outside;
-import dev.fencing.code.TableDeclarations;
+import dev.fencing.code.declarations.TableDeclarations;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.Callee;
@@ -80,7 +81,7 @@ public record SourceDeclarations(Declarations tables, List<String> unparsable, L
         Module module = Module.of(parsed, missing);
         // Indexing evaluates entity mappings too; only what the declarations use is of interest.
         missing.names.clear();
-        Declarations tables = TableDeclarations.in(module);
+        Declarations tables = TableDeclarations.in(ConfiguredModule.index(module));
         return new SourceDeclarations(tables, List.copyOf(unparsable), List.copyOf(missing.names));
     }
 

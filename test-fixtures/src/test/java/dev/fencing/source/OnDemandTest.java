@@ -3,10 +3,11 @@ package dev.fencing.source;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fencing.code.ConfiguredModule;
 import dev.fencing.code.JavaChecker;
 import dev.fencing.code.Module;
 import dev.fencing.code.Outside;
-import dev.fencing.code.TableDeclarations;
+import dev.fencing.code.declarations.TableDeclarations;
 import dev.fencing.code.tree.DeferredStatements;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
@@ -218,6 +219,10 @@ final class OnDemandTest {
 
     private static JavaChecker checker(List<SourceFile> files, Declarations options) {
         Module module = Module.of(files, Outside.unknown());
-        return new JavaChecker(module, options.and(TableDeclarations.in(module)), LocalDate.of(2026, 1, 1), true);
+        return new JavaChecker(
+                module,
+                options.and(TableDeclarations.in(ConfiguredModule.index(module))),
+                LocalDate.of(2026, 1, 1),
+                true);
     }
 }

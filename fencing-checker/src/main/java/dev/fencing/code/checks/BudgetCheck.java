@@ -1,5 +1,7 @@
 package dev.fencing.code.checks;
 
+import dev.fencing.code.checks.file.EvaluatedMember;
+import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.Known;

@@ -1,6 +1,11 @@
 package dev.fencing.code.checks;
 
 import dev.fencing.budget.Budget;
+import dev.fencing.code.checks.entities.EntityCheck;
+import dev.fencing.code.checks.file.AnnotationSql;
+import dev.fencing.code.checks.file.EvaluatedMember;
+import dev.fencing.code.checks.file.StatementParameters;
+import dev.fencing.code.checks.jobs.EffectCheck;
 import dev.fencing.code.dataflow.ExpressionEvaluator;
 import dev.fencing.code.dataflow.FieldValues;
 import dev.fencing.code.dataflow.Invocation;

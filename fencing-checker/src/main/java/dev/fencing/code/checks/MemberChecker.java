@@ -1,5 +1,25 @@
 package dev.fencing.code.checks;
 
+import dev.fencing.code.checks.claims.ClaimMethodCheck;
+import dev.fencing.code.checks.claims.SharedClaimCheck;
+import dev.fencing.code.checks.entities.EntityCheck;
+import dev.fencing.code.checks.entities.OrmCheck;
+import dev.fencing.code.checks.file.EvaluatedMember;
+import dev.fencing.code.checks.file.FileFindings;
+import dev.fencing.code.checks.file.FileWrites;
+import dev.fencing.code.checks.results.ResultCheck;
+import dev.fencing.code.checks.results.StaleInputCheck;
+import dev.fencing.code.checks.results.TestedWriteCheck;
+import dev.fencing.code.checks.results.UnlockedReadCheck;
+import dev.fencing.code.checks.sql.ComputedNames;
+import dev.fencing.code.checks.sql.EpochCheck;
+import dev.fencing.code.checks.sql.FencedTransactions;
+import dev.fencing.code.checks.sql.MessageStrings;
+import dev.fencing.code.checks.sql.MissingConstants;
+import dev.fencing.code.checks.sql.NonJobWriters;
+import dev.fencing.code.checks.sql.SqlCheck;
+import dev.fencing.code.checks.sql.TemplateSites;
+import dev.fencing.code.checks.sql.ThreadSql;
 import dev.fencing.code.dataflow.Invocations;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.library.FencingRuntime;

@@ -1,0 +1,338 @@
+package dev.fencing.code.checks.advice;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.Components;
+import dev.fencing.code.execution.Contexts;
+import dev.fencing.code.execution.Dispatch;
+import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.execution.HandOffs;
+import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.JobMethods;
+import dev.fencing.code.execution.SpringPresence;
+import dev.fencing.code.execution.Start;
+import dev.fencing.code.library.BackgroundWork;
+import dev.fencing.code.library.KotlinLibrary;
+import dev.fencing.code.paths.Paths;
+import dev.fencing.code.paths.Reach;
+import dev.fencing.code.paths.Route;
+import dev.fencing.code.paths.Step;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.rule.message.Language;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Writes the one fix that most users need for the paths of a finding. The rule's page has the alternatives. */
+public final class PathFixes {
+
+    private static final int LISTED = 10;
+    private static final String NAME_PER_MESSAGE =
+            " To handle messages in parallel, end the name with the message's id, such as -#{#message.id}.";
+    private static final String USE_POOL =
+            "In a job, use the application's own DataSource, and take each connection inside the job.";
+    private static final String CARRY_COROUTINE =
+            " For a coroutine, create its dispatcher in the job: CurrentJob.executor(Dispatchers.IO.asExecutor()).asCoroutineDispatcher().";
+
+    private static final String PARTIAL_VIEW =
+            " The compiler sees only this module. If the callers are in other modules,"
+                    + " leave this check to the Maven or Gradle plugin, which sees the whole build.";
+
+    private final CallGraph graph;
+    private final Contexts contexts;
+    private final PathMessages messages;
+    private final JobAdvice jobs;
+    private final Paths paths;
+    private final boolean seesBuild;
+    private final Language language;
+    private final WriterAdvice writers;
+
+    public PathFixes(CallGraph graph, Contexts contexts, Paths paths, boolean seesBuild, Language language) {
+        this.paths = paths;
+        this.language = language;
+        this.writers = new WriterAdvice(graph, language);
+        this.graph = graph;
+        this.contexts = contexts;
+        this.messages = new PathMessages(graph);
+        this.jobs = new JobAdvice(graph);
+        this.seesBuild = seesBuild;
+    }
+
+    /**
+     * Returns the fix for routes that have the same remedy.
+     *
+     * @param chain the steps of the first route, down to its write
+     */
+    public String fix(List<Route> routes, List<Step> chain) {
+        Route route = routes.get(0);
+        Reach reach = route.step().reach();
+        if (reach.isCovered() && reach.table().hasEpochColumn()) {
+            return route.start() == Start.JOB || route.start().hasClaim()
+                    ? "Call a @FencedWrite method instead."
+                    : startJob(route) + " Call a @FencedWrite method instead of the writer, with the token of"
+                            + " FencedTransactions.current().";
+        }
+        boolean unseen = !seesBuild
+                && !route.foreign()
+                && (route.start() == Start.UNKNOWN || route.start() == Start.UNCALLED)
+                && !EntryPoints.of(graph).mayBeJob(route.first().member());
+        return remedy(routes, chain)
+                + (unseen ? PARTIAL_VIEW : "")
+                + (language == Language.KOTLIN && startsCoroutine(chain) ? CARRY_COROUTINE : "");
+    }
+
+    private boolean startsCoroutine(List<Step> chain) {
+        return messages.handOff(chain)
+                .flatMap(step -> new HandOffs(graph)
+                        .around(step.member(), step.at())
+                        .filter(call -> KotlinLibrary.startsCoroutine(
+                                graph.body(step.member()).owner(call), call.name())))
+                .isPresent();
+    }
+
+    private String remedy(List<Route> routes, List<Step> chain) {
+        Route route = routes.get(0);
+        Reach reach = route.step().reach();
+        boolean isWarning = route.verdict() == Reach.Verdict.UNKNOWN;
+        List<Member> handlers = (route.lacksLease() && !route.isMoved()) || route.start() == Start.ESCAPED
+                ? handlers(route)
+                : List.of();
+        if (!handlers.isEmpty() && !SpringPresence.of(graph).isAbsent(handlers.get(0))) {
+            return handlers.stream()
+                    .map(job -> route.start() == Start.LISTENER
+                            ? "Annotate " + PathMessages.name(job) + " with " + jobs.forListener(job) + "."
+                            : annotate(job))
+                    .sorted()
+                    .collect(Collectors.joining("\n"));
+        } else if (route.isMoved() && (route.lacksLease() || isWarning)) {
+            return reach.onJobConnection() || messages.isOnOtherPool(chain) ? forEach(routes) : ownLease(route.step());
+        }
+        return switch (route.start()) {
+            case JOB -> stay(chain);
+            case ESCAPED -> escaped(route, chain);
+            case UNFENCED -> "Write only tables that are not fenced here, or move the write out of runUnfenced.";
+            case UNPROXIED -> OrmMessages.allowProxy(route.step().member(), graph);
+            case CLAIMED, ASSUMED ->
+                "Run it in a @FencedJob method, or replace FencedJobs.executeIfFree with executeFencedIfFree."
+                        + " Without Spring, write on tx.connection() of a FencedTransaction.";
+            case SCHEDULED, LISTENER, STEP, LOOP, SHUTDOWN ->
+                startJob(route)
+                        + (messages.handOff(chain.subList(1, chain.size())).isPresent() ? " " + stay(chain) : "");
+            case NON_JOB, REQUEST, EVENT -> capitalize(declare(route, chain, false));
+            case UNCALLED -> startJob(route);
+            case UNKNOWN -> ofUnknown(route, chain);
+        };
+    }
+
+    private String declare(Route route, List<Step> chain, boolean background) {
+        return writers.declare(chain, route.steps().size() - 1, background);
+    }
+
+    /** The fix keeps its condition, because declaring a job to be a non-job writer would leave it unfenced. */
+    private String ofUnknown(Route route, List<Step> chain) {
+        Step first = route.first();
+        String subject = "If " + (route.isMoved() ? PathMessages.name(first.member()) : "it");
+        boolean isWarning = route.verdict() == Reach.Verdict.UNKNOWN;
+        if (WriterAdvice.isGeneric(first)
+                && contexts.of(first.member()).stream().allMatch(each -> each.start() == Start.UNKNOWN)) {
+            return "Call this generic method only from jobs and non-job writers, or remove it if nothing calls it.";
+        } else if (EntryPoints.of(graph).mayBeJob(first.member())
+                || (!first.member().method().annotations().isEmpty() && servesFencedJob(first.member()))
+                || (isWarning && !writers.fits(first.member()))) {
+            return subject + " is a job, " + uncapitalize(startJob(route));
+        }
+        return subject + " is not a job, "
+                + (isWarning ? writers.on(first.member(), first.reach(), false) : declare(route, chain, false));
+    }
+
+    /** A framework may call an annotated method for its neighbour, as it calls a fallback. */
+    private boolean servesFencedJob(Member member) {
+        return Member.of(member.in()).stream().anyMatch(each -> Contexts.areFenced(contexts.of(each)));
+    }
+
+    /** Returns the jobs that a dispatcher runs on the way to the writes, unless it also writes without them. */
+    private List<Member> handlers(Route route) {
+        Set<Member> found = new LinkedHashSet<>();
+        Set<Step.Call> seen = new HashSet<>();
+        Member entry = route.first().member();
+        Deque<Step> pending = paths.steps(entry).stream()
+                .filter(step -> step.at().span().equals(route.first().at().span()))
+                .collect(Collectors.toCollection(ArrayDeque::new));
+        while (!pending.isEmpty()) {
+            Step step = pending.pop();
+            if (!(step.next() instanceof Step.Call call)) {
+                return List.of();
+            } else if (new Dispatch(graph).runsJob(entry, step.member(), step.at(), call.callee())
+                    && Components.of(graph).mayIntercept(call.callee())
+                    && new JobMethods(graph)
+                            .withoutProxy(
+                                    step.member(), graph.body(step.member()).receiver(step.at()))
+                            .isEmpty()) {
+                found.add(call.callee());
+            } else if (seen.add(call)) {
+                paths.continuing(call).forEach(pending::add);
+            }
+        }
+        return List.copyOf(found);
+    }
+
+    /** Many entry points share the finding, but each needs an annotation of its own. */
+    private String forEach(List<Route> routes) {
+        List<String> names = routes.stream()
+                .map(each -> PathMessages.name(each.first().member()))
+                .distinct()
+                .toList();
+        String list = String.join(", ", names.subList(0, Math.min(LISTED, names.size())))
+                + (names.size() > LISTED ? " and " + (names.size() - LISTED) + " more" : "");
+        Route route = routes.get(0);
+        return (route.lacksLease()
+                        ? "Give each of these jobs a lease: "
+                        : "Give a lease to those of these methods that are jobs: ")
+                + list + ". For the first, " + uncapitalize(startJob(route));
+    }
+
+    private String escaped(Route route, List<Step> chain) {
+        Step first = route.first();
+        Set<Contexts.Context> callers = contexts.of(first.member());
+        if (Contexts.areFenced(callers)
+                || Contexts.areFenced(contexts.at(first.member(), first.at()))
+                || messages.isOnOtherPool(chain)) {
+            return stay(chain);
+        }
+        boolean byJob = Stream.concat(callers.stream(), contexts.at(first.member(), first.at()).stream())
+                .anyMatch(each -> each.isFenced() || each.start().isBackground());
+        boolean certain =
+                new HandOffs(graph).isCertain(first.member(), first.at()) || messages.isAsynchronous(first.member());
+        if (byJob && messages.handOff(chain).isPresent()) {
+            return callers.stream().anyMatch(each -> each.start().isBackground()) ? ownLease(first) : stay(chain);
+        }
+        boolean isStoredCallback = !certain
+                && (first.member().field().isPresent()
+                        || first.member().method().name().equals(BodySyntax.CONSTRUCTOR));
+        return byJob || isStoredCallback
+                ? stay(chain)
+                : "If no job runs this code, "
+                        + (messages.isAsynchronous(first.member()) && writers.fits(first.member())
+                                ? writers.on(first.member(), first.reach(), true)
+                                : declare(route, chain, certain));
+    }
+
+    /** Returns how to settle a task whoever starts it. */
+    private String ownLease(Step step) {
+        return messages.isAsynchronous(step.member())
+                ? "Give the asynchronous " + PathMessages.name(step.member()) + " a lease of its own with "
+                        + jobs.annotation(step.member()) + "." + jobs.changeResult(step.member())
+                : "Give the task a lease of its own: move its work to a method of another bean with "
+                        + jobs.forListener(step.member())
+                        + ". To run tasks in parallel, end the name with the id of their item, such as -#{#item.id}.";
+    }
+
+    /** Returns how to keep a write in its job. */
+    private String stay(List<Step> chain) {
+        if (messages.isOnOtherPool(chain)) {
+            return USE_POOL;
+        }
+        return chain.stream()
+                .map(Step::member)
+                .filter(messages::isAsynchronous)
+                .findFirst()
+                .map(async -> jobs.hasDeferredResult(async)
+                        ? "In a job, write on the job's thread: remove the annotation that makes "
+                                + PathMessages.name(async)
+                                + " asynchronous. To use another thread, pass the task through CurrentJob.carry(task), and wait for it."
+                        : "In a job, write on the job's thread, or give the asynchronous " + PathMessages.name(async)
+                                + " a lease of its own with " + jobs.annotation(async) + ".")
+                .orElse(
+                        messages.handOff(chain)
+                                        .filter(step -> new HandOffs(graph).isCertain(step.member(), step.at()))
+                                        .isPresent()
+                                ? "Create the task in the job, pass it through CurrentJob.carry(task), and wait for it."
+                                : "In a job, make the call directly, instead of in a callback.");
+    }
+
+    private String startJob(Route route) {
+        Member member = route.first().member();
+        if (SpringPresence.of(graph).isAbsent(member)) {
+            return JobAdvice.WITHOUT_SPRING;
+        } else if (route.start() == Start.STEP) {
+            return "Launch the batch job in a method with " + jobs.forLauncher(member)
+                    + ", and run its steps on that thread.";
+        } else if (isPart(route)) {
+            return wholeCallback(route).map(this::annotate).orElseGet(() -> jobs.moveOneUnit(member));
+        }
+        JobMethods methods = new JobMethods(graph);
+        if (methods.isLifecycleCallback(member)) {
+            return route.start() == Start.SHUTDOWN
+                    ? "Move the write into a @FencedJob method."
+                    : "Move the work into a @FencedJob method with " + language.startupListener() + ".";
+        } else if (graph.module().withSupertypes(member.className()).stream().anyMatch(BackgroundWork::refusesProxy)) {
+            return "Move the work to a method of another bean with " + jobs.annotation(member) + ".";
+        } else if (route.foreign()) {
+            return "Annotate the method that begins the work, in the other module, with " + jobs.forLauncher(member)
+                    + ".";
+        }
+        boolean listens = route.start() == Start.LISTENER;
+        return "Annotate " + PathMessages.name(member) + " with "
+                + (listens ? jobs.forListener(member) : jobs.annotation(member)) + "."
+                + jobs.changeResult(member)
+                + (listens ? NAME_PER_MESSAGE : "")
+                + (methods.canBeProxied(member) ? "" : " " + OrmMessages.allowProxy(member, graph));
+    }
+
+    private String annotate(Member job) {
+        return "Annotate " + PathMessages.name(job) + " with " + jobs.annotation(job) + "." + jobs.changeResult(job);
+    }
+
+    /** Returns the method of another bean that does all the work of a scheduled callback, as in {@code bean::run}. */
+    private Optional<Member> wholeCallback(Route route) {
+        Step first = route.first();
+        if (route.start() != Start.SCHEDULED
+                || !(first.next() instanceof Step.Call next)
+                || !(first.at() instanceof Expression.Call call)) {
+            return Optional.empty();
+        }
+        TypedBody body = graph.body(first.member());
+        boolean isAll = body.syntax().isReference(call)
+                || body.syntax()
+                        .enclosingClosure(call)
+                        .filter(closure -> body.syntax().calls().stream()
+                                .filter(each -> closure.span().contains(each.span()))
+                                .allMatch(each -> call.span().contains(each.span())))
+                        .isPresent();
+        JobMethods methods = new JobMethods(graph);
+        return Optional.of(next.callee())
+                .filter(callee -> isAll
+                        && callee.method().body().isPresent()
+                        && body.targets(call).contains(callee)
+                        && methods.canBeProxied(callee)
+                        && Components.of(graph).mayIntercept(callee)
+                        && methods.withoutProxy(first.member(), body.receiver(call))
+                                .isEmpty());
+    }
+
+    /** Whether the job is a loop or a callback within its method, or begins in a constructor. */
+    private boolean isPart(Route route) {
+        Step first = route.first();
+        boolean isCallback = first.start().isPresent()
+                && JobCode.of(graph.module())
+                        .at(graph.body(first.member()), first.at())
+                        .isPresent();
+        return !route.foreign() && (isCallback || first.member().method().name().equals(BodySyntax.CONSTRUCTOR));
+    }
+
+    private static String capitalize(String sentence) {
+        return Character.toUpperCase(sentence.charAt(0)) + sentence.substring(1);
+    }
+
+    private static String uncapitalize(String sentence) {
+        return Character.toLowerCase(sentence.charAt(0)) + sentence.substring(1);
+    }
+}

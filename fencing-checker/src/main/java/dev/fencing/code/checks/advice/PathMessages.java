@@ -1,0 +1,182 @@
+package dev.fencing.code.checks.advice;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.execution.HandOffs;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.Placements;
+import dev.fencing.code.execution.Start;
+import dev.fencing.code.library.KotlinLibrary;
+import dev.fencing.code.paths.CodeSummaries;
+import dev.fencing.code.paths.Pools;
+import dev.fencing.code.paths.Reach;
+import dev.fencing.code.paths.Reach.Cover;
+import dev.fencing.code.paths.Route;
+import dev.fencing.code.paths.Step;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.EntryPoint;
+import dev.fencing.rule.message.Language;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Describes a path to a write that is not accepted: where it begins, its calls, and what is wrong with it. */
+public record PathMessages(CallGraph graph) {
+
+    /** A longer chain is shown without its middle. Reports have all of it. */
+    private static final int LONGEST_CHAIN = 6;
+
+    /**
+     * Returns the message.
+     *
+     * @param subject the beginning of the sentence, such as "This call writes"
+     * @param entryPoints how many methods begin the paths that the finding stands for
+     */
+    public String message(Route route, List<Step> chain, String subject, long entryPoints) {
+        Reach reach = route.step().reach();
+        return subject + " the fenced table " + reach.table().name() + " " + problem(route, chain) + calls(chain) + "."
+                + (route.start() == Start.JOB || route.start() == Start.ESCAPED || route.lacksLease()
+                        ? handOff(chain).map(this::describe).orElse("")
+                        : "")
+                + (reach.isCovered() && route.verdict() == Reach.Verdict.REJECTED
+                        ? " The @NonJobWriter on the way checks no lease."
+                        : "")
+                + (entryPoints > 1 ? " " + entryPoints + " entry points lead here." : "");
+    }
+
+    /** Returns the name of a member as messages show it, such as {@code Stock.reserve}. */
+    public static String name(Member member) {
+        return KotlinLibrary.sourceName(CodeSummaries.fullName(member));
+    }
+
+    public static Language language(Member member) {
+        return Language.of(member.in().file().path());
+    }
+
+    /** Returns the kind of an entry point as the report shows it. */
+    public static String kind(Start start) {
+        return switch (start) {
+            case JOB -> "fenced job";
+            case ASSUMED -> "method that takes a fenced transaction";
+            case UNCALLED -> "@FencedWrite method without a caller in this module";
+            case NON_JOB -> "non-job writer";
+            case REQUEST -> EntryPoint.REQUEST;
+            case EVENT -> "event listener";
+            case SCHEDULED -> "scheduled job";
+            case LISTENER -> "message listener";
+            case STEP -> "batch step";
+            case LOOP -> "background loop";
+            case SHUTDOWN -> "shutdown callback";
+            case CLAIMED -> "holder of a claim";
+            case UNPROXIED -> "@FencedJob method that no proxy can intercept";
+            case ESCAPED -> "callback or other thread";
+            case UNFENCED -> "callback of CurrentJob.runUnfenced";
+            case UNKNOWN -> "unknown entry point";
+        };
+    }
+
+    /** Returns the last step of a chain that leaves the thread, other than to start a job. */
+    Optional<Step> handOff(List<Step> chain) {
+        Placements placements = Placements.of(graph);
+        return chain.stream()
+                .filter(step ->
+                        step.start().filter(start -> start != Start.ESCAPED).isEmpty() || isAsynchronous(step.member()))
+                .filter(step -> places(step).anyMatch(place -> placements.leavesThread(step.member(), place)))
+                .reduce((caller, callee) -> callee);
+    }
+
+    boolean isAsynchronous(Member member) {
+        Placements placements = Placements.of(graph);
+        return placements.of(member).stream().anyMatch(place -> placements.leavesThread(member, place));
+    }
+
+    boolean isOnOtherPool(List<Step> chain) {
+        return chain.stream()
+                .anyMatch(step -> step.next() instanceof Step.Call call
+                        ? call.callee().method().body().isEmpty()
+                                && !Pools.of(graph).isOfJob(step.member(), step.at())
+                        : step.own()
+                                .filter(own -> !own.reach().onJobConnection())
+                                .isPresent());
+    }
+
+    private Stream<Placements.Placement> places(Step step) {
+        return step.next() instanceof Step.Call call
+                ? Links.of(graph).from(step.member()).stream()
+                        .filter(link -> link.callee().equals(call.callee())
+                                && link.call().span().equals(step.at().span()))
+                        .flatMap(link -> link.places().stream())
+                : Placements.of(graph).of(step.member(), step.at()).stream();
+    }
+
+    /** Names the call that leaves the thread, such as {@code pool.execute() in Sweep.run}. */
+    private String describe(Step step) {
+        Member member = step.member();
+        if (isAsynchronous(member)) {
+            return " The thread changes at the asynchronous " + name(member) + ".";
+        }
+        // An object of a task's class is no callback, and its step is the call that is given it.
+        Optional<Expression.Call> call =
+                graph.body(member).syntax().enclosingClosure(step.at()).isPresent()
+                        ? new HandOffs(graph).around(member, step.at())
+                        : step.at() instanceof Expression.Call own ? Optional.of(own) : Optional.empty();
+        if (call.isEmpty()) {
+            return " " + name(member) + " keeps or returns the callback.";
+        }
+        String where = describe(call.get()) + " in " + name(member);
+        return new HandOffs(graph).isCertain(member, step.at())
+                ? " The thread changes at " + where + "."
+                : " It is not known on which thread " + where + " runs its callback.";
+    }
+
+    private static String describe(Expression.Call call) {
+        String receiver = call.receiver().map(Trees::nameOf).orElse("");
+        return call.name().equals(BodySyntax.CONSTRUCTOR)
+                ? "new " + Names.simple(receiver) + "()"
+                : (receiver.isEmpty() ? "" : receiver + ".") + KotlinLibrary.sourceName(call.name()) + "()";
+    }
+
+    private static String calls(List<Step> chain) {
+        List<String> names = chain.stream().map(step -> name(step.member())).toList();
+        int kept = LONGEST_CHAIN / 2;
+        return names.size() < 2
+                ? ""
+                : ": "
+                        + (names.size() <= LONGEST_CHAIN + 1
+                                ? String.join(" -> ", names)
+                                : String.join(" -> ", names.subList(0, kept)) + " -> (" + (names.size() - LONGEST_CHAIN)
+                                        + " more) -> "
+                                        + String.join(" -> ", names.subList(names.size() - kept, names.size())));
+    }
+
+    private String problem(Route route, List<Step> chain) {
+        Reach reach = route.step().reach();
+        String a = (route.start() == Start.EVENT ? "an " : "a ")
+                + kind(route.start())
+                + (route.foreign() ? " of another module" : "");
+        return switch (route.start()) {
+            case JOB, ESCAPED -> {
+                if (route.start() == Start.JOB && reach.onJobConnection()) {
+                    yield "in a job, without the epoch predicate";
+                }
+                yield isOnOtherPool(chain)
+                        ? "on a connection that no job fences"
+                        : "in code that may run on another thread, outside any job";
+            }
+            case CLAIMED, ASSUMED -> "under a claim, but not in a fenced job or transaction";
+            case UNPROXIED, UNFENCED, UNCALLED -> "in " + a;
+            case SCHEDULED, LISTENER, STEP, LOOP, SHUTDOWN -> "in " + a + " that has no lease";
+            case NON_JOB, REQUEST, EVENT ->
+                route.start() == Start.NON_JOB && reach.cover() == Cover.NONE
+                        ? "in a @NonJobWriter for other tables"
+                        : "for " + a + ", outside a @NonJobWriter";
+            case UNKNOWN ->
+                reach.isCovered()
+                        ? "from an entry point that is neither a known request handler nor annotated"
+                        : "outside a fenced job or a @NonJobWriter";
+        };
+    }
+}

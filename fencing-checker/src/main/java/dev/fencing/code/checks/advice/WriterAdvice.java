@@ -1,0 +1,105 @@
+package dev.fencing.code.checks.advice;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.execution.Components;
+import dev.fencing.code.execution.HandOffs;
+import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.Roles;
+import dev.fencing.code.paths.Reach;
+import dev.fencing.code.paths.Reach.Cover;
+import dev.fencing.code.paths.Step;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.message.Language;
+import dev.fencing.rule.message.SwitchedOff;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Chooses the method for a {@code @NonJobWriter} that a fix suggests. The annotation works only where a bean's proxy
+ * sees the call, and on a method that starts jobs it would hide a job that loses its lease.
+ */
+public final class WriterAdvice {
+
+    private final CallGraph graph;
+    private final Components beans;
+    private final Language language;
+
+    WriterAdvice(CallGraph graph, Language language) {
+        this.language = language;
+        this.graph = graph;
+        this.beans = Components.of(graph);
+    }
+
+    /** Returns the annotation for a table. */
+    String annotation(Reach reach, boolean background) {
+        return language.nonJobWriter(reach.table().name().toString(), background);
+    }
+
+    /** Returns what the annotation switches off, as a sentence after a space. No job may ignore an epoch column. */
+    static String effect(Reach reach, boolean background) {
+        return background && !reach.table().hasEpochColumn() ? " " + SwitchedOff.LEASE : "";
+    }
+
+    /** Whether the annotation may be suggested for a method. */
+    boolean fits(Member member) {
+        return beans.mayIntercept(member) && !new HandOffs(graph).startsWork(member);
+    }
+
+    /**
+     * Returns the advice for a write that lacks a writer, without its capital letter.
+     *
+     * @param chain the steps from the entry point to the write
+     * @param reported the position in the chain of the step that has the finding
+     */
+    String declare(List<Step> chain, int reported, boolean background) {
+        Reach reach = chain.get(reported).reach();
+        // The method of the finding is best, then those that call it, and then those that it calls.
+        List<Member> candidates = IntStream.concat(
+                        IntStream.iterate(reported, i -> i >= 0, i -> i - 1),
+                        IntStream.range(reported + 1, chain.size()))
+                .filter(i -> chain.get(i).reach().cover() == Cover.NONE && isEntered(chain, i))
+                // Generic code below the finding serves other tables too.
+                .filter(i -> i <= reported || chain.get(i).reach().open().isEmpty())
+                .filter(i -> !isGeneric(chain.get(i)))
+                .mapToObj(i -> chain.get(i).member())
+                .filter(this::fits)
+                .toList();
+        return candidates.isEmpty()
+                ? "move the write to a public method of another bean, and annotate that with "
+                        + annotation(reach, background) + "." + effect(reach, background)
+                : on(candidates.get(0), reach, background);
+    }
+
+    /** Returns the advice for one method, without its capital letter. */
+    String on(Member member, Reach reach, boolean background) {
+        if (!new Roles(graph.module()).nonJobTables(member).isEmpty() && !reach.isCovered()) {
+            return "add \"" + reach.table().name() + "\" to the tables of the @NonJobWriter on "
+                    + PathMessages.name(member) + ".";
+        }
+        boolean orClass = !reach.isCovered()
+                && !background
+                && JobCode.of(graph.module()).of(member).isEmpty()
+                && graph.module()
+                        .shared(
+                                Boolean.class,
+                                "starts no work " + member.className(),
+                                () -> Member.of(member.in()).stream().noneMatch(new HandOffs(graph)::startsWork));
+        return "annotate " + PathMessages.name(member) + (orClass ? " or its class" : "") + " with "
+                + annotation(reach, background) + "." + effect(reach, background);
+    }
+
+    /** Whether the table depends on a type argument, so that the method serves other tables too. */
+    public static boolean isGeneric(Step step) {
+        return step.reach().open().filter(open -> !open.variable().isEmpty()).isPresent();
+    }
+
+    /** A call that an object makes on itself passes no proxy. */
+    private boolean isEntered(List<Step> chain, int position) {
+        return position == 0
+                || !beans.areUsed()
+                || !(chain.get(position - 1).at() instanceof Expression.Call call)
+                || !Trees.isItself(graph.body(chain.get(position - 1).member()).receiver(call));
+    }
+}

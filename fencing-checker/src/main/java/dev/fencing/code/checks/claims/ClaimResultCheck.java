@@ -1,0 +1,165 @@
+package dev.fencing.code.checks.claims;
+
+import dev.fencing.code.cfg.Taint;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.results.ResultAnalysis;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.summary.BodyCalls;
+import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.transaction.LockedValues;
+import dev.fencing.code.transaction.MethodTransactions;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Callee;
+import dev.fencing.proof.claim.EpochQuery;
+import dev.fencing.rule.Rule;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Checks that a claim method returns the epoch that its own statement stored. It must test the update count, read the
+ * epoch back only while it still holds the row's lock, and compute it only from an epoch that it compared or locked.
+ */
+final class ClaimResultCheck {
+
+    private final MethodState body;
+    private final Method method;
+    private final MethodSummaries summaries;
+    private final LockedValues values;
+    private final List<ClaimSteps.Claim> claims;
+    private final List<ClaimSteps.Read> reads;
+
+    ClaimResultCheck(MethodState body, LockedValues values, ClaimSteps steps, MethodSummaries summaries) {
+        this.body = body;
+        this.method = body.place().method().orElseThrow();
+        this.summaries = summaries;
+        this.values = values;
+        this.claims = steps.claims(body, values);
+        this.reads = claims.isEmpty() ? List.of() : steps.reads(body, values);
+    }
+
+    void check() {
+        if (claims.isEmpty()) {
+            return;
+        }
+        boolean known = new ClaimedEpochs(body, values, claims, reads).check()
+                || claims.stream().anyMatch(this::returnsRows);
+        List<ClaimSteps.Claim> unverified = new ArrayList<>(claims);
+        for (ClaimSteps.Read read : reads) {
+            List<ClaimSteps.Claim> before = claims.stream()
+                    .filter(claim -> precedes(claim.call(), read.call()))
+                    .toList();
+            // A read between two claims belongs to the second, and a whole row may be read for its other columns.
+            if (before.size() < claims.size()
+                    || (known && read.query().kind() == EpochQuery.Kind.ROW)
+                    || !isReturned(read.call())) {
+                continue;
+            }
+            if (before.stream().noneMatch(claim -> Collections.disjoint(claim.tickets(), read.tickets()))) {
+                // Only the winner's row has the ticket, and a successor replaces it.
+                unverified.removeAll(before);
+            } else if (!read.givenEpoch()) {
+                checkReadBack(before, read);
+            }
+        }
+        Set<Span> checked = new HashSet<>();
+        unverified.stream()
+                .filter(claim ->
+                        !claim.grant().certain() && checked.add(claim.call().span()))
+                .forEach(this::checkCount);
+    }
+
+    private void checkReadBack(List<ClaimSteps.Claim> before, ClaimSteps.Read read) {
+        boolean session = read.query().kind() == EpochQuery.Kind.SESSION;
+        MethodTransactions transactions = values.transactions();
+        if (before.stream()
+                .allMatch(claim -> session
+                        ? transactions.sharesSession(claim.call(), read.call())
+                        : transactions.holdsLocks(claim.call(), read.call()))) {
+            return;
+        }
+        body.report(
+                Rule.UnfencedClaim,
+                read.call().span(),
+                session
+                        ? "This query may run on another connection than the claim, and return the epoch of another claim."
+                        : "The epoch is read after the claim may have committed, so a paused worker can get its successor's.",
+                "Run both statements in one transaction: in a @Transactional method that other beans call, in a TransactionTemplate, or after setAutoCommit(false) in this method."
+                        + " Or let the claim return the epoch, as with RETURNING.");
+    }
+
+    private void checkCount(ClaimSteps.Claim claim) {
+        Expression.Call call = claim.call();
+        boolean dropped;
+        if (claim.uses().isEmpty()) {
+            Callee callee = ClaimSteps.callee(body, call).orElseThrow();
+            // A callee with a body and without a count has been checked itself.
+            dropped = callee.isVoid() ? summaries.bodies(callee).isEmpty() : returnsCount(callee) && isUntested(claim);
+        } else {
+            dropped =
+                    claim.uses().stream().anyMatch(use -> !use.discardedCounts().isEmpty())
+                            || (!returnsRows(claim) && isUntested(claim));
+        }
+        if (dropped) {
+            body.report(
+                    Rule.FencedResultIgnored,
+                    call.span(),
+                    method.name()
+                            + " goes on as the holder even if this claim changed no row, so the loser works under the winner's epoch.",
+                    "Test the update count, and return no epoch if it is 0.");
+        }
+    }
+
+    /** Trying the next candidate after a lost claim is correct, so only a count without consequences is a mistake. */
+    private boolean isUntested(ClaimSteps.Claim claim) {
+        Span at = claim.call().span();
+        BodyCalls facts =
+                new BodyCalls(body, summaries, claim.uses()::contains, (site, call) -> !Objects.equals(call, at));
+        if (claim.uses().isEmpty()) {
+            facts.assumeCount(claim.call());
+        }
+        ResultAnalysis analysis = ResultAnalysis.of(body.code().get(0), facts);
+        boolean repeated = body.types()
+                        .syntax()
+                        .nodes(Statement.Loop.class)
+                        .anyMatch(loop -> loop.span().contains(at))
+                || body.types().syntax().enclosingClosure(claim.call()).isPresent();
+        return analysis.defects().stream()
+                        .anyMatch(defect -> defect.kind() == ResultAnalysis.Kind.IGNORED
+                                && defect.at().equals(at))
+                || (analysis.summary().hides() && !repeated && !method.isVoid());
+    }
+
+    private static boolean returnsCount(Callee callee) {
+        return Callee.COUNTS.contains(callee.result());
+    }
+
+    private boolean returnsRows(ClaimSteps.Claim claim) {
+        return claim.uses().isEmpty()
+                ? ClaimSteps.callee(body, claim.call())
+                        .filter(callee -> !callee.isVoid() && !returnsCount(callee))
+                        .isPresent()
+                : body.executedBy(claim.call()).stream().allMatch(each -> each.outcome() == Operation.Outcome.ROWS);
+    }
+
+    /** Whether a result may leave the method. One that is only logged or thrown does not. */
+    private boolean isReturned(Expression.Call read) {
+        Statement code = body.code().get(0);
+        Taint taint = new Taint(code, Set.of(), Set.of(read.span()));
+        return Trees.find(code, Statement.Return.class).anyMatch(result -> taint.reaches(result.span()))
+                || Trees.find(code, Expression.Call.class)
+                        .anyMatch(call -> Containers.mutates(call.name()) && taint.reaches(call.span()));
+    }
+
+    private static boolean precedes(Expression first, Expression second) {
+        return first.span().end() < second.span().end();
+    }
+}

@@ -1,0 +1,145 @@
+package dev.fencing.code.checks.claims;
+
+import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.Transactions;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.transaction.LockedValues;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.proof.claim.EpochQuery;
+import dev.fencing.rule.Bindings;
+import dev.fencing.rule.Rule;
+import dev.fencing.sql.BoundValue;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Checks the epochs that a claim method computes: its results, and the arguments of {@code @FencingEpoch} parameters.
+ */
+record ClaimedEpochs(
+        MethodState body, LockedValues values, List<ClaimSteps.Claim> claims, List<ClaimSteps.Read> reads) {
+
+    /** Returns whether one of them is proved to be the epoch that the claim stores. */
+    boolean check() {
+        Method method = body.place().method().orElseThrow();
+        List<Expression> results =
+                body.module().methods().callee(body.place().in(), method).givesEpoch()
+                        ? body.types().syntax().results(method).stream()
+                                .flatMap(each -> alternatives(each, new HashSet<>()))
+                                .toList()
+                        : List.of();
+        Map<MethodState.Passed, Expression> arguments = new LinkedHashMap<>();
+        body.passed()
+                .forEach(passed -> values.argumentAt(passed.at())
+                        .filter(this::isResult)
+                        .ifPresent(argument -> arguments.put(passed, argument)));
+        boolean proved =
+                Stream.concat(results.stream(), arguments.values().stream()).anyMatch(this::isNew);
+        results.forEach(this::report);
+        arguments.forEach((passed, argument) -> {
+            // An object with the old epoch may be a candidate, from which the method computes the new one.
+            boolean candidate = proved && passed.source() instanceof Bindings.Source.Unknown;
+            if (isNew(argument) || (!candidate && report(argument))) {
+                body.passed().removeIf(passed::equals);
+            }
+        });
+        return proved;
+    }
+
+    /** Before the claim has run, its epoch may only be stored in an object. */
+    private boolean isResult(Expression argument) {
+        return body.types()
+                        .syntax()
+                        .nodes(Expression.New.class)
+                        .flatMap(created -> created.arguments().stream())
+                        .anyMatch(each -> each.span().equals(argument.span()))
+                || claims.stream()
+                        .anyMatch(claim ->
+                                claim.call().span().end() <= argument.span().start());
+    }
+
+    /** Returns the numbers that a result may be or contain. */
+    private Stream<Expression> alternatives(Expression result, Set<Span> visited) {
+        if (!visited.add(result.span())) {
+            return Stream.empty();
+        }
+        List<Expression> inner = List.of();
+        BodySyntax syntax = body.types().syntax();
+        if (syntax.variable(result).isEmpty() && !syntax.sources().of(result).isEmpty()) {
+            inner = syntax.sources().of(result);
+        } else if (result instanceof Expression.Call call
+                && Callbacks.wraps(call.name())
+                && call.arguments().size() == 1) {
+            inner = call.arguments();
+        } else if (result instanceof Expression.Call call
+                && call.arguments().stream().anyMatch(Expression.Lambda.class::isInstance)
+                && !body.executedBy(call).iterator().hasNext()
+                && (Transactions.passesHandle(call.name()) || call.name().equals("execute"))) {
+            inner = call.arguments().stream()
+                    .flatMap(callback -> syntax.results(callback).stream())
+                    .toList();
+        } else if (syntax.isReassigned(result)
+                || syntax.sources().of(result).stream()
+                        .anyMatch(value -> syntax.sources().operands(value).size() > 1
+                                || Callbacks.wraps(Trees.methodOf(value)))) {
+            // A variable with one plain value is itself the number, and the message names it.
+            inner = syntax.sources().of(result);
+        }
+        return inner.isEmpty() ? Stream.of(result) : inner.stream().flatMap(each -> alternatives(each, visited));
+    }
+
+    private boolean isNew(Expression epoch) {
+        return claims.stream().anyMatch(claim -> claim.grant().isNewEpoch().test(at(claim, epoch)));
+    }
+
+    private BoundValue at(ClaimSteps.Claim claim, Expression epoch) {
+        return values.of(epoch, List.of(claim.call()));
+    }
+
+    /** Reports a value that is known not to be the stored epoch, and returns whether it is one. */
+    private boolean report(Expression epoch) {
+        if (isNew(epoch)) {
+            return false;
+        }
+        String written = body.file().written(epoch.span());
+        if (at(claims.get(0), epoch).incremented()) {
+            body.report(
+                    Rule.EpochNotFromClaim,
+                    epoch.span(),
+                    written
+                            + " may differ from the epoch that the claim stores: the claim must raise the epoch by the same amount, from a value that it compares or that its transaction has locked.",
+                    "Add the epoch that was read to the claim's condition, and add the same amount in both places. Or let the claim return the epoch, as with RETURNING.");
+            return true;
+        }
+        if (claims.stream().anyMatch(claim -> claim.grant().isOldEpoch().test(at(claim, epoch)))
+                || isReadBefore(epoch)) {
+            body.report(
+                    Rule.EpochNotFromClaim,
+                    epoch.span(),
+                    written + " is the epoch from before the claim, which the previous holder also has.",
+                    "Return the epoch that the claim stores: add its increment to the compared or locked epoch, or use RETURNING.");
+            return true;
+        }
+        return false;
+    }
+
+    private boolean isReadBefore(Expression epoch) {
+        return values.column(epoch)
+                .filter(column -> claims.stream()
+                        .allMatch(claim -> column.query().span().end()
+                                < claim.call().span().end()))
+                .filter(column -> reads.stream()
+                        .anyMatch(
+                                read -> read.call().span().equals(column.query().span())
+                                        && read.query().kind() != EpochQuery.Kind.SESSION
+                                        && read.query().labels().contains(column.label())))
+                .isPresent();
+    }
+}

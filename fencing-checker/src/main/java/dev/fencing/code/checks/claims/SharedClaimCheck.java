@@ -1,0 +1,96 @@
+package dev.fencing.code.checks.claims;
+
+import dev.fencing.code.cfg.Taint;
+import dev.fencing.code.dataflow.EpochFields;
+import dev.fencing.code.dataflow.SharedClaims;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.state.CallSite;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.Bindings;
+import dev.fencing.rule.Rule;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Reports a write under a claim that is taken from a field in which the next claim replaces it. */
+public record SharedClaimCheck(MethodState body, MethodSummaries summaries) {
+
+    public void check() {
+        if (body.code().isEmpty() || body.calls().isEmpty()) {
+            return;
+        }
+        BodySyntax syntax = body.types().syntax();
+        for (Expression read : Trees.find(body.code().get(0), Expression.class).toList()) {
+            Optional<KnownField> field = syntax.change(read).isPresent() ? Optional.empty() : fieldOf(read);
+            Optional<Member> replacer = field.flatMap(new SharedClaims(body.module())::replacedIn);
+            if (replacer.isPresent() && isWrittenWith(read)) {
+                body.report(
+                        Rule.EpochNotFromClaim,
+                        read.span(),
+                        "The field '" + field.orElseThrow().field().name() + "' may hold a later claim, because "
+                                + replacer.get().method().name()
+                                + "() replaces it. A stale worker would then write with the newest epoch.",
+                        "Pass the claim or its token as an argument, or keep it in a final field of an object for each job.");
+                return;
+            }
+        }
+    }
+
+    /** Returns the field that an expression reads, directly or through a getter. */
+    private Optional<KnownField> fieldOf(Expression read) {
+        if (!(read instanceof Expression.Call call)) {
+            return Trees.nameOf(read).isEmpty()
+                    ? Optional.empty()
+                    : body.types().field(read);
+        }
+        return Optional.ofNullable(body.calls().get(call))
+                .flatMap(CallSite::callee)
+                .filter(callee -> callee.parameters() == 0
+                        && EpochFields.of(body.module()).holdsClaim(callee.result()))
+                .flatMap(callee -> body.module()
+                        .methods()
+                        .declaration(callee)
+                        .flatMap(Trees::onlyResult)
+                        .flatMap(result -> body.module().field(callee.owner(), Trees.nameOf(Trees.root(result)))))
+                .or(() -> body.types().fieldBehind(call));
+    }
+
+    private boolean isWrittenWith(Expression read) {
+        Taint taint = new Taint(body.code().get(0), Set.of(), Set.of(read.span()));
+        return body.uses().stream()
+                        .filter(summaries.sql()::areFenced)
+                        .flatMap(use -> use.allBound(body.module().sql()))
+                        .filter(bound -> bound.source() instanceof Bindings.Source.Claim)
+                        .map(SqlUse.Bound::at)
+                        .anyMatch(taint::reaches)
+                || body.calls().entrySet().stream()
+                        .anyMatch(each -> each.getKey() instanceof Expression.Call call
+                                && writes(each.getValue())
+                                && claimOperands(call).map(Expression::span).anyMatch(taint::reaches));
+    }
+
+    private boolean writes(CallSite site) {
+        return site.is(Operation.Fences.class)
+                || (site.is(Operation.ChecksClaim.class) && site.is(Operation.Passes.class))
+                || (summaries.sharesClaim(site)
+                        && site.callee().filter(summaries::hasEffect).isPresent());
+    }
+
+    /** Other operands may come from the field without harm, such as the job's payload. */
+    private Stream<Expression> claimOperands(Expression.Call call) {
+        return Stream.concat(call.receiver().stream(), call.arguments().stream())
+                .filter(each -> body.types()
+                        .of(each)
+                        .filter(type -> !type.equals("long"))
+                        .map(type -> EpochFields.of(body.module()).holdsClaim(type)
+                                || type.startsWith("dev.fencing.runtime."))
+                        .orElse(!(each instanceof Expression.Lambda)));
+    }
+}

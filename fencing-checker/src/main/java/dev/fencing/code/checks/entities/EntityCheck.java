@@ -1,0 +1,203 @@
+package dev.fencing.code.checks.entities;
+
+import dev.fencing.code.checks.advice.OrmMessages;
+import dev.fencing.code.dataflow.ExpressionEvaluator;
+import dev.fencing.code.library.EntityMapping;
+import dev.fencing.code.library.LibraryTypes;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.SqlAnnotations;
+import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.models.mapping.FencedEntities;
+import dev.fencing.code.models.mapping.FencedEntities.EpochMapping;
+import dev.fencing.code.models.mybatis.InheritedWrites;
+import dev.fencing.code.models.orm.ImplicitWrites;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.types.Repositories;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.parse.StatementKinds;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
+import dev.fencing.text.Alternative;
+import dev.fencing.text.Expansion;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Checks entity mappings, and records the writes of derived repository methods. */
+public final class EntityCheck {
+
+    private static final Set<String> CASCADES =
+            Set.of("ALL", "REMOVE", "MERGE", "DELETE", "DELETE_ORPHAN", "SAVE_UPDATE");
+
+    public static final String REMOVE_CASCADE =
+            "Remove the cascade and orphanRemoval, and write the child rows explicitly.";
+
+    private final ProgramIndex module;
+    private final Declarations declarations;
+
+    public EntityCheck(ProgramIndex module, Declarations declarations) {
+        this.module = module;
+        this.declarations = declarations;
+    }
+
+    /** Checks an entity of a table with an epoch column. {@code flushed} is whether it has a fenced custom update. */
+    public void type(MethodState body, Known known, boolean flushed) {
+        Optional<Entity> entity = Entities.of(module).of(known.type().qualifiedName());
+        Optional<FencedTable> table = entity.flatMap(this::withEpoch);
+        if (table.isPresent() && entity.get().tracked() && !flushed) {
+            Span at = known.type().annotations().stream()
+                    .filter(each -> EntityMapping.isEntity(body.qualified(each.type())))
+                    .findFirst()
+                    .map(Annotation::span)
+                    .orElse(known.type().span());
+            EpochMapping mapping = new FencedEntities(module, declarations).epochMapping(entity.get(), table.get());
+            boolean strict = table.get().comparison() == FencedTable.Comparison.STRICT;
+            if (mapping != EpochMapping.SAFE || strict) {
+                String name = table.get().name().toString();
+                body.problems()
+                        .add(
+                                new Problem(
+                                        Rule.MutableFencedEntity,
+                                        at,
+                                        Optional.of(name),
+                                        mapping == EpochMapping.WRITABLE
+                                                ? known.type().name() + " maps the epoch column of " + name
+                                                        + " as writable, so saving it can restore an old epoch."
+                                                : "Dirty checking writes "
+                                                        + known.type().name() + " to the fenced table " + name
+                                                        + " without an epoch predicate.",
+                                        Optional.of(
+                                                (mapping == EpochMapping.SAFE
+                                                                ? ""
+                                                                : OrmMessages.mapEpoch(table.get()) + " ")
+                                                        + (strict ? "Declare the table REENTRANT. " : "")
+                                                        + "Or declare it with fence = Fence.TRANSACTION, which needs no epoch column.")));
+            }
+        }
+    }
+
+    /** Reports a cascade to a table with an epoch column. Other cascades are checked where the parent is written. */
+    public void relation(MethodState body, List<Annotation> annotations, String type, List<String> arguments) {
+        for (Annotation annotation : annotations) {
+            boolean passes = EntityMapping.isRelation(body.qualified(annotation.type()))
+                    && (cascades(annotation, "cascade")
+                            || Attribute.constants(annotation, "orphanRemoval").contains("true")
+                            || annotations.stream()
+                                    .filter(each -> EntityMapping.isCascade(body.qualified(each.type())))
+                                    .anyMatch(each -> cascades(each, "value")));
+            if (!passes) {
+                continue;
+            }
+            Stream<String> targets = Stream.concat(
+                    annotation.value("targetEntity").stream()
+                            .filter(Expression.ClassLiteral.class::isInstance)
+                            .map(each -> ((Expression.ClassLiteral) each).type()),
+                    arguments.isEmpty() ? Stream.of(type) : arguments.stream());
+            targets.map(body::qualified)
+                    .flatMap(each -> Entities.of(module).of(each).flatMap(this::withEpoch).stream())
+                    .map(table -> table.name().toString())
+                    .findFirst()
+                    .ifPresent(table -> body.problems()
+                            .add(new Problem(
+                                    Rule.IndirectWrite,
+                                    annotation.span(),
+                                    Optional.of(table),
+                                    cascadeMessage(table),
+                                    Optional.of(REMOVE_CASCADE
+                                            + " To keep them, declare the table with fence = Fence.TRANSACTION."))));
+        }
+    }
+
+    public static String cascadeMessage(String table) {
+        return "This association cascades to the fenced table " + table + " without an epoch predicate.";
+    }
+
+    private static boolean cascades(Annotation annotation, String element) {
+        return Attribute.constants(annotation, element).stream().anyMatch(CASCADES::contains);
+    }
+
+    /** Hibernate 7 rejects an update query of an immutable entity when the application starts. */
+    public void updates(MethodState body) {
+        for (SqlUse use : body.uses()) {
+            if (use.language() == Operation.Language.ENTITIES) {
+                updatedEntities(use)
+                        .flatMap(name -> new FencedEntities(module, declarations)
+                                .all().stream()
+                                        .filter(entity -> !entity.tracked()
+                                                && entity.name().equals(name)))
+                        .flatMap(entity -> entity.rows().stream())
+                        .flatMap(table -> declarations.fenced(table).stream())
+                        .filter(table ->
+                                !table.hasEpochColumn() || module.outside().exists(ManagedEntities.HIBERNATE_7))
+                        .forEach(table -> body.problems()
+                                .add(new Problem(
+                                        Rule.MutableFencedEntity,
+                                        use.at(),
+                                        Optional.of(table.name().toString()),
+                                        "Hibernate 7 rejects this update, because the entity is @Immutable.",
+                                        Optional.of(OrmMessages.MUTABLE))));
+            }
+        }
+    }
+
+    /** Returns the entity names, as written, that a JPQL or HQL string updates. */
+    private Stream<String> updatedEntities(SqlUse use) {
+        return Expansion.of(use.text()).stream()
+                .map(Alternative::atUse)
+                .filter(text -> text.text().toLowerCase(Locale.ROOT).contains("update"))
+                .flatMap(text -> StatementKinds.updatedNames(module.sql().parse(text)).stream());
+    }
+
+    /** Records the write of a repository method whose statement is derived from its name or annotation. */
+    public void derived(ExpressionEvaluator evaluator, Known known, Method method) {
+        if (method.annotations().stream()
+                .anyMatch(
+                        each -> LibraryTypes.isWriteAnnotation(evaluator.body().qualified(each.type())))) {
+            List<String> entities = method.parameters().stream()
+                    .flatMap(each -> Stream.concat(Stream.of(each.type().replace("[]", "")), each.arguments().stream()))
+                    .map(evaluator.body()::qualified)
+                    .filter(type -> Entities.of(module).of(type).isPresent())
+                    .toList();
+            (entities.isEmpty() ? List.of(known.type().qualifiedName()) : entities)
+                    .forEach(type -> new ImplicitWrites(evaluator.body(), evaluator)
+                            .own(StaticType.of(type), method.span(), method.name()));
+            return;
+        }
+        boolean derived = known.type().kind() == TypeDeclaration.Kind.INTERFACE
+                && method.body().isEmpty()
+                && LibraryTypes.isDerivedWrite(
+                        module.withSupertypes(known.type().qualifiedName()),
+                        method.name(),
+                        new Repositories(module).isAssumed(known.type().qualifiedName()))
+                && method.annotations().stream()
+                        .noneMatch(
+                                each -> SqlAnnotations.holding(evaluator.body().qualified(each.type()), false)
+                                        .isPresent());
+        if (derived && !new InheritedWrites(module).isImplemented(known, method)) {
+            new ImplicitWrites(evaluator.body(), evaluator)
+                    .own(StaticType.of(known.type().qualifiedName()), method.span(), method.name());
+        }
+    }
+
+    private Optional<FencedTable> withEpoch(Entity entity) {
+        return entity.tables().stream()
+                .flatMap(each -> declarations.fenced(each).stream())
+                .filter(FencedTable::hasEpochColumn)
+                .findFirst();
+    }
+}

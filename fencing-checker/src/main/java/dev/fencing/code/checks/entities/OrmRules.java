@@ -1,0 +1,151 @@
+package dev.fencing.code.checks.entities;
+
+import dev.fencing.code.checks.advice.OrmMessages;
+import dev.fencing.code.entity.Change;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.execution.Contexts.Context;
+import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.JobMethods;
+import dev.fencing.code.execution.Placements;
+import dev.fencing.code.execution.Roles;
+import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.models.mapping.FencedEntities;
+import dev.fencing.code.models.mapping.FencedEntities.EpochMapping;
+import dev.fencing.code.paths.CallRules;
+import dev.fencing.code.paths.OpenType;
+import dev.fencing.code.paths.Reach;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.state.Permissions;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.rule.JavaPlace.Permission;
+import dev.fencing.table.FencedTable;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds what is wrong with the write of an entity wherever it is called from, and chooses the fix. */
+public record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) implements CallRules {
+    public OrmRules(OrmAnalysis orm) {
+        this(orm, orm.entities(), new Roles(orm.graph().module()));
+    }
+
+    public record Fault(String problem, String fix) {}
+
+    /** A new row has no epoch to compare or to overwrite, so its insert needs only the job's fence. */
+    Optional<Fault> ofInsert(Mention write, FencedTable table) {
+        return mayUseEpoch(write)
+                ? forbidden(write.member(), table)
+                : Optional.of(new Fault("outside a @FencedWrite method", OrmMessages.markMethod(table)));
+    }
+
+    /** {@code locked} is whether the row is new or came from a locked load. */
+    public Optional<Fault> fault(Mention write, FencedTable table, boolean locked) {
+        boolean byJob = !isNonJob(write, table);
+        if (table.hasEpochColumn()) {
+            List<Entity> mapped = entities.all().stream()
+                    .filter(entity -> entities.fenced(entity.rows()).contains(table))
+                    .toList();
+            if (byJob && (!locked || table.comparison() == FencedTable.Comparison.STRICT)) {
+                return Optional.of(new Fault("without checking the row's epoch", OrmMessages.useLockedLoad(table)));
+            } else if (mapped.isEmpty()
+                    || mapped.stream()
+                            .anyMatch(entity -> entities.epochMapping(entity, table) == EpochMapping.WRITABLE)) {
+                return Optional.of(new Fault("and may write back an old epoch", OrmMessages.mapEpoch(table)));
+            } else if (byJob && !mayUseEpoch(write)) {
+                return ofInsert(write, table);
+            }
+        }
+        return byJob ? forbidden(write.member(), table) : Optional.empty();
+    }
+
+    /** Whether the callers of a write tell its entity, and nothing about its own method affects the rules. */
+    @Override
+    public boolean leavesToCallers(Mention write, OpenType type) {
+        Member member = write.member();
+        return !type.isUnknown()
+                && EntryPoints.of(orm.graph()).of(member).isEmpty()
+                && roles.nonJobTables(member).isEmpty()
+                && !roles.isJob(member)
+                && orm.graph().annotations(member).stream().noneMatch(each -> each.is("UnfencedWriteAllowed"))
+                && JobCode.of(orm.graph().module())
+                        .at(orm.graph().body(member), write.at())
+                        .isEmpty()
+                && Placements.of(orm.graph()).of(member, write.at()).equals(Set.of(Placements.Placement.INLINE));
+    }
+
+    @Override
+    public boolean rejects(Mention call, Reach reach) {
+        return fault(call, reach).isPresent();
+    }
+
+    /** Applies the rules to a call of generic code that has left them to its callers. */
+    public Optional<Fault> fault(Mention call, Reach reach) {
+        FencedTable table = reach.table();
+        if (table.hasEpochColumn()
+                && entities.all().stream()
+                        .noneMatch(entity -> entities.fenced(entity.tables()).contains(table))) {
+            return Optional.of(new Fault(
+                    "with generated SQL, which has no epoch predicate",
+                    "Use an explicit statement with the epoch predicate in a @FencedWrite method."));
+        }
+        Set<Change.Origin> origins = table.hasEpochColumn()
+                        && reach.managed()
+                        && reach.open()
+                                .filter(open -> open.parameter().isPresent()
+                                        && entities.of(open.entities().get(0)).stream()
+                                                .allMatch(each -> entities.fenced(each.rows())
+                                                        .contains(table)))
+                                .isPresent()
+                        && call.at() instanceof Expression.Call each
+                ? orm.changes().saved(orm.graph().body(call.member()), each)
+                : Set.of();
+        return fault(call, table, !origins.isEmpty() && origins.stream().allMatch(OrmRules::isLocked));
+    }
+
+    static boolean isLocked(Change.Origin origin) {
+        return origin.source() == Change.Source.LOCKED || origin.source() == Change.Source.SAVED;
+    }
+
+    /** Whether the code is in a non-job writer for the table, or in a private method that only such writers call. */
+    private boolean isNonJob(Mention write, FencedTable table) {
+        Member member = write.member();
+        if (member.method().isPrivate()) {
+            if (orm.scopes().isReachedWithoutWriter(member, write.at())) {
+                return false;
+            }
+            Set<Context> contexts = orm.scopes().at(member, write.at());
+            if (!contexts.isEmpty()) {
+                return contexts.stream().allMatch(each -> each.reason(table).isPresent());
+            }
+        }
+        return roles.nonJobTables(member).keySet().stream().anyMatch(each -> each.matches(table.name()))
+                && JobCode.of(orm.graph().module())
+                        .at(orm.graph().body(member), write.at())
+                        .isEmpty();
+    }
+
+    private boolean mayUseEpoch(Mention write) {
+        Member member = write.member();
+        return member.method().isPrivate()
+                || roles.fencedWrite(member).isPresent()
+                || new JobMethods(orm.graph()).isJob(member)
+                || Placements.of(orm.graph()).of(member, write.at()).contains(Placements.Placement.FENCED);
+    }
+
+    private Optional<Fault> forbidden(Member member, FencedTable table) {
+        if (Permissions.of(orm.graph().module()).rights(member).permission() instanceof Permission.FencedWrite permitted
+                && !permitted.tables().isEmpty()
+                && permitted.tables().stream().noneMatch(table.name()::matches)) {
+            return Optional.of(new Fault(
+                    "in a @FencedWrite method for other tables", "Add \"" + table.name() + "\" to its tables."));
+        }
+        return table.repository()
+                .filter(name -> !name.replace('$', '.').equals(member.className()))
+                .map(name -> new Fault(
+                        "outside its declared repository",
+                        "Move the write into a " + (table.hasEpochColumn() ? "@FencedWrite " : "") + "method of " + name
+                                + "."));
+    }
+}

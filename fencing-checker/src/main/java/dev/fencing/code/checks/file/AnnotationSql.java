@@ -1,0 +1,182 @@
+package dev.fencing.code.checks.file;
+
+import dev.fencing.code.dataflow.ExpressionEvaluator;
+import dev.fencing.code.dataflow.FieldValues;
+import dev.fencing.code.heuristics.MessageNames;
+import dev.fencing.code.library.Operation.Language;
+import dev.fencing.code.library.SqlAnnotations;
+import dev.fencing.code.library.SqlAnnotations.Runner;
+import dev.fencing.code.library.SqlAnnotations.SqlElement;
+import dev.fencing.code.models.jdbc.NamedQueries;
+import dev.fencing.code.models.mybatis.MapperInterfaces;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Facts;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.Value;
+import dev.fencing.rule.JavaPlace.Permission;
+import dev.fencing.text.TextExpression;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds the SQL in annotations. */
+public record AnnotationSql(ProgramIndex module, ExpressionEvaluator evaluator) {
+
+    /** Returns the SQL in the annotations of a method, with each binding located at its parameter. */
+    public static List<SqlUse> of(ProgramIndex module, Callee callee) {
+        return module.type(callee.owner()).isPresent() ? ofSignature(module, callee) : List.of();
+    }
+
+    /** The same, also for a compiled method. */
+    static List<SqlUse> ofSignature(ProgramIndex module, Callee callee) {
+        Optional<Method> method = module.methods()
+                .signature(callee)
+                .map(Member::method)
+                .filter(each -> each.body().isEmpty() && !each.annotations().isEmpty());
+        if (method.isEmpty()) {
+            return List.of();
+        }
+        Known in = module.signature(callee.owner()).orElseThrow();
+        AnnotationSql sql = new AnnotationSql(module, new FieldValues(module).evaluator(in));
+        List<SqlUse> uses = method.get().annotations().stream()
+                .flatMap(each ->
+                        each.value("value").stream().flatMap(value -> sql.uses(value, sql.holding(each)).stream()))
+                .filter(SqlUse::isRun)
+                .toList();
+        uses.forEach(
+                use -> new StatementParameters(use, module, in, Parameter::span).bind(callee.epochs(), method.get()));
+        return uses;
+    }
+
+    /** Records the SQL that runs with the permissions of the annotated member. */
+    public void read(List<Annotation> annotations, Optional<Method> method) {
+        for (Annotation annotation : annotations) {
+            String type = evaluator.body().qualified(annotation.type());
+            Optional<SqlElement> holding = holding(annotation);
+            boolean elsewhere =
+                    holding.filter(each -> each.runner() != Runner.METHOD).isPresent();
+            method.filter(declared -> MapperInterfaces.providesCountedWrite(type))
+                    .ifPresent(declared -> provided(annotation, declared));
+            if (SqlAnnotations.isFree(type) || elsewhere) {
+                continue;
+            }
+            if (SqlAnnotations.isLocated(type)
+                    && annotation
+                            .value("value")
+                            .filter(AnnotationSql::isStatement)
+                            .isEmpty()) {
+                TextExpression anything = TextExpression.hole(annotation.span().start());
+                evaluator.body().use(anything, annotation.span(), true);
+                continue;
+            }
+            for (Map.Entry<String, Expression> value : annotation.values().entrySet()) {
+                boolean message = holding.isEmpty()
+                        && (MessageNames.isOne(Names.simple(type)) || MessageNames.isOne(value.getKey()));
+                for (SqlUse use : uses(value.getValue(), holding)) {
+                    if (message) {
+                        use.mark(SqlUse.Trait.MESSAGE);
+                    }
+                    method.ifPresent(declared -> StatementParameters.bind(
+                            use,
+                            module,
+                            evaluator.body().place().in(),
+                            evaluator.body().place().epochs(),
+                            declared));
+                    if (holding.isPresent() && method.filter(Method::isVoid).isPresent()) {
+                        use.discardCount(annotation.span());
+                    }
+                }
+            }
+        }
+    }
+
+    /** Whether a value is more than the one word by which a statement is found in a file. */
+    private static boolean isStatement(Expression value) {
+        return !(value instanceof Expression.Text text)
+                || text.text().text().strip().contains(" ")
+                || text.text().text().strip().contains("\n");
+    }
+
+    /** The SQL is checked in the provider method, but the mapper method must return the update count. */
+    private void provided(Annotation annotation, Method method) {
+        boolean writes = evaluator.body().place().permission() instanceof Permission.FencedWrite;
+        if (writes && method.isVoid()) {
+            evaluator.body().problems().add(Problem.returnsNoCount(annotation.span(), method.name()));
+        }
+    }
+
+    /** Records named queries and custom entity SQL, which run for any caller. */
+    public void readElsewhere(List<Annotation> annotations) {
+        for (Annotation annotation : annotations) {
+            Optional<SqlElement> holding = holding(annotation);
+            if (holding.filter(each -> each.runner() != Runner.METHOD).isPresent()) {
+                for (Expression value : annotation.values().values()) {
+                    List<SqlUse> uses = uses(value, holding);
+
+                    if (holding.get().runner() == Runner.PROVIDER) {
+                        uses.forEach(SqlUse.Trait.RUN_BY_PROVIDER::mark);
+                    } else if (NamedQueries.of(module)
+                            .isUsed(module.string(
+                                    annotation, "name", evaluator.body().place().in()))) {
+                        uses.forEach(SqlUse.Trait.BOUND_ELSEWHERE::mark);
+                    }
+                }
+            } else {
+                Trees.find(annotation, Expression.Annotated.class)
+                        .map(Expression.Annotated::annotation)
+                        .filter(inner -> holding(inner).isPresent())
+                        .forEach(inner -> readElsewhere(List.of(inner)));
+            }
+        }
+    }
+
+    Optional<SqlElement> holding(Annotation annotation) {
+        boolean isNative = annotation
+                .value("nativeQuery")
+                .filter(value -> Trees.isLiteral(value, "true"))
+                .isPresent();
+        return SqlAnnotations.holding(evaluator.body().qualified(annotation.type()), isNative);
+    }
+
+    /** Records and returns the strings of an annotation element. */
+    private List<SqlUse> uses(Expression value, Optional<SqlElement> holding) {
+        List<Expression> parts =
+                value instanceof Expression.Array array && holding.isEmpty() ? array.elements() : List.of(value);
+        List<SqlUse> found = new ArrayList<>();
+        for (Expression part : parts) {
+            Value read = holding.isPresent() ? joined(part) : evaluator.read(part);
+            if (read instanceof Value.Text text) {
+                Language language = holding.map(SqlElement::language).orElse(Language.UNKNOWN);
+                found.add(new SqlUse(text.text(), part.span(), holding.isPresent(), Optional.empty(), language));
+            }
+        }
+        evaluator.body().uses().addAll(found);
+        return found;
+    }
+
+    /** Joins an array of lines into one statement. */
+    private Value joined(Expression value) {
+        if (!(value instanceof Expression.Array array)) {
+            return evaluator.read(value);
+        }
+        List<Expression> parts = new ArrayList<>();
+        for (Expression line : array.elements()) {
+            if (!parts.isEmpty()) {
+                parts.add(new Expression.Value(line.span(), " "));
+            }
+            parts.add(line);
+        }
+        return evaluator.read(new Expression.Concatenation(array.span(), parts, Facts.NONE));
+    }
+}

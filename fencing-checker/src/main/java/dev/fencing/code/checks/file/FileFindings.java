@@ -1,0 +1,209 @@
+package dev.fencing.code.checks.file;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.state.Allowance;
+import dev.fencing.code.state.EnclosingMember;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteSite;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.TableName;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Collects the findings of a file, applies allowances and reports invalid or unused ones. */
+public final class FileFindings {
+
+    /** The rules whose findings are writes even where there is no SQL, with the kind that reports show. */
+    private static final Map<Rule, String> WRITE_KINDS =
+            Map.of(Rule.IndirectWrite, "CASCADE", Rule.MutableFencedEntity, "DIRTY CHECK", Rule.UnfencedWrite, "CALL");
+
+    private final ProgramIndex module;
+    private final SourceFile file;
+    private final Declarations declarations;
+    private final LocalDate today;
+    private final Map<String, Finding> findings = new LinkedHashMap<>();
+    private final Map<String, WriteSite> sites = new LinkedHashMap<>();
+    private final Set<String> statements = new HashSet<>();
+    private final Set<Allowance> used = new HashSet<>();
+
+    /** The findings for which every statement so far is known to write other tables. */
+    private final Set<String> ruledOut = new HashSet<>();
+
+    public FileFindings(ProgramIndex module, SourceFile file, Declarations declarations, LocalDate today) {
+        this.module = module;
+        this.file = file;
+        this.declarations = declarations;
+        this.today = today;
+    }
+
+    /** Adds a write. It is a violation if any of its SQL strings is. */
+    public void add(WriteSite site) {
+        sites.merge(
+                site.table() + "@" + site.start(),
+                site,
+                (one, other) -> one.status() == WriteSite.Status.VIOLATING ? one : other);
+    }
+
+    /** Adds a write, unless it is listed as a violation or with an allowance. */
+    public void addUnlessListed(WriteSite site) {
+        sites.putIfAbsent(site.table() + "@" + site.start(), site);
+    }
+
+    /** Adds a problem. If it is a write, also lists the write, so that its allowance appears in reports. */
+    public void add(EnclosingMember place, Problem problem) {
+        Optional<Allowance> allowance = add(place, Set.of(), problem.in(file));
+        String kind = WRITE_KINDS.get(problem.rule());
+        if (kind != null && problem.table().isPresent()) {
+            WriteSite site = new WriteSite(
+                    problem.table().get(),
+                    kind,
+                    file.path(),
+                    problem.at().start(),
+                    WriteSite.Status.VIOLATING,
+                    problem.rule().id());
+            add(allowance.map(each -> site.allowed(each.reason())).orElse(site));
+        }
+    }
+
+    /**
+     * Adds a finding unless the member, or a constant in its SQL, has an allowance. Returns that allowance if it is
+     * valid.
+     */
+    public Optional<Allowance> add(EnclosingMember place, Set<String> constants, Finding finding) {
+        List<Allowance> here = new ArrayList<>(place.allowances());
+        constants.forEach(name -> here.addAll(ofField(name)));
+        return add(here, finding);
+    }
+
+    /**
+     * Adds a finding that is reported only if another statement has one at the same position. That one then keeps its
+     * fingerprint, which covers all of its statements. An allowance for it still counts as used.
+     */
+    public void addRuledOut(EnclosingMember place, Set<String> constants, Finding finding) {
+        String key = finding.rule() + "@" + finding.start();
+        boolean isStanding = findings.containsKey(key) && !ruledOut.contains(key);
+        add(place, constants, finding);
+        if (!isStanding && findings.containsKey(key)) {
+            ruledOut.add(key);
+        }
+    }
+
+    /** Adds a finding, unless it has an allowance, for a member that need not have been evaluated. */
+    public Optional<Allowance> add(Member member, Rule rule, Span at, TableName table, String message, String fix) {
+        return add(
+                allowances(member),
+                new Problem(rule, at, Optional.of(table.toString()), message, Optional.of(fix)).in(file));
+    }
+
+    public Optional<Allowance> add(List<Allowance> here, Finding finding) {
+        for (Allowance allowance : here) {
+            if (finding.table().map(Names::table).filter(allowance::covers).isPresent()) {
+                used.add(allowance);
+                return Optional.of(allowance).filter(each -> each.problem().isEmpty());
+            }
+        }
+        put(finding);
+        return Optional.empty();
+    }
+
+    public List<Allowance> allowances(Member member) {
+        return allowances(CallGraph.of(module).annotations(member), member.in());
+    }
+
+    public List<Allowance> allowances(List<Annotation> annotations, Known in) {
+        return Allowance.in(annotations, in, module, declarations, today);
+    }
+
+    /** Notes that a member was not checked to its end: no write in it is fenced, and its allowances may be needed. */
+    public void withdrawProofs(Span member, List<Allowance> allowances) {
+        sites.values()
+                .removeIf(site -> site.status() == WriteSite.Status.FENCED
+                        && member.contains(new Span(site.start(), site.start())));
+        used.addAll(allowances);
+    }
+
+    /** Removes a finding that a more precise one replaces. */
+    public void withdraw(Rule rule, Span at) {
+        findings.remove(rule + "@" + at.start());
+    }
+
+    /** Returns the writes that are listed so far. */
+    public List<WriteSite> sites() {
+        return List.copyOf(sites.values());
+    }
+
+    /** The allowances at the declaration of a constant. */
+    public List<Allowance> ofField(String qualified) {
+
+        return module.field(Names.parent(qualified), Names.simple(qualified))
+                .map(field -> Allowance.in(field.field().annotations(), field.in(), module, declarations, today))
+                .orElse(List.of());
+    }
+
+    /** Returns the findings, including those about allowances. */
+    public CheckResult result(List<Allowance> allowances) {
+        for (Allowance allowance : allowances) {
+            if (allowance.problem().isPresent()) {
+                put(new Problem(
+                                Rule.InvalidAllowance,
+                                allowance.at(),
+                                Optional.empty(),
+                                allowance.problem().get(),
+                                Optional.empty())
+                        .in(file));
+            } else if (!used.contains(allowance)) {
+                put(new Problem(
+                                Rule.UnusedAllowance,
+                                allowance.at(),
+                                "Unused allowance: this code has no unfenced write to the listed tables.",
+                                "Remove it.")
+                        .in(file));
+            }
+        }
+        findings.keySet().removeAll(ruledOut);
+        List<Finding> all = new ArrayList<>(findings.values());
+        all.removeIf(this::isRedundant);
+        all.sort(Comparator.comparingInt(Finding::start));
+        return new CheckResult(all, List.copyOf(sites.values()));
+    }
+
+    /** A possible write adds nothing to a definite one at the same position. */
+    private boolean isRedundant(Finding finding) {
+        return finding.rule() == Rule.UnverifiableWrite
+                && findings.containsKey(Rule.UnfencedWrite + "@" + finding.start());
+    }
+
+    /** Adds a finding that no allowance covers. */
+    public void put(Finding finding) {
+        String key = finding.rule() + "@" + finding.start();
+        ruledOut.remove(key);
+        // One finding represents every SQL string that is possible here, each counted once.
+        if (statements.add(key + finding.statement())) {
+            findings.merge(key, finding, Finding::alsoCovering);
+        }
+        // Several methods may run the constant at this position, each for its own callers.
+        finding.paths()
+                .ifPresent(more -> findings.computeIfPresent(
+                        key,
+                        (any, first) -> first.paths()
+                                .map(own -> first.along(own.and(more)))
+                                .orElse(first)));
+    }
+}

@@ -1,0 +1,114 @@
+package dev.fencing.code.checks.file;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.paths.Pools;
+import dev.fencing.code.paths.Reach;
+import dev.fencing.code.paths.Write;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.table.FencedTable;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Collects the writes of a file that are judged by the paths that lead to them. */
+public final class FileWrites {
+
+    private record Key(Span at, FencedTable table, String subject) {}
+
+    private final OrmAnalysis orm;
+    private final CallGraph graph;
+    private final NavigableMap<Integer, Member> members = new TreeMap<>();
+    private final Map<Span, Optional<Mention>> places = new HashMap<>();
+    private final IdentityHashMap<Expression, Reach> reaches = new IdentityHashMap<>();
+    private final Set<Member> indexed = new HashSet<>();
+    private final Map<Span, Expression> expressions = new HashMap<>();
+    private final Map<Member, Map<Key, Write>> writes = new HashMap<>();
+    private final Set<List<Object>> added = new HashSet<>();
+
+    public FileWrites(OrmAnalysis orm, SourceFile file) {
+        this.orm = orm;
+        this.graph = orm.graph();
+        graph.members(file).forEach(member -> members.put(member.method().span().start(), member));
+    }
+
+    public List<Write> in(Member member) {
+        return List.copyOf(writes.getOrDefault(member, Map.of()).values());
+    }
+
+    /** Returns the member at a position with its innermost expression there. A class's annotations are in none. */
+    public Optional<Mention> at(Span span) {
+        return places.computeIfAbsent(
+                span,
+                key -> Optional.ofNullable(members.floorEntry(span.start()))
+                        .map(Map.Entry::getValue)
+                        .filter(member -> member.method().span().contains(span))
+                        .map(member -> new Mention(member, innermost(member, span))));
+    }
+
+    /** Returns how the member of a write sees it. */
+    public Reach reach(Mention write, FencedTable table) {
+        Reach any = reaches.computeIfAbsent(write.at(), at -> find(write, table));
+        return new Reach(table, any.onJobConnection(), any.managed());
+    }
+
+    private Reach find(Mention write, FencedTable table) {
+        Member member = write.member();
+        boolean managed = member.method().body().isEmpty()
+                ? orm.isRepository(member.className())
+                : graph.body(member)
+                        .syntax()
+                        .chain(write.at())
+                        .anyMatch(each ->
+                                each instanceof Expression.Call call && orm.isManaged(graph.body(member), call));
+        return new Reach(table, Pools.of(graph).isOfJob(member, write.at()), managed);
+    }
+
+    /** Adds a write. All values of one string are one write. */
+    public void add(Member member, Write write) {
+        Key key = new Key(write.at().span(), write.reach().table(), write.subject());
+        if (added.add(List.of(key, write.sql()))) {
+            writes.computeIfAbsent(member, any -> new LinkedHashMap<>()).merge(key, write, Write::or);
+        } else if (write.sql().isEmpty()) {
+            // One call can change several attributes of an entity.
+            writes.computeIfAbsent(member, any -> new LinkedHashMap<>())
+                    .computeIfPresent(
+                            key,
+                            (any, first) -> first.running(
+                                    Stream.concat(first.statements().stream(), write.statements().stream())
+                                            .distinct()
+                                            .toList()));
+        }
+    }
+
+    private Expression innermost(Member member, Span span) {
+        BodySyntax syntax = graph.body(member).syntax();
+        if (indexed.add(member)) {
+            // Calls come first, so that a method reference is found as the call that it makes.
+            Stream.concat(syntax.calls().stream(), syntax.expressions().stream())
+                    .forEach(each -> expressions.putIfAbsent(each.span(), each));
+        }
+        Expression exact = expressions.get(span);
+        return exact != null
+                ? exact
+                : Stream.concat(syntax.calls().stream(), syntax.expressions().stream())
+                        .filter(each -> each.span().contains(span))
+                        .min(Comparator.comparingInt(
+                                each -> each.span().end() - each.span().start()))
+                        .orElse(new Expression.Value(span, ""));
+    }
+}

@@ -1,0 +1,200 @@
+package dev.fencing.code.checks.jobs;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.checks.advice.JobAdvice;
+import dev.fencing.code.checks.advice.PathMessages;
+import dev.fencing.code.execution.DeclaredTransactions;
+import dev.fencing.code.library.Frameworks;
+import dev.fencing.code.library.KotlinLibrary;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.scope.SourceText;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Parameter;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds the {@code @FencedJob} declarations that the runtime refuses at startup. The runtime may not depend on the
+ * checker, so the rules exist twice, and {@code DeclarationsAgreeTest} compares the two.
+ */
+record InvalidJobCheck(CallGraph graph, JobSettings job) {
+
+    /**
+     * Why startup fails, as the end of a sentence, and what to change.
+     *
+     * @param isCertain false if an aspect that the checks do not see would make the application start
+     */
+    record Refusal(String reason, String fix, boolean isCertain) {
+        Refusal(String reason, String fix) {
+            this(reason, fix, true);
+        }
+    }
+
+    private static final Set<String> SKIPPED_RESULTS = Set.of("void", "Void", "boolean", "Boolean", "Optional");
+
+    private static final Pattern DURATION = Pattern.compile("\\+?(?:\\d++|\\(?(?:\\s?\\d++(?:[mun]s|[dhms]))++\\)?)");
+
+    private static final Pattern LITERAL = Pattern.compile("'[^']*+'|\"[^\"]*+\"");
+    private static final Pattern EXPRESSION = Pattern.compile("#\\{([^{}]*+)}");
+    private static final Pattern VARIABLE = Pattern.compile("#(?!this\\b)([\\p{javaJavaIdentifierPart}]+)");
+
+    Optional<Refusal> refusal() {
+        return signature()
+                .or(this::name)
+                .or(this::durations)
+                .or(this::combination)
+                .or(this::subclass);
+    }
+
+    private Optional<Refusal> signature() {
+        Member member = job.member();
+        Method method = member.method();
+        if (isCalledOnTheBeanItself(member)) {
+            return refuse(
+                    "Spring calls it without the proxy when it creates or destroys the bean",
+                    "To run a job at startup, use a @FencedJob method with "
+                            + PathMessages.language(member).startupListener() + ".");
+        } else if (method.parameters().stream().anyMatch(each -> KotlinLibrary.isContinuation(each.type()))) {
+            return refuse(
+                    "it is a suspend function, which could go on after the job has ended",
+                    "Remove suspend, and call the suspending code in runBlocking { … }.");
+        } else if (new JobAdvice(graph).hasDeferredResult(member)) {
+            return refuse(
+                    "its result could do work after the job has ended",
+                    "Finish the work in the method, and return void or a plain value. @Async works on a void method.");
+        } else if (job.maySkip() && !SKIPPED_RESULTS.contains(Names.simple(method.result()))) {
+            return refuse(
+                    "a skipped call has no " + Names.simple(method.result()) + " to return",
+                    "Return void, boolean or Optional, or set ifTaken = FencedJob.IfTaken.THROW.");
+        }
+        return Optional.empty();
+    }
+
+    private boolean isCalledOnTheBeanItself(Member member) {
+        return graph.methodAnnotations(member).anyMatch(Frameworks::injects)
+                || (member.method().parameters().isEmpty()
+                        && graph.module().withSupertypes(member.className()).stream()
+                                .filter(type -> !graph.isApplication(type))
+                                .anyMatch(type -> Frameworks.isLifecycleMethod(
+                                        Names.simple(type), member.method().name())));
+    }
+
+    private Optional<Refusal> name() {
+        if (job.isEmpty("value")) {
+            return refuse("its name is blank", "Give the job a name.");
+        }
+        return job.text("value").stream()
+                .flatMap(name -> EXPRESSION.matcher(name).results())
+                .filter(expression ->
+                        !isValid(LITERAL.matcher(expression.group(1)).replaceAll("")))
+                .findFirst()
+                .map(expression -> new Refusal(
+                        expression.group() + " in its name does not refer to the method's parameters",
+                        "Write #{#name} for a parameter, or #{#p0} for the first one."));
+    }
+
+    private boolean isValid(String expression) {
+        List<Parameter> parameters = job.member().method().parameters();
+        List<String> known = Stream.concat(
+                        parameters.stream().map(Parameter::name),
+                        IntStream.range(0, parameters.size()).mapToObj(i -> "p" + i))
+                .toList();
+        List<String> used = VARIABLE.matcher(expression)
+                .results()
+                .map(each -> each.group(1))
+                .toList();
+        return known.containsAll(used) && (!used.isEmpty() || expression.contains("@"));
+    }
+
+    private Optional<Refusal> durations() {
+        for (String element : List.of("lease", "minInterval", "maxRunTime", "maxWait")) {
+            String text = job.text(element).orElse("");
+            if (text.isEmpty() || text.contains("${")) {
+                continue;
+            }
+            boolean mayBeZero = element.equals("minInterval") || element.equals("maxWait");
+            if (!isDuration(text) || (!mayBeZero && text.chars().noneMatch(c -> c >= '1' && c <= '9'))) {
+                return refuse(
+                        element + " is \"" + text + "\"",
+                        "Write a " + (mayBeZero ? "" : "positive ") + "duration such as 30s, 5m or PT1H.");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isDuration(String text) {
+        try {
+            return DURATION.matcher(text.toLowerCase(Locale.ROOT)).matches()
+                    || !Duration.parse(text).isNegative();
+        } catch (DateTimeParseException invalid) {
+            return false;
+        }
+    }
+
+    private Optional<Refusal> combination() {
+        String ifTaken = job.ifTaken();
+        if (ifTaken.equals("THROW_UNLESS_DONE") && job.isEmpty("minInterval")) {
+            return refuse("THROW_UNLESS_DONE has no minInterval", "Set minInterval to how long a run counts as done.");
+        } else if (job.resumesAfterCrash() && !job.skipsAtOnce()) {
+            return refuse(
+                    "a job with ifTaken = " + ifTaken + " is repeated by its caller",
+                    "Remove either resume or ifTaken.");
+        } else if (job.isSet("maxWait")
+                && !job.resumesAfterCrash()
+                && (ifTaken.equals("SKIP") || ifTaken.equals("THROW"))) {
+            return refuse(
+                    "maxWait has no effect with ifTaken = " + ifTaken,
+                    "Remove maxWait, or use WAIT or resume = AFTER_CRASH.");
+        } else if (job.maxAttempts().equals(Optional.of(0))) {
+            return refuse("maxAttempts is 0", "Set it to at least 1.");
+        } else if (job.maxAttempts().isPresent() && !job.resumesAfterCrash() && !ifTaken.equals("STAND_BY")) {
+            return refuse("maxAttempts has no effect on a job that is not resumed", "Set resume = AFTER_CRASH.");
+        }
+        return new DeclaredTransactions(graph)
+                .of(job.member())
+                .filter(each -> !job.keepsTransactions() && (each.has("NOT_SUPPORTED") || each.has("NEVER")))
+                .map(any -> new Refusal(
+                        "its @Transactional asks for no transaction, but a job runs in one by default",
+                        "Set transactions = FencedJob.Transactions.EACH."));
+    }
+
+    /** The runtime creates a subclass of a bean that has no proxy yet. */
+    private Optional<Refusal> subclass() {
+        List<Member> members = graph.module().hierarchy(job.member().in()).stream()
+                .filter(in -> !in.file().text().isEmpty())
+                .flatMap(in -> in.type().methods().stream().map(method -> new Member(in, method)))
+                .toList();
+        return members.stream()
+                .filter(each -> !CallGraph.isGenerated(each) && isFinalInstanceMethod(each))
+                .findFirst()
+                .filter(any -> members.stream()
+                        .allMatch(
+                                each -> new DeclaredTransactions(graph).of(each).isEmpty()))
+                .map(member -> new Refusal(
+                        "its proxy cannot override the final method " + PathMessages.name(member),
+                        "Remove final, or move the job to another bean.",
+                        false));
+    }
+
+    /** The tree does not tell a final method from a static one, so this reads the modifiers in the source. */
+    private static boolean isFinalInstanceMethod(Member member) {
+        Method method = member.method();
+        return method.isFinal()
+                && !method.isPrivate()
+                && method.body().isPresent()
+                && SourceText.hasModifier(member.in().file(), method.span(), "final")
+                && !SourceText.hasModifier(member.in().file(), method.span(), "static");
+    }
+
+    private static Optional<Refusal> refuse(String reason, String fix) {
+        return Optional.of(new Refusal(reason, fix));
+    }
+}

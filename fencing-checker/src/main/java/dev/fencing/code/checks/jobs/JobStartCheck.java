@@ -1,0 +1,231 @@
+package dev.fencing.code.checks.jobs;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.FrameworkCalls;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.checks.advice.OrmMessages;
+import dev.fencing.code.checks.advice.PathMessages;
+import dev.fencing.code.checks.file.FileFindings;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.execution.JobMethods;
+import dev.fencing.code.execution.JobStarts;
+import dev.fencing.code.execution.JobStarts.Opener;
+import dev.fencing.code.execution.JobStarts.Start;
+import dev.fencing.code.library.FencingRuntime;
+import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.paths.Paths;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.Rule;
+import dev.fencing.table.FencedTable;
+import dev.fencing.table.TableName;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Checks that each Spring job starts through its proxy and outside any transaction, and runs the other checks of jobs
+ * that need only the call graph.
+ */
+public final class JobStartCheck {
+
+    private final OrmAnalysis orm;
+    private final Paths paths;
+    private final CallGraph graph;
+    private final JobMethods jobs;
+    private final JobStarts starts;
+    private final LostUpdateCheck lostUpdates;
+    private final LostWorkCheck lostWork;
+    private final boolean isNeeded;
+
+    public JobStartCheck(OrmAnalysis orm, Paths paths) {
+        this.orm = orm;
+        this.paths = paths;
+        this.graph = orm.graph();
+        this.jobs = new JobMethods(graph);
+        this.starts = new JobStarts(graph);
+        this.lostUpdates = new LostUpdateCheck(orm);
+        this.lostWork = new LostWorkCheck(graph);
+        // A module can start another module's job without naming the runtime.
+        this.isNeeded = graph.module().files().stream().anyMatch(file -> ThreadTransactions.isUsedIn(file.text()))
+                || (orm.hasTransactionFence() && graph.module().outside().exists(FencingRuntime.JOBS));
+    }
+
+    /** Whether files without SQL must be checked too. */
+    public boolean isNeeded() {
+        return isNeeded;
+    }
+
+    public void check(SourceFile file, FileFindings findings) {
+        for (Member member : isNeeded ? graph.members(file) : List.<Member>of()) {
+            jobs.annotation(member)
+                    .filter(any -> !jobs.canBeProxied(member))
+                    .ifPresent(annotation ->
+                            findings.put(unproxied(member, annotation).in(file)));
+            jobs.annotation(member)
+                    .filter(member.method().annotations()::contains)
+                    .ifPresent(annotation -> checkBaseClasses(member, annotation, findings));
+            JobSettings.of(graph, member).ifPresent(job -> checkDeclaration(job, findings));
+            lostUpdates.check(member, findings);
+            if (graph.isIndexed(member) && !starts.mayStart(member)) {
+                continue;
+            }
+            TypedBody body = graph.body(member);
+            for (Expression.Call call : body.syntax().calls()) {
+                checkProxy(body, call, findings);
+                starts.opener(body, call)
+                        .flatMap(opener -> starts.by(body, call).map(start -> inTransaction(body, call, opener, start)))
+                        .ifPresent(problem -> findings.put(problem.in(file)));
+            }
+        }
+    }
+
+    private void checkDeclaration(JobSettings job, FileFindings findings) {
+        Member member = job.member();
+        Stream.of(new MergedTransactionsCheck(graph).check(job), lostWork.check(job))
+                .flatMap(Optional::stream)
+                .forEach(problem -> findings.put(problem.in(member.in().file())));
+        new InvalidJobCheck(graph, job).refusal().ifPresent(refusal -> {
+            String message = "The @FencedJob " + PathMessages.name(member)
+                    + " stops the application at startup, because " + refusal.reason() + ".";
+            firstTable(member)
+                    .filter(any -> refusal.isCertain())
+                    .ifPresentOrElse(
+                            table -> findings.add(
+                                    member,
+                                    Rule.UnfencedWrite,
+                                    job.span(),
+                                    table,
+                                    message + " It is therefore no valid job, but writes the fenced table " + table
+                                            + ".",
+                                    refusal.fix()),
+                            () -> findings.put(new Problem(Rule.InvalidJob, job.span(), message, refusal.fix())
+                                    .in(member.in().file())));
+        });
+    }
+
+    private Optional<TableName> firstTable(Member job) {
+        return paths.tables(job).stream().map(FencedTable::name).min(Comparator.comparing(TableName::toString));
+    }
+
+    private void checkProxy(TypedBody body, Expression.Call call, FileFindings findings) {
+        for (Member job : FrameworkCalls.of(graph).targets(body, call)) {
+            if (jobs.isJob(job) && !continues(body, call, job)) {
+                // A library that is given the object calls the method on it.
+                Stream<Expression> objects = body.targets(call).contains(job)
+                        ? Stream.of(body.receiver(call))
+                        : Stream.concat(Stream.of(body.receiver(call)), call.arguments().stream())
+                                .filter(each -> graph.module()
+                                        .withSupertypes(job.className())
+                                        .contains(body.type(each).name()));
+                objects.flatMap(each -> jobs.withoutProxy(body.member(), each).stream())
+                        .findFirst()
+                        .ifPresent(origin -> bypassed(body.member(), call, job, origin, findings));
+            }
+        }
+    }
+
+    /** A base class in a module that is not checked gets no finding, so the job that it calls on itself does. */
+    private void checkBaseClasses(Member job, Annotation annotation, FileFindings findings) {
+        graph.callers(job).stream()
+                .filter(site -> !orm.scopes().isChecked(site.caller())
+                        && Trees.isItself(graph.body(site.caller()).receiver(site.call()))
+                        && !orm.scopes().isFenced(site.caller(), site.call()))
+                .findFirst()
+                .ifPresent(site -> {
+                    String message = PathMessages.name(site.caller()) + " bypasses the proxy of this @FencedJob, which"
+                            + " then runs without its lease";
+                    String fix = "Move the job to another bean, and call it from here.";
+                    report(job, annotation.span(), paths.tables(job).stream(), message, fix, findings);
+                });
+    }
+
+    /** A job may call the method that it overrides, or itself. It already has the lease. */
+    private boolean continues(TypedBody body, Expression.Call call, Member job) {
+        return jobs.isJob(body.member())
+                && body.member().method().name().equals(job.method().name())
+                && orm.scopes().isFenced(body.member(), call);
+    }
+
+    private void bypassed(Member member, Expression.Call call, Member job, Expression origin, FileFindings findings) {
+        boolean fenced = orm.scopes().isFenced(member, call);
+        String message = "This call bypasses the proxy of the @FencedJob " + PathMessages.name(job)
+                + ", which then runs without its lease";
+        String fix = fenced
+                ? "Move what both jobs do into another method, and call that."
+                : Trees.isItself(origin)
+                        ? "Move the job to another bean, and call it there. Or move @FencedJob to the calling method."
+                        : "Inject the bean instead of creating it with new.";
+        report(member, call.span(), paths.tables(job).stream().filter(any -> !fenced), message, fix, findings);
+    }
+
+    private static void report(
+            Member member, Span at, Stream<FencedTable> tables, String message, String fix, FileFindings findings) {
+        tables.min(Comparator.comparing(table -> table.name().toString()))
+                .ifPresentOrElse(
+                        table -> findings.add(
+                                member,
+                                Rule.UnfencedWrite,
+                                at,
+                                table.name(),
+                                message + " and may write the fenced table " + table.name() + ".",
+                                fix),
+                        () -> findings.put(new Problem(Rule.UnproxiedJob, at, message + ".", fix)
+                                .in(member.in().file())));
+    }
+
+    private Problem unproxied(Member member, Annotation annotation) {
+        return new Problem(
+                Rule.UnproxiedJob,
+                annotation.span(),
+                "No proxy can intercept the @FencedJob " + PathMessages.name(member) + ", so it never takes its lease.",
+                OrmMessages.allowProxy(member, graph));
+    }
+
+    private static Problem inTransaction(TypedBody body, Expression.Call call, Opener opener, Start start) {
+        Member member = body.member();
+        boolean here = start.member().equals(member);
+        String job = start.call()
+                .map(name -> name + (here ? "" : " in " + PathMessages.name(start.member())))
+                .orElse("The @FencedJob " + PathMessages.name(start.member()));
+        String transaction = switch (opener) {
+            case METHOD_ANNOTATION -> "the transaction of this @Transactional method";
+            case CLASS_ANNOTATION -> "the transaction that @Transactional on the class opens";
+            case TEMPLATE -> "the transaction of a TransactionTemplate";
+            case STEP -> "the transaction of a Spring Batch step";
+            case JOB -> "a fenced transaction";
+        };
+        // A job that does several transactions, or is called by the method, cannot become the annotation.
+        String annotate =
+                start.call().filter(name -> here && name.equals("runIfFree")).isPresent()
+                        ? "Replace runIfFree with @FencedJob on the method, or "
+                        : "";
+        String fix = switch (opener) {
+            case METHOD_ANNOTATION ->
+                annotate + "remove @Transactional from the method"
+                        + (hasTransactionalClass(member) ? " and its class." : ".");
+            case CLASS_ANNOTATION ->
+                annotate + "annotate the method with @Transactional(propagation = Propagation.NOT_SUPPORTED).";
+            case TEMPLATE -> "start the job after the template has returned.";
+            case STEP ->
+                "launch the whole batch job from a method with @FencedJob(transactions = FencedJob.Transactions.EACH),"
+                        + " which fences every step.";
+            case JOB -> "start it after this transaction, or do its work in a @FencedWrite method.";
+        };
+        return new Problem(
+                Rule.JobInTransaction,
+                call.span(),
+                job + " starts inside " + transaction + ", so it throws IllegalStateException.",
+                Character.toUpperCase(fix.charAt(0)) + fix.substring(1));
+    }
+
+    private static boolean hasTransactionalClass(Member member) {
+        return member.in().type().annotations().stream().anyMatch(each -> each.is("Transactional"));
+    }
+}

@@ -1,0 +1,110 @@
+package dev.fencing.code.checks.jobs;
+
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.checks.advice.PathMessages;
+import dev.fencing.code.checks.file.FileFindings;
+import dev.fencing.code.entity.Change;
+import dev.fencing.code.entity.EntityChanges.Site;
+import dev.fencing.code.entity.NonJobUpdates;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.entity.RowLocks;
+import dev.fencing.code.execution.DeclaredTransactions;
+import dev.fencing.code.execution.JobThread;
+import dev.fencing.code.library.EntityLocking;
+import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.models.mapping.VersionedEntities;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.Rule;
+import dev.fencing.table.FencedTable;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Reports a job that changes an entity with neither a row lock nor a version, while a non-job writer may change the
+ * same row. The lease excludes only other runs of the job.
+ */
+final class LostUpdateCheck {
+
+    private final OrmAnalysis orm;
+    private final ProgramIndex module;
+    private final JobThread thread;
+    private final NonJobUpdates writers;
+
+    LostUpdateCheck(OrmAnalysis orm) {
+        this.orm = orm;
+        this.module = orm.graph().module();
+        this.thread = new JobThread(orm.graph());
+        this.writers = new NonJobUpdates(orm.graph(), orm.changes());
+    }
+
+    /** Reports only the first change to each table, because one lock or version corrects them all. */
+    void check(Member member, FileFindings findings) {
+        Set<FencedTable> reported = new HashSet<>();
+        List<Site> sites = orm.changesIn(member).stream()
+                .filter(site -> site.origin().source() == Change.Source.MANAGED)
+                .sorted(Comparator.comparingInt(site -> site.at().span().start()))
+                .toList();
+        for (Site site : sites) {
+            for (Entity entity : orm.changes().affected(site.origin().change())) {
+                for (FencedTable table : overwritten(entity, site.origin().change())) {
+                    if (isExposed(member, site, entity) && reported.add(table)) {
+                        writers.of(entity, table)
+                                .ifPresent(writer -> report(member, site, entity, table, writer, findings));
+                    }
+                }
+            }
+        }
+    }
+
+    /** A change to a collection writes other rows, and a table with an epoch column needs a locked load anyway. */
+    private List<FencedTable> overwritten(Entity entity, Change change) {
+        boolean writesRow = entity.tracked()
+                && change.attribute().filter(Attribute::isCollection).isEmpty()
+                && !new VersionedEntities(module).isVersioned(entity.in().type().qualifiedName());
+        return orm.entities().fenced(entity.rows()).stream()
+                .filter(table -> writesRow && !table.hasEpochColumn())
+                .toList();
+    }
+
+    private boolean isExposed(Member member, Site site, Entity entity) {
+        TypedBody body = orm.graph().body(member);
+        boolean reloaded = new RowLocks(module)
+                .reloaded(body)
+                .anyMatch(each -> each.span().end() < site.at().span().start()
+                        && orm.entities().of(body.type(each).name()).contains(entity));
+        return !reloaded
+                && thread.jobsAt(member, site.at()).stream()
+                        .anyMatch(job -> Stream.of(job, member).noneMatch(this::isSerializable));
+    }
+
+    /** The level is set by an annotation, or by a call such as {@code withIsolation}. */
+    private boolean isSerializable(Member member) {
+        return orm.graph().body(member).syntax().calls().stream()
+                        .flatMap(call -> call.arguments().stream())
+                        .anyMatch(each -> Trees.nameOf(each).endsWith(EntityLocking.SERIALIZABLE))
+                || new DeclaredTransactions(orm.graph())
+                        .of(member)
+                        .filter(each -> each.has(EntityLocking.SERIALIZABLE))
+                        .isPresent();
+    }
+
+    private static void report(
+            Member member, Site site, Entity entity, FencedTable table, Member writer, FileFindings findings) {
+        String name = entity.in().type().name();
+        findings.add(
+                member,
+                Rule.UnlockedRead,
+                site.at().span(),
+                table.name(),
+                "A job changes this " + name + " without a lock or a version, so it undoes what the @NonJobWriter "
+                        + PathMessages.name(writer) + " commits between the job's read and its write.",
+                "Add a @Version field to " + name + ", or load it with @Lock(LockModeType.PESSIMISTIC_WRITE) in the job"
+                        + " and in the writer. Put that lock on a new finder, because it fails outside a transaction.");
+    }
+}

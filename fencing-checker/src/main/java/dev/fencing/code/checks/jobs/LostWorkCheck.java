@@ -1,0 +1,126 @@
+package dev.fencing.code.checks.jobs;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.checks.advice.JobAdvice;
+import dev.fencing.code.checks.advice.PathMessages;
+import dev.fencing.code.library.BackgroundWork;
+import dev.fencing.code.library.Brokers;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.rule.Rule;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Reports a {@code @FencedJob} that can drop a call or a message whose work no other run does. */
+final class LostWorkCheck {
+
+    private static final String ACKNOWLEDGE_AFTERWARDS = "Move the work and @FencedJob to a method of another bean."
+            + " Call that from the listener, and acknowledge after it has returned.";
+
+    private final CallGraph graph;
+    private @Nullable Set<Member> acknowledging;
+
+    LostWorkCheck(CallGraph graph) {
+        this.graph = graph;
+    }
+
+    Optional<Problem> check(JobSettings job) {
+        return acknowledgement(job)
+                .or(() -> new JobAdvice(graph).takesData(job.member())
+                        ? constantName(job).or(() -> skippingListener(job))
+                        : Optional.empty());
+    }
+
+    private Optional<Problem> acknowledgement(JobSettings job) {
+        Member member = job.member();
+        boolean takesHandle = member.method().parameters().stream()
+                .anyMatch(each -> Brokers.isHandle(graph.module().qualified(each.type(), member.in())));
+        if (!job.keepsTransactions() && (takesHandle || acknowledging().contains(member))) {
+            return problem(
+                    job,
+                    "acknowledges its message by hand before its transaction commits, so a crash in between loses the"
+                            + " message.",
+                    ACKNOWLEDGE_AFTERWARDS);
+        }
+        return takesHandle && job.maySkip()
+                ? problem(
+                        job,
+                        "acknowledges its message by hand and a skipped call does not, so a duplicate can stall the"
+                                + " consumer.",
+                        ACKNOWLEDGE_AFTERWARDS)
+                : Optional.empty();
+    }
+
+    private Optional<Problem> constantName(JobSettings job) {
+        return job.text("value")
+                .filter(name -> job.maySkip() && !name.contains("#{"))
+                .flatMap(name -> problem(
+                        job,
+                        "has parameters and a constant name, so a call can be skipped because of a run with other"
+                                + " arguments.",
+                        rename(job, name)));
+    }
+
+    private String rename(JobSettings job, String name) {
+        String wait = "ifTaken = FencedJob.IfTaken.WAIT";
+        return new JobAdvice(graph)
+                .nameSuffix(job.member())
+                .map(suffix ->
+                        "Name the job \"" + name + suffix + "\"" + (isSkippingListener(job) ? ", and set " + wait : "")
+                                + ". If its calls must not overlap, keep the name and use WAIT without a minInterval.")
+                .orElse("Set " + wait + " without a minInterval, or end the name with the id of the work.");
+    }
+
+    private Optional<Problem> skippingListener(JobSettings job) {
+        return isSkippingListener(job)
+                ? problem(
+                        job,
+                        "is a listener with ifTaken = " + job.ifTaken() + ", so a redelivered message is acknowledged"
+                                + " while its first consumer may still fail.",
+                        "Set ifTaken = FencedJob.IfTaken.WAIT.")
+                : Optional.empty();
+    }
+
+    private boolean isSkippingListener(JobSettings job) {
+        return job.skipsAtOnce() && graph.methodAnnotations(job.member()).anyMatch(BackgroundWork::isListener);
+    }
+
+    /** Returns the members that acknowledge, themselves or through their callees. The search starts at those calls. */
+    private Set<Member> acknowledging() {
+        if (acknowledging == null) {
+            acknowledging = new HashSet<>();
+            Deque<Member> pending = new ArrayDeque<>(graph.calling(Brokers::mayAcknowledge)
+                    .filter(each -> acknowledges(graph.body(each)))
+                    .toList());
+            while (!pending.isEmpty()) {
+                Member next = pending.remove();
+                if (acknowledging.add(next)) {
+                    graph.callers(next).forEach(site -> pending.add(site.caller()));
+                }
+            }
+        }
+        return acknowledging;
+    }
+
+    /** An anonymous class may be a synchronization that acknowledges after the commit. */
+    private static boolean acknowledges(TypedBody body) {
+        return body.syntax().calls().stream()
+                .anyMatch(call -> Brokers.mayAcknowledge(call.name())
+                        && Brokers.acknowledges(body.owner(call), call.name())
+                        && body.syntax()
+                                .enclosingClosure(call)
+                                .filter(Expression.New.class::isInstance)
+                                .isEmpty());
+    }
+
+    private static Optional<Problem> problem(JobSettings job, String message, String fix) {
+        return Optional.of(new Problem(
+                Rule.LostWork, job.span(), "The @FencedJob " + PathMessages.name(job.member()) + " " + message, fix));
+    }
+}

@@ -1,0 +1,89 @@
+package dev.fencing.code.checks.paths;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.library.BackgroundWork;
+import dev.fencing.code.paths.CodeSummaries;
+import dev.fencing.code.paths.CodeTokens;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.rule.CallPaths.Job;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Names jobs for a baseline. A job is a method with its parameter types, or a task that a method registers. */
+final class JobNames {
+
+    private final CallGraph graph;
+    private final Map<Member, Job> methods = new HashMap<>();
+
+    JobNames(CallGraph graph) {
+        this.graph = graph;
+    }
+
+    /** Returns the jobs that run some code of the member in which their paths begin. */
+    List<Job> at(Member member, Expression code) {
+        TypedBody body = graph.body(member);
+        JobCode jobCode = JobCode.of(graph.module());
+        if (jobCode.at(body, code).isEmpty()) {
+            return List.of(methods.computeIfAbsent(member, this::ofMethod));
+        }
+        List<Job> tasks = jobCode.registrations(body, code).stream()
+                .map(call -> registered(member, call, code))
+                .toList();
+        Job own = methods.computeIfAbsent(member, this::ofMethod);
+        // The task of a thread has no schedule, so only its position tells it from a second one.
+        Optional<Expression> task = body.syntax().enclosingClosure(code);
+        for (Optional<Expression> outer = task;
+                outer.isPresent();
+                outer = outer.flatMap(body.syntax()::enclosingClosure)) {
+            task = outer;
+        }
+        return !tasks.isEmpty()
+                ? tasks
+                : List.of(task.filter(any -> jobCode.calledAs(member).isEmpty())
+                        .map(each ->
+                                new Job(own.name(), own.evidence(), each.span().start()))
+                        .orElse(own));
+    }
+
+    private Job ofMethod(Member member) {
+        List<Annotation> triggers = member.method().annotations().stream()
+                // ShedLock's annotation shows that a method is a job, but does not start it.
+                .filter(each -> !each.values().isEmpty()
+                        && !each.type().endsWith("Lock")
+                        && (BackgroundWork.isSchedule(Names.simple(each.type()))
+                                || BackgroundWork.isListener(Names.simple(each.type()))))
+                .toList();
+        return new Job(
+                member.method().parameters().stream()
+                        .map(each -> Names.simple(each.type().replace("[]", "")))
+                        .collect(Collectors.joining(", ", CodeSummaries.name(member) + "(", ")")),
+                CodeTokens.of(graph, member, triggers.isEmpty() ? List.of(member.method()) : triggers),
+                member.method().span().start());
+    }
+
+    /** A task has no name, so the hash of its schedule stands for one. Its code is the evidence if that changes. */
+    private Job registered(Member member, Expression.Call call, Expression code) {
+        TypedBody body = graph.body(member);
+        Map<Boolean, List<Expression>> arguments = call.arguments().stream()
+                .collect(Collectors.partitioningBy(each -> body.syntax()
+                        .ingredients(each)
+                        .anyMatch(part -> part.span().equals(code.span()))));
+        return new Job(
+                CodeSummaries.name(member) + "/" + call.name() + "#"
+                        + CodeTokens.of(graph, member, arguments.getOrDefault(false, List.of()))
+                                .substring(0, 6),
+                CodeTokens.of(
+                        graph,
+                        member,
+                        List.of(body.syntax().enclosingClosure(code).orElse(code))),
+                call.span().end());
+    }
+}

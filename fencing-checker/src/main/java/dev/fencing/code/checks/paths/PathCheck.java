@@ -1,0 +1,306 @@
+package dev.fencing.code.checks.paths;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.checks.advice.PathFixes;
+import dev.fencing.code.checks.advice.PathMessages;
+import dev.fencing.code.checks.entities.OrmCheck;
+import dev.fencing.code.checks.entities.OrmRules;
+import dev.fencing.code.checks.entities.OrmRules.Fault;
+import dev.fencing.code.checks.file.FileFindings;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.execution.Contexts;
+import dev.fencing.code.execution.Contexts.Context;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.Start;
+import dev.fencing.code.paths.Paths;
+import dev.fencing.code.paths.Reach;
+import dev.fencing.code.paths.Reach.Verdict;
+import dev.fencing.code.paths.Remedies;
+import dev.fencing.code.paths.Route;
+import dev.fencing.code.paths.Step;
+import dev.fencing.code.paths.Write;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.state.Allowance;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.rule.CallPaths;
+import dev.fencing.rule.EntryPoint;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.message.Language;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Judges each path to a write, and lists the writes and entry points. The paths that {@link Remedies} brings to one
+ * place share a finding.
+ */
+public final class PathCheck {
+
+    /** The remedies that the paths to one place may need, in the order in which a finding names them. */
+    private enum Need {
+        OWN,
+        THREAD,
+        LEASE,
+        WRITER
+    }
+
+    /** The message shows a definite write, and a request, because that is known not to be a job. */
+    private static final Comparator<Route> SHOWN_FIRST = Comparator.comparing(
+                    (Route route) -> route.step().rule() != Rule.UnfencedWrite)
+            .thenComparing(PathCheck::need)
+            .thenComparing(route -> route.isMoved() && route.start() != Start.REQUEST)
+            .thenComparing(route -> route.isMoved() && route.start() == Start.ESCAPED)
+            .thenComparingInt(route -> route.steps().size());
+
+    private final CallGraph graph;
+    private final Contexts contexts;
+    private final Paths paths;
+    private final OrmRules rules;
+    private final PathMessages messages;
+    private final Function<Language, PathFixes> fixes;
+    private final OrmAnalysis orm;
+    private final PathEvidence descriptions;
+    private final boolean checksEveryFile;
+    private @Nullable Remedies remedies;
+
+    /**
+     * Creates the check.
+     *
+     * @param checksEveryFile whether a path may be left to the file of its write
+     * @param seesBuild whether all modules are in view, which they are not in javac
+     */
+    public PathCheck(OrmAnalysis orm, Paths paths, boolean checksEveryFile, boolean seesBuild) {
+        this.orm = orm;
+        this.checksEveryFile = checksEveryFile;
+        this.graph = orm.graph();
+        this.contexts = orm.scopes();
+        this.paths = paths;
+        this.descriptions = new PathEvidence(graph, paths);
+        this.rules = new OrmRules(orm);
+        this.messages = new PathMessages(graph);
+        this.fixes = language -> new PathFixes(graph, contexts, paths, seesBuild, language);
+    }
+
+    /** Adds the findings and writes of a file, and returns its entry points. */
+    public List<EntryPoint> check(SourceFile file, FileFindings findings) {
+        Set<EntryPoint> entries = new LinkedHashSet<>();
+        for (Member member : graph.members(file)) {
+            List<Route> beginning =
+                    paths.steps(member).stream().flatMap(this::beginningAt).toList();
+            List<Route> here = Stream.concat(
+                            beginning.stream().filter(route -> route.verdict() != Verdict.ACCEPTED && !isMoved(route)),
+                            remedies().stream().flatMap(each -> each.in(member).stream()))
+                    .sorted(SHOWN_FIRST)
+                    .toList();
+            Set<String> allowed = report(member, here, findings);
+            beginning.stream()
+                    .sorted(Comparator.comparing(Route::verdict).reversed())
+                    .forEach(route -> entries.add(
+                            entryPoint(route, route.verdict() != Verdict.ACCEPTED && allowed.contains(table(route)))));
+            paths.steps(member).forEach(step -> list(step, findings));
+        }
+        return List.copyOf(entries);
+    }
+
+    private Optional<Remedies> remedies() {
+        if (checksEveryFile && remedies == null) {
+            remedies = new Remedies(orm, paths);
+        }
+        return Optional.ofNullable(remedies);
+    }
+
+    private boolean isMoved(Route route) {
+        return !route.foreign()
+                && remedies().filter(each -> each.areMoved(route.first())).isPresent();
+    }
+
+    private Stream<Route> beginningAt(Step step) {
+        Reach reach = step.reach();
+        Optional<Route> own = paths.start(step).map(start -> new Route(step, start, reach.from(start), false));
+        if (step.start().isPresent()
+                || own.filter(path -> path.start() == Start.JOB).isPresent()) {
+            return own.stream();
+        }
+        // The other module was checked before this one existed, so its paths are judged where they arrive.
+        Stream<Route> foreign = Links.of(graph).to(step.member()).stream()
+                .filter(link -> !contexts.isChecked(link.caller()))
+                .flatMap(link -> contexts.at(link).stream())
+                .filter(Context::foreign)
+                .map(context -> new Route(
+                        step,
+                        context.start(),
+                        (context.reason(reach.table()).isPresent() ? reach.covered() : reach).from(context.start()),
+                        true))
+                .distinct()
+                .sorted(Comparator.comparing(Route::start));
+        return Stream.concat(own.stream(), foreign);
+    }
+
+    /** Adds a finding for each call of a member, and returns the tables whose findings an allowance covers. */
+    private Set<String> report(Member member, List<Route> routes, FileFindings findings) {
+        if (routes.isEmpty()) {
+            return Set.of();
+        }
+        List<Allowance> allowances = findings.allowances(member);
+        Predicate<Route> isAllowed = route -> allowances.stream()
+                .anyMatch(each -> each.covers(route.step().reach().table().name()));
+        boolean hasError =
+                routes.stream().anyMatch(isAllowed.negate().and(route -> route.verdict() == Verdict.REJECTED));
+        Map<List<Object>, List<Route>> groups = routes.stream()
+                // One annotation settles an unknown entry point, however many of its calls write.
+                .filter(route ->
+                        route.verdict() == Verdict.REJECTED || route.isMoved() || !hasError || isAllowed.test(route))
+                .collect(Collectors.groupingBy(
+                        route -> List.of(
+                                route.verdict(),
+                                route.verdict() == Verdict.REJECTED
+                                        ? route.step().at().span()
+                                        : "",
+                                isAllowed.test(route) ? table(route) : ""),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
+        Set<String> allowed = new HashSet<>();
+        for (List<Route> group : groups.values()) {
+            Route route = group.get(0);
+            Finding finding = finding(group);
+            Optional<Allowance> allowance = findings.add(allowances, finding);
+            allowance.ifPresent(any -> allowed.add(table(route)));
+            if (route.verdict() == Verdict.REJECTED) {
+                Optional<WriteSite> own = route.step().own().flatMap(Write::site);
+                WriteSite site = new WriteSite(
+                        table(route),
+                        own.map(WriteSite::kind).orElse("CALL"),
+                        member.in().file().path(),
+                        own.map(WriteSite::start).orElse(finding.start()),
+                        WriteSite.Status.VIOLATING,
+                        finding.rule().id());
+                findings.add(allowance.map(each -> site.allowed(each.reason())).orElse(site));
+            }
+        }
+        return allowed;
+    }
+
+    private Finding finding(List<Route> routes) {
+        Route route = routes.get(0);
+        Step step = route.step();
+        Optional<Finding> ofStatement = step.own().flatMap(Write::ofStatement);
+        if (ofStatement.isPresent() && route.start().hasClaim() && !route.foreign()) {
+            // With a claim at hand, the statement can fence itself, and the engine's advice shows how.
+            return ofStatement.get();
+        }
+        Finding at =
+                PathEvidence.at(step).as(route.verdict() == Verdict.UNKNOWN ? Rule.UnknownEntryPoint : step.rule());
+        String subject = step.own()
+                .map(Write::subject)
+                .orElse(step.reach().open().isPresent() ? "This call may write" : "This call writes");
+        Optional<Fault> fault = step.next() instanceof Step.Refused refused
+                ? rules.fault(new Mention(step.member(), step.at()), refused.reach())
+                : Optional.empty();
+        if (fault.isPresent()) {
+            return at.saying(
+                    OrmCheck.message(subject, step.reach().table(), fault.get()),
+                    fault.get().fix());
+        }
+        CallPaths evidence = descriptions.of(routes);
+        long entryPoints = evidence.entries().stream()
+                .map(entry -> List.of(entry.first().type(), entry.first().member()))
+                .distinct()
+                .count();
+        return at.saying(messages.message(route, chain(route), subject, entryPoints), fix(routes))
+                .along(evidence);
+    }
+
+    /** Names each remedy that some of the routes need. */
+    private String fix(List<Route> routes) {
+        Collection<List<Route>> byNeed = routes.stream()
+                .filter(route -> table(route).equals(table(routes.get(0))))
+                .collect(Collectors.groupingBy(PathCheck::need, LinkedHashMap::new, Collectors.toList()))
+                .values();
+        return byNeed.stream()
+                .map(group -> fixes.apply(
+                                PathMessages.language(group.get(0).step().member()))
+                        .fix(group, chain(group.get(0))))
+                .distinct()
+                .collect(Collectors.joining(" For the other callers: "));
+    }
+
+    private static Need need(Route route) {
+        if (!route.isMoved()) {
+            return route.verdict() == Verdict.REJECTED
+                            && Remedies.NO_JOB.contains(route.start())
+                            && route.start() != Start.ESCAPED
+                    ? Need.WRITER
+                    : Need.OWN;
+        }
+        return route.lacksLease() ? Need.LEASE : route.start() == Start.JOB ? Need.THREAD : Need.WRITER;
+    }
+
+    private List<Step> chain(Route route) {
+        return Stream.concat(
+                        route.steps().stream(),
+                        paths.writes(route.step()).get(0).path().stream().skip(1))
+                .toList();
+    }
+
+    private static String table(Route route) {
+        return route.step().reach().table().name().toString();
+    }
+
+    /** Lists a write if all of its paths are accepted. A rejected path is listed where it is reported. */
+    private void list(Step step, FileFindings findings) {
+        step.own().flatMap(Write::site).ifPresent(site -> {
+            Set<Context> all = contexts.at(step.member(), step.at());
+            Reach reach = step.reach();
+            List<String> reasons = all.stream()
+                    .flatMap(each -> each.reason(reach.table()).stream())
+                    .sorted()
+                    .toList();
+            if (all.stream()
+                    .allMatch(each -> each.isFenced()
+                            ? reach.from(each.start()) == Verdict.ACCEPTED
+                            : each.reason(reach.table()).isPresent()
+                                    || (reach.isCovered() && !each.start().isBackground()))) {
+                findings.addUnlessListed(
+                        Contexts.areFenced(all)
+                                ? site
+                                : all.isEmpty()
+                                        ? site.allowed("No caller in this module")
+                                        : site.ofNonJobWriter(
+                                                reasons.stream().findFirst().orElse("inherited by a non-job writer")));
+            }
+        });
+    }
+
+    private EntryPoint entryPoint(Route path, boolean allowed) {
+        Step step = path.step();
+        EntryPoint.Status status = switch (path.verdict()) {
+            case ACCEPTED ->
+                path.start() == Start.JOB || path.start() == Start.ASSUMED
+                        ? EntryPoint.Status.FENCED
+                        : EntryPoint.Status.NOT_A_JOB;
+            case UNKNOWN -> EntryPoint.Status.UNKNOWN;
+            case REJECTED -> EntryPoint.Status.UNFENCED;
+        };
+        return new EntryPoint(
+                step.reach().table().name().toString(),
+                PathMessages.name(step.member()),
+                PathMessages.kind(path.start()),
+                allowed ? EntryPoint.Status.ALLOWED : status,
+                step.member().in().file().path(),
+                step.member().method().span().start());
+    }
+}

@@ -1,0 +1,116 @@
+package dev.fencing.code.checks.results;
+
+import dev.fencing.code.models.effects.Retries;
+import dev.fencing.code.results.Exceptions;
+import dev.fencing.code.results.Mistake;
+import dev.fencing.code.results.ResultAnalysis;
+import dev.fencing.code.results.ResultAnalysis.Defect;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.summary.BodyCalls;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.rule.Rule;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reports {@code FencedResultIgnored} and {@code FencedOutSwallowed}. */
+public final class ResultCheck {
+
+    private ResultCheck() {}
+
+    public static List<Problem> check(MethodState body, BodyCalls calls, TestedWriteCheck testedWrites) {
+        List<Problem> problems = new ArrayList<>();
+        for (Statement code : body.code()) {
+            ResultAnalysis analysis = ResultAnalysis.of(code, calls);
+            Stream.concat(analysis.defects().stream(), calls.defectsInCallees().stream())
+                    .map(defect -> describe(defect, body))
+                    .forEach(problems::add);
+            problems.addAll(testedWrites.check(body, analysis, calls));
+            problems.addAll(analysis.throwsAnywhere() ? Retries.check(body, analysis::thrownIn) : List.of());
+        }
+        return problems;
+    }
+
+    private static Problem describe(Defect defect, MethodState body) {
+        return switch (defect.kind()) {
+            case IGNORED -> ignored(defect, body);
+            case RETRIED ->
+                swallowed(
+                        defect,
+                        "This write can run again after it changed no row, although the worker may have lost its claim.",
+                        "Return or throw if no row was written, and exclude that exception from any retry.");
+            case CONTINUED ->
+                swallowed(
+                        defect,
+                        "The worker continues"
+                                + (defect.other().matches("\\w+") ? " with " + defect.other() + "()" : "")
+                                + " after this write changed no row, although it may have lost its claim.",
+                        "Return or throw if no row was written.");
+            case CAUGHT ->
+                swallowed(
+                        defect,
+                        "The worker catches the exception of a rejected write and continues without its claim.",
+                        "Rethrow " + defect.name() + ", or return from the method.");
+            case CAUGHT_WITH_OTHERS ->
+                swallowed(
+                        defect,
+                        "This clause also catches the exception of a rejected write, so the worker continues without its claim.",
+                        rethrow(defect));
+            case DISCARDED ->
+                swallowed(
+                        defect,
+                        "The exception of a rejected write is lost in " + defect.name()
+                                + "(), so the worker continues without its claim.",
+                        "Let that exception reach the job: pass it on instead of recovering, and wait for the result of a task.");
+        };
+    }
+
+    private static String rethrow(Defect defect) {
+        if (defect.other().isEmpty() || defect.other().equals(Exceptions.UNNAMED)) {
+            return "Throw an exception of its own type if no row was written, and rethrow it in an earlier clause.";
+        }
+        // A lease that lapses also ends the execution, with a sibling of FencedOutException.
+        String type = Exceptions.isFencedOut(defect.other()) ? "ExecutionCancelledException" : defect.other();
+        return "Add before it: catch (" + type + " " + defect.name() + ") { throw " + defect.name() + "; }";
+    }
+
+    private static Problem swallowed(Defect defect, String message, String fix) {
+        return new Problem(Rule.FencedOutSwallowed, defect.at(), message, fix);
+    }
+
+    private static Problem ignored(Defect defect, MethodState body) {
+        boolean executesSql = body.calls().keySet().stream()
+                .anyMatch(call -> call.span().equals(defect.at())
+                        && !body.executedBy(call).isEmpty());
+        String result = executesSql && defect.mistake() != Mistake.FLAG
+                ? "The result of this write "
+                : "The result of '" + defect.name() + "' ";
+        return new Problem(
+                Rule.FencedResultIgnored,
+                defect.at(),
+                result + defect.mistake().description() + ". A rejected write can go unnoticed.",
+                defect.mistake().fix());
+    }
+
+    /** Describes a call or annotation that leaves no count to test. */
+    public static Problem discarded(Span at, MethodState body) {
+        Optional<Method> declaration =
+                body.place().method().filter(method -> method.body().isEmpty());
+        if (declaration.isPresent()) {
+            return Problem.returnsNoCount(at, declaration.get().name());
+        }
+        boolean setting = body.file().written(at).matches("(?s).*[aA]ssertUpdates\\s*\\([^()]*\\)");
+        return new Problem(
+                Rule.FencedResultIgnored,
+                at,
+                (setting ? "This setting stops the writer from testing" : "This call does not return")
+                        + " the update count. A rejected write can go unnoticed.",
+                setting
+                        ? "Remove it; the writer throws by default."
+                        : "Use a method that returns the count, such as update() or rowsUpdated(), and stop the job if it is 0.");
+    }
+}

@@ -1,0 +1,260 @@
+package dev.fencing.code.checks.results;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.cfg.Taint;
+import dev.fencing.code.checks.file.AnnotationSql;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.models.mapping.FencedEntities;
+import dev.fencing.code.models.mapping.VersionedEntities;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.SourceText;
+import dev.fencing.code.state.CallSite;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.summary.InputReads;
+import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.summary.RowAccess;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.Rule;
+import dev.fencing.table.Declarations;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Reports a value that is read before a lease is taken, and stored under that lease. A value that only selects rows or
+ * names the lease is an identifier, which cannot be stale.
+ */
+public final class StaleInputCheck {
+
+    /**
+     * The expressions that depend on a read. If it returned entities with a version, {@code versioned} is their type:
+     * saving one of them fails if its row has changed since.
+     */
+    private record Stale(Taint taint, Optional<String> versioned) {}
+
+    /** A call with stale arguments at these positions. {@code leased} is whether the callee runs under the lease. */
+    private record StaleCall(Callee callee, List<Integer> arguments, boolean leased, Optional<String> versioned) {}
+
+    private final ProgramIndex module;
+    private final Declarations declarations;
+    private final MethodSummaries summaries;
+    private final InputReads reads;
+    private final Fixpoint<StaleCall, Boolean> storing = new Fixpoint<>(
+            call -> Set.of(Budget.separately(() -> storesArgument(call)).orElse(false)));
+
+    public StaleInputCheck(ProgramIndex module, Declarations declarations, MethodSummaries summaries) {
+        this.module = module;
+        this.declarations = declarations;
+        this.summaries = summaries;
+        this.reads = new InputReads(module, summaries);
+    }
+
+    public void check(MethodState body) {
+        List<Span> leased = leased(body);
+        if (body.code().isEmpty()
+                || (leased.isEmpty() && MethodSummaries.callees(body).noneMatch(this::takesLease))) {
+            return;
+        }
+        for (Expression read : calls(body)) {
+            if (leased.stream().noneMatch(code -> code.contains(read.span())) && reads.isOne(body, read)) {
+                Taint taint = taint(body, Set.of(), Set.of(read.span()), leased);
+                Optional<String> versioned = Optional.of(
+                                body.types().type(read).content().name())
+                        .filter(new VersionedEntities(module)::isVersioned);
+                stores(body, new Stale(taint, versioned), leased).forEach(write -> report(body, read, write));
+            }
+        }
+    }
+
+    private static void report(MethodState body, Expression read, Expression write) {
+        if (body.problems().stream()
+                .noneMatch(each -> each.rule() == Rule.UnlockedRead && each.at().equals(write.span()))) {
+            body.report(
+                    Rule.UnlockedRead,
+                    write.span(),
+                    "This stores a value that " + Trees.methodOf(read) + "() read before the lease was taken."
+                            + " A worker that pauses in between gets the newest epoch and stores the old value.",
+                    "Read the value inside the job, after the lease is taken.");
+        }
+    }
+
+    private static List<Expression> calls(MethodState body) {
+        return body.calls().keySet().stream()
+                .sorted(Comparator.comparingInt(call -> call.span().end()))
+                .toList();
+    }
+
+    private static Stream<Expression.Call> leaseCalls(MethodState body) {
+        return body.calls().entrySet().stream()
+                .filter(each -> each.getValue().is(Operation.TakesLease.class))
+                .flatMap(each -> each.getKey() instanceof Expression.Call call
+                                && !call.arguments().isEmpty()
+                        ? Stream.of(call)
+                        : Stream.empty());
+    }
+
+    /** Returns the code that runs under a lease which this body takes: a callback, or else all that follows. */
+    private static List<Span> leased(MethodState body) {
+        return leaseCalls(body)
+                .map(call -> body.executions().contains(call.span())
+                        ? call.arguments().get(call.arguments().size() - 1).span()
+                        : new Span(call.span().end(), Integer.MAX_VALUE))
+                .toList();
+    }
+
+    private boolean takesLease(Callee callee) {
+        return summaries.isJob(callee)
+                || (module.type(callee.owner())
+                                .filter(in -> module.mentions().contains(in.file(), "dev.fencing.runtime"))
+                                .isPresent()
+                        && summaries.bodies(callee).stream()
+                                .anyMatch(body -> !leased(body).isEmpty()));
+    }
+
+    /** What is read under the lease is fresh, even if an earlier value selects it. */
+    private Taint taint(MethodState body, Set<String> variables, Set<Span> sources, List<Span> leased) {
+        Set<Span> clean = new HashSet<>();
+        Set<String> identifiers = new HashSet<>();
+        leaseCalls(body)
+                .map(call -> call.arguments().get(0))
+                .flatMap(name -> name instanceof Expression.Concatenation sum ? sum.parts().stream() : Stream.of(name))
+                .forEach(part -> identifiers.add(SourceText.compact(body.file(), part.span())));
+        for (Expression each : calls(body)) {
+            if (each instanceof Expression.Call call
+                    && leased.stream().anyMatch(code -> code.contains(call.span()))
+                    && reads.isOne(body, call)
+                    && !summaries.sharesClaim(
+                            Objects.requireNonNull(body.calls().get(call)))) {
+                clean.add(call.span());
+                call.arguments().forEach(key -> identifiers.add(SourceText.compact(body.file(), key.span())));
+            }
+        }
+        Statement code = body.code().get(0);
+        Trees.find(code, Expression.class)
+                .filter(each -> identifiers.contains(SourceText.compact(body.file(), each.span())))
+                .forEach(each -> clean.add(each.span()));
+        return new Taint(code, variables, sources, clean);
+    }
+
+    private Stream<Expression> stores(MethodState body, Stale stale, List<Span> leased) {
+        Predicate<Expression> inside = each -> leased.stream().anyMatch(code -> code.contains(each.span()));
+        Stream<Expression> calls = calls(body).stream()
+                .filter(call -> (inside.test(call) && storesItself(body, call, stale))
+                        || passesOn(body, call, stale, inside.test(call)));
+        Stream<Expression.Assignment> assignments = Trees.find(body.code().get(0), Expression.Assignment.class)
+                .filter(each -> inside.test(each)
+                        && each.target() instanceof Expression.Select field
+                        && stale.taint().reaches(each.value().span())
+                        && isFreshEntity(body, field.target(), stale.taint()));
+        return Stream.concat(calls, assignments);
+    }
+
+    private boolean storesItself(MethodState body, Expression expression, Stale stale) {
+        Taint taint = stale.taint();
+        if (body.executedBy(expression).stream().anyMatch(each -> stores(each.use(), taint::reaches))) {
+            return true;
+        }
+        if (!(expression instanceof Expression.Call call)
+                || call.arguments().stream().map(Expression::span).noneMatch(taint::reaches)) {
+            return false;
+        }
+        boolean saves = !call.name().matches("(delete|remove).*")
+                && call.arguments().stream()
+                        .map(each -> body.types().type(each).content().name())
+                        .noneMatch(type -> stale.versioned().equals(Optional.of(type)))
+                && body.uses().stream()
+                        .filter(use -> use.generated().isPresent() && use.at().equals(call.span()))
+                        .anyMatch(summaries.sql()::areFenced);
+        return saves
+                || (call.name().startsWith("set")
+                        && isFreshEntity(body, body.types().receiver(call), taint));
+    }
+
+    /** An entity that is new, or itself stale, is reported where it is saved. */
+    private boolean isFreshEntity(MethodState body, Expression entity, Taint taint) {
+        return !taint.reaches(entity.span())
+                && !(body.types().syntax().initialValue(entity).orElse(entity) instanceof Expression.New)
+                && !new FencedEntities(module, declarations)
+                        .of(body.types().type(entity).name())
+                        .isEmpty();
+    }
+
+    private boolean stores(SqlUse use, Predicate<Span> stale) {
+        return RowAccess.of(use, module.sql(), declarations::fenced).stream()
+                        .anyMatch(access -> access.overwrites(access.table(), stale))
+                || (summaries.sql().insertsFenced(use)
+                        && use.allBound(module.sql()).map(SqlUse.Bound::at).anyMatch(stale));
+    }
+
+    private boolean passesOn(MethodState body, Expression expression, Stale stale, boolean inside) {
+        Optional<Callee> callee =
+                Optional.ofNullable(body.calls().get(expression)).flatMap(CallSite::callee);
+        if (callee.isEmpty()
+                || !(expression instanceof Expression.Call call)
+                || !(inside || takesLease(callee.get()))) {
+            return false;
+        }
+        List<Integer> positions = IntStream.range(
+                        0, Math.min(callee.get().parameters(), call.arguments().size()))
+                .filter(i -> stale.taint().reaches(call.arguments().get(i).span()))
+                .boxed()
+                .toList();
+        boolean leased = inside || summaries.isJob(callee.get());
+        return !positions.isEmpty()
+                && storing.get(new StaleCall(callee.get(), positions, leased, stale.versioned()))
+                        .contains(true);
+    }
+
+    private boolean storesArgument(StaleCall call) {
+        Optional<Method> method = module.methods().declaration(call.callee());
+        if (method.isEmpty()) {
+            return false;
+        }
+        List<Integer> stale = call.arguments().stream()
+                .filter(i -> !namesLease(call.callee(), method.get(), i))
+                .toList();
+        List<Span> parameters =
+                stale.stream().map(i -> method.get().parameters().get(i).span()).toList();
+        return (call.leased()
+                        && AnnotationSql.of(module, call.callee()).stream()
+                                .anyMatch(use -> stores(use, parameters::contains)))
+                || summaries.bodies(call.callee()).stream().anyMatch(body -> {
+                    Set<String> names = stale.stream()
+                            .map(MethodSummaries.parameterNames(body)::get)
+                            .collect(Collectors.toSet());
+                    List<Span> leased =
+                            call.leased() ? List.of(body.code().get(0).span()) : leased(body);
+                    return stores(body, new Stale(taint(body, names, Set.of(), leased), call.versioned()), leased)
+                            .findAny()
+                            .isPresent();
+                });
+    }
+
+    /** Whether a parameter as a whole is part of the name in {@code @FencedJob("invoice-#{#id}")}. */
+    private boolean namesLease(Callee callee, Method method, int parameter) {
+        Pattern whole = Pattern.compile(
+                "#(" + Pattern.quote(method.parameters().get(parameter).name()) + "|[pa]" + parameter + ")(?![\\w.])");
+        return module.type(callee.owner()).stream()
+                .flatMap(in -> module
+                        .names(in.file())
+                        .ours(method.annotations(), "FencedJob")
+                        .map(job -> module.string(job, "value", in))
+                        .stream())
+                .anyMatch(name -> whole.matcher(name).find());
+    }
+}

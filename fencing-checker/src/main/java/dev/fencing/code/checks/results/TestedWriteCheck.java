@@ -1,0 +1,205 @@
+package dev.fencing.code.checks.results;
+
+import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.checks.file.DeclaredSql;
+import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.models.orm.EntityQueries;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.results.Fact;
+import dev.fencing.code.results.RejectionSummary;
+import dev.fencing.code.results.ResultAnalysis;
+import dev.fencing.code.state.CallSite;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.summary.BodyCalls;
+import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Callee;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.parse.KeyLists;
+import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.sql.SqlSource;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.TableName;
+import dev.fencing.write.Target;
+import dev.fencing.write.Write;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reports {@code WorkAfterRejection} and {@code PartlyRejectedWrite}: the code tests the result of a fenced write, but
+ * the test does not stop a stale worker.
+ */
+public final class TestedWriteCheck {
+
+    /** How a write to a table with an epoch column selects its rows. */
+    private enum Selection {
+        KEY_LIST,
+        OTHER
+    }
+
+    private final Declarations declarations;
+    private final Declarations entities;
+    private final DeclaredSql declared;
+    private final MethodSummaries summaries;
+    private final Fixpoint<Callee, Selection> selections = new Fixpoint<>(this::selectionsIn);
+    private final Predicate<Callee> writers;
+
+    public TestedWriteCheck(
+            ProgramIndex module,
+            Declarations declarations,
+            EntityQueries queries,
+            Map<String, List<SqlSource>> mapperSql,
+            MethodSummaries summaries) {
+        this.declared = new DeclaredSql(module, mapperSql);
+        this.declarations = declarations;
+        this.entities = queries.declarations();
+        this.summaries = summaries;
+        this.writers = summaries.reaching(this::writesItself);
+    }
+
+    List<Problem> check(MethodState body, ResultAnalysis analysis, BodyCalls calls) {
+        List<Problem> problems = new ArrayList<>();
+        for (ResultAnalysis.Tested tested : analysis.tested()) {
+            Expression write = tested.write();
+            // A refused claim or acknowledgement has its own rules, and may be followed by other work.
+            if (!calls.hasEffect(write)) {
+                continue;
+            }
+            if (tested.awaited()) {
+                problems.add(retried(write));
+            } else {
+                tested.following().stream()
+                        .distinct()
+                        .sorted(Comparator.comparingInt(call -> call.span().end()))
+                        .filter(call -> calls.summary(call).equals(RejectionSummary.NONE) && writes(body, call))
+                        .findFirst()
+                        .ifPresent(next -> problems.add(continued(write, next)));
+            }
+            if (calls.summary(write).result().equals(Optional.of(Fact.ZERO_ROWS))
+                    && selections(body, write).collect(Collectors.toSet()).equals(Set.of(Selection.KEY_LIST))
+                    && !passesOneKey(write)
+                    && !analysis.noticesShortCount(write)) {
+                problems.add(partlyRejected(write));
+            }
+        }
+        return problems;
+    }
+
+    /** For a list such as {@code Set.of(sku)}, a comparison with 0 is complete. */
+    private static boolean passesOneKey(Expression write) {
+        return Trees.find(write, Expression.Call.class)
+                .anyMatch(
+                        call -> Callbacks.wraps(call.name()) && call.arguments().size() == 1);
+    }
+
+    private static Problem retried(Expression write) {
+        return new Problem(
+                Rule.WorkAfterRejection,
+                write.span(),
+                "This write is repeated with the same epoch, which a row that has rejected it once never accepts.",
+                "Return or throw if no row was written. A retry needs a new claim, and must read its inputs again.");
+    }
+
+    private static Problem continued(Expression write, Expression next) {
+        return new Problem(
+                Rule.WorkAfterRejection,
+                write.span(),
+                "After this write changed no row, the worker still writes with " + Trees.methodOf(next)
+                        + "(), although it may have lost its claim.",
+                "Return or throw if no row was written.");
+    }
+
+    private static Problem partlyRejected(Expression write) {
+        return new Problem(
+                Rule.PartlyRejectedWrite,
+                write.span(),
+                "The count of this write to a list of keys is compared only with 0, so one written row hides the"
+                        + " rejected ones.",
+                "Compare the count with the number of rows that you expect, and roll back if it differs.");
+    }
+
+    private Stream<Selection> selections(MethodState body, Expression call) {
+        return body.executedBy(call).isEmpty()
+                ? site(body, call).filter(summaries::sharesClaim).flatMap(CallSite::callee).stream()
+                        .flatMap(callee -> selections.get(callee).stream())
+                : selection(executed(body, call));
+    }
+
+    private Set<Selection> selectionsIn(Callee callee) {
+        return Stream.concat(
+                        selection(declared.of(callee)),
+                        summaries.bodies(callee).stream()
+                                .flatMap(
+                                        body -> body.calls().keySet().stream().flatMap(call -> selections(body, call))))
+                .collect(Collectors.toSet());
+    }
+
+    /** The texts of one statement may differ in their conditions, so one with a list decides. */
+    private Stream<Selection> selection(List<ParsedSql> texts) {
+        if (targets(texts)
+                .noneMatch(table -> declarations.fenced(table).isPresent()
+                        || entities.fenced(table).isPresent())) {
+            return Stream.empty();
+        }
+        boolean listed = texts.stream().anyMatch(sql -> KeyLists.in(sql, declarations) || KeyLists.in(sql, entities));
+        return Stream.of(listed ? Selection.KEY_LIST : Selection.OTHER);
+    }
+
+    /** Whether a call writes to the database, other than to give up its claim. */
+    private boolean writes(MethodState body, Expression call) {
+        return writesDirectly(body, call)
+                || site(body, call)
+                        .flatMap(CallSite::callee)
+                        .filter(callee -> !summaries.isJob(callee))
+                        .filter(writers)
+                        .isPresent();
+    }
+
+    private boolean writesItself(Callee callee) {
+        return writesData(declared.of(callee))
+                || summaries.bodies(callee).stream()
+                        .anyMatch(body -> body.calls().keySet().stream().anyMatch(call -> writesDirectly(body, call)));
+    }
+
+    private boolean writesDirectly(MethodState body, Expression call) {
+        return writesData(executed(body, call))
+                || site(body, call)
+                        .filter(site -> site.is(Operation.WritesOwn.class) || site.is(Operation.WritesEntity.class))
+                        .isPresent();
+    }
+
+    private boolean writesData(List<ParsedSql> texts) {
+        return targets(texts)
+                .anyMatch(table -> declarations.claim(table).isEmpty()
+                        && entities.claim(table).isEmpty());
+    }
+
+    private static Stream<TableName> targets(List<ParsedSql> texts) {
+        return texts.stream()
+                .flatMap(sql -> sql.writes().stream())
+                .flatMap(write -> write instanceof Write.ToTable toTable
+                                && toTable.target().name() instanceof Target.Name.Known known
+                        ? Stream.of(known.table())
+                        : Stream.empty());
+    }
+
+    private List<ParsedSql> executed(MethodState body, Expression call) {
+        return body.executedBy(call).stream()
+                .flatMap(each -> declared.texts(each.use()))
+                .toList();
+    }
+
+    private static Optional<CallSite> site(MethodState body, Expression call) {
+        return Optional.ofNullable(body.calls().get(call));
+    }
+}

@@ -1,0 +1,227 @@
+package dev.fencing.code.checks.results;
+
+import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.cfg.Taint;
+import dev.fencing.code.checks.entities.EntityLoads;
+import dev.fencing.code.checks.file.AnnotationSql;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.library.FencingRuntime;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.library.Operation.Language;
+import dev.fencing.code.models.orm.EntityQueries;
+import dev.fencing.code.state.CallSite;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.summary.RowAccess;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.JavaPlace.Permission;
+import dev.fencing.rule.Rule;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.TableName;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Reports a fenced update that stores a value computed from a read which neither locked nor stamped the row. */
+public final class UnlockedReadCheck {
+
+    /** A call whose arguments at the given positions were computed from a read of the table. */
+    private record TaintedCall(Callee callee, List<Integer> arguments, TableName table) {}
+
+    private final Declarations declarations;
+    private final EntityQueries queries;
+    private final EntityLoads entities;
+    private final MethodSummaries summaries;
+    private final Predicate<CallSite> isFollowed;
+    private final Fixpoint<Callee, RowAccess> ofCallees = new Fixpoint<>(this::accessesIn);
+    private final Fixpoint<TaintedCall, Boolean> storing = new Fixpoint<>(call -> Set.of(storesArgument(call)));
+
+    public UnlockedReadCheck(OrmAnalysis orm, EntityQueries queries, MethodSummaries summaries) {
+        this(orm, queries, summaries, summaries::sharesClaim);
+    }
+
+    public UnlockedReadCheck(
+            OrmAnalysis orm, EntityQueries queries, MethodSummaries summaries, Predicate<CallSite> isFollowed) {
+        this.isFollowed = isFollowed;
+        this.declarations = orm.declarations();
+        this.queries = queries;
+        this.entities = new EntityLoads(orm);
+        this.summaries = summaries;
+    }
+
+    public List<Problem> check(MethodState body) {
+        boolean writes = body.place().permission() instanceof Permission.FencedWrite
+                || body.calls().values().stream().anyMatch(summaries::sharesClaim);
+        return writes ? writtenBack(body) : List.of();
+    }
+
+    /** Finds such updates, whether or not they are fenced. */
+    public List<Problem> writtenBack(MethodState body) {
+        if (body.code().isEmpty()) {
+            return List.of();
+        }
+        List<Problem> problems = new ArrayList<>();
+        Set<TableName> locked = new HashSet<>();
+        Map<TableName, Set<String>> written = callsInOrder(body).stream()
+                .flatMap(call -> accesses(body, call).stream())
+                .filter(access ->
+                        !access.columns().isEmpty() || !access.stored().isEmpty())
+                .collect(Collectors.groupingBy(
+                        RowAccess::table,
+                        Collectors.flatMapping(access -> access.columns().stream(), Collectors.toSet())));
+        for (Expression call : callsInOrder(body)) {
+            Set<TableName> seen = new HashSet<>();
+            for (RowAccess access : accesses(body, call)) {
+                if (access.locks()) {
+                    locked.add(access.table());
+                } else if (!locked.contains(access.table())
+                        && seen.add(access.table())
+                        && written.containsKey(access.table())) {
+                    Set<Span> values =
+                            valuesRead(body, call, access.table(), written.getOrDefault(access.table(), Set.of()));
+                    Taint taint = new Taint(body.code().get(0), Set.of(), values);
+                    stores(body, taint, access.table()).forEach(write -> problems.add(problem(write, access.table())));
+                }
+            }
+        }
+        return problems;
+    }
+
+    /**
+     * Returns the expressions that give the values of a read. Of an entity, only the attributes that are written back
+     * count: its key may be used to fetch the new values from elsewhere.
+     */
+    private Set<Span> valuesRead(MethodState body, Expression read, TableName table, Set<String> written) {
+        if (!entities.isEntity(body, read, table)) {
+            List<MethodState> loaders = site(body, read).callee().map(summaries::bodies).orElse(List.of()).stream()
+                    .filter(callee ->
+                            callsInOrder(callee).stream().anyMatch(call -> entities.isEntity(callee, call, table)))
+                    .toList();
+            boolean matters = loaders.isEmpty()
+                    || loaders.stream()
+                            .anyMatch(callee -> entities.getters(callee, table, written)
+                                    .findAny()
+                                    .isPresent());
+            return matters ? Set.of(read.span()) : Set.of();
+        }
+        Taint loaded = new Taint(body.code().get(0), Set.of(), Set.of(read.span()));
+        return entities.getters(body, table, written)
+                .map(Expression::span)
+                .filter(loaded::reaches)
+                .collect(Collectors.toSet());
+    }
+
+    private static CallSite site(MethodState body, Expression call) {
+        return Objects.requireNonNull(body.calls().get(call));
+    }
+
+    private static Problem problem(Span write, TableName table) {
+        String message = "This write stores a value computed from an unlocked read of " + table
+                + ", so an update between the two is lost.";
+        String fix =
+                "Read with SELECT ... FOR UPDATE or a pessimistic lock mode in the same transaction, use FencedRead, or compute the value in the UPDATE.";
+        return new Problem(Rule.UnlockedRead, write, Optional.of(table.toString()), message, Optional.of(fix));
+    }
+
+    private static List<Expression> callsInOrder(MethodState body) {
+        return body.calls().keySet().stream()
+                .sorted(Comparator.comparingInt(call -> call.span().end()))
+                .toList();
+    }
+
+    private List<RowAccess> direct(MethodState body, Expression call) {
+        return body.executedBy(call).stream()
+                .flatMap(each -> accesses(body, each.use()))
+                .toList();
+    }
+
+    private List<RowAccess> accesses(MethodState body, Expression call) {
+        CallSite site = site(body, call);
+        if (site.owner().equals(FencingRuntime.READ) || ManagedEntities.isLockedLoad(site.owner())) {
+            return declarations.fenced().stream()
+                    .map(table -> RowAccess.read(table.name(), true))
+                    .toList();
+        }
+        List<RowAccess> loads = entities.of(body, call, site);
+        if (!loads.isEmpty()) {
+            return loads;
+        }
+        return site.callee()
+                .filter(callee -> body.executedBy(call).isEmpty())
+                .map(callee -> Stream.concat(annotated(body, callee), ofCallees.get(callee).stream())
+                        .toList())
+                .orElseGet(() -> direct(body, call));
+    }
+
+    private Set<RowAccess> accessesIn(Callee callee) {
+        return summaries.bodies(callee).stream()
+                .flatMap(body -> callsInOrder(body).stream().flatMap(call -> accesses(body, call).stream()))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** Returns the calls that store a tainted value in the table. */
+    private List<Span> stores(MethodState body, Taint taint, TableName table) {
+        return callsInOrder(body).stream()
+                .filter(call -> storesInCallee(body, call, taint, table)
+                        || direct(body, call).stream().anyMatch(access -> access.overwrites(table, taint::reaches)))
+                .map(Expression::span)
+                .toList();
+    }
+
+    private boolean storesInCallee(MethodState body, Expression expression, Taint taint, TableName table) {
+        Optional<Callee> callee = Optional.ofNullable(body.calls().get(expression))
+                .filter(isFollowed)
+                .flatMap(CallSite::callee);
+        Optional<Method> method = callee.flatMap(body.module().methods()::declaration);
+        if (method.isEmpty() || !(expression instanceof Expression.Call call)) {
+            return false;
+        }
+        List<Parameter> parameters = method.get().parameters();
+        List<Integer> tainted = IntStream.range(
+                        0, Math.min(parameters.size(), call.arguments().size()))
+                .filter(i -> taint.reaches(call.arguments().get(i).span()))
+                .boxed()
+                .toList();
+        List<Span> bound = tainted.stream().map(i -> parameters.get(i).span()).toList();
+        return !tainted.isEmpty()
+                && (storing.get(new TaintedCall(callee.orElseThrow(), tainted, table))
+                                .contains(true)
+                        || annotated(body, callee.get()).anyMatch(access -> access.overwrites(table, bound::contains)));
+    }
+
+    private boolean storesArgument(TaintedCall call) {
+        return summaries.bodies(call.callee()).stream().anyMatch(body -> {
+            Stream<String> names = call.arguments().stream().map(MethodSummaries.parameterNames(body)::get);
+            Taint taint = new Taint(body.code().get(0), names.collect(Collectors.toSet()), Set.of());
+            return !stores(body, taint, call.table()).isEmpty();
+        });
+    }
+
+    private Stream<RowAccess> annotated(MethodState caller, Callee callee) {
+        return AnnotationSql.of(caller.module(), callee).stream().flatMap(use -> accesses(caller, use));
+    }
+
+    private Stream<RowAccess> accesses(MethodState body, SqlUse use) {
+        return RowAccess.of(
+                use,
+                body.module().sql(),
+                name -> use.language() == Language.ENTITIES ? queries.table(name) : declarations.fenced(name))
+                .stream();
+    }
+}

@@ -1,0 +1,5 @@
+/** Checks what code does with the result of a write or a read. */
+@NullMarked
+package dev.fencing.code.checks.results;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,61 @@
+package dev.fencing.code.checks.sql;
+
+import dev.fencing.code.library.KotlinLibrary;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Permissions;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.FixKind;
+import dev.fencing.rule.Rule;
+
+/** Checks the origin of the arguments of {@code @FencingEpoch} parameters. */
+public final class EpochCheck {
+
+    static final String FIX =
+            "Pass the epoch of a FencingToken, a @FencingEpoch parameter or the result of a @ClaimStatement method.";
+
+    private EpochCheck() {}
+
+    public static void check(MethodState body, MethodSummaries summaries) {
+
+        for (MethodState.Passed passed : body.passed()) {
+            if (passed.source() instanceof Source.Other other) {
+                body.report(new Problem(
+                                Rule.EpochNotFromClaim,
+                                passed.at(),
+                                "The epoch passed to '" + KotlinLibrary.sourceName(passed.to())
+                                        + "' does not come from the claim: " + other.what() + ".",
+                                FIX)
+                        .fixedBy(FixKind.TAKE_EPOCH));
+            } else if (passed.source() instanceof Source.Unknown
+                    && reportsUnknown(body)
+                    && !body.place().claims()) {
+                body.report(
+                        Rule.UnverifiableEpoch,
+                        passed.at(),
+                        "The origin of the epoch passed to '" + KotlinLibrary.sourceName(passed.to())
+                                + "' cannot be determined.",
+                        FIX);
+            }
+        }
+        body.unfollowed().forEach((call, callee) -> {
+            if (reportsUnknown(body) && (summaries.hasEffect(callee) || summaries.mayWrite(callee))) {
+                body.report(
+                        Rule.UnverifiableEpoch,
+                        call,
+                        "The epoch that " + KotlinLibrary.sourceName(callee.name())
+                                + " binds was not checked, because the limit on nested calls was reached.",
+                        FIX);
+            }
+        });
+    }
+
+    /** In a private helper, unknown origins are resolved or reported when its callers are checked. */
+    static boolean reportsUnknown(MethodState body) {
+        return body.place()
+                .member()
+                .filter(Permissions.of(body.module())::isCheckedAtCallers)
+                .isEmpty();
+    }
+}

@@ -1,0 +1,52 @@
+package dev.fencing.code.checks.sql;
+
+import dev.fencing.code.heuristics.SqlValues;
+import dev.fencing.code.library.Operation.Language;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.Value;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
+import dev.fencing.sql.SqlText;
+import dev.fencing.text.Alternative;
+import dev.fencing.text.TextExpression;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Reports a constant that is not on the class path once per file, if mapper annotations put it before whole statements.
+ * Those are checked, so one review of the constant settles all of its uses.
+ */
+public final class MissingConstants {
+    private static final Pattern CONSTANT = Pattern.compile("([\\w.]++)\\s*+\\+\\s*+\"");
+
+    private final SourceFile file;
+    private final Map<String, Integer> firstUses = new HashMap<>();
+
+    public MissingConstants(SourceFile file) {
+        this.file = file;
+    }
+
+    /** Returns the finding to report in place of one, or nothing if its constant has been reported. */
+    public Optional<Finding> report(Finding finding, SqlUse use, Alternative text) {
+        if (finding.rule() != Rule.UnverifiableSql || use.language() != Language.MAPPER) {
+            return Optional.of(finding);
+        }
+        SqlText sql = text.atUse();
+        Matcher name = CONSTANT.matcher(file.written(use.at()));
+        if (sql.text().indexOf(SqlText.HOLE) != 0
+                || !name.lookingAt()
+                || !SqlValues.isWhole(new Value.Text(new TextExpression.Literal(sql.slice(1, sql.length()))))) {
+            return Optional.of(finding);
+        }
+        int first = firstUses.computeIfAbsent(name.group(1), key -> finding.start());
+        return Optional.of(finding.saying(
+                        "The value of " + name.group(1) + " is unknown, so the statements that start with it may write"
+                                + " a fenced table.",
+                        "Put its library on the class path of the check."))
+                .filter(any -> first == finding.start());
+    }
+}

@@ -1,0 +1,152 @@
+package dev.fencing.code.checks.sql;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.JobMethods;
+import dev.fencing.code.execution.Roles;
+import dev.fencing.code.models.orm.ImplicitWrites;
+import dev.fencing.code.models.orm.RecordColumns;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteContext;
+import dev.fencing.rule.WriteSite;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
+import dev.fencing.table.TableName;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Applies {@code @NonJobWriter} declarations to SQL, and validates them. */
+public final class NonJobWriters {
+
+    private final ProgramIndex module;
+
+    public NonJobWriters(ProgramIndex module) {
+        this.module = module;
+    }
+
+    /** Returns the tables that are declared for SQL at this position, each with its reason. */
+    Map<TableName, String> at(MethodState body, SqlUse use) {
+        Map<TableName, String> tables =
+                new Roles(module).nonJobTables(body.place().in(), body.place().method());
+        return tables.isEmpty()
+                        || body.rights(use).isSome()
+                        || isInExecution(body, use.at())
+                        || isInJobCode(body, use.at())
+                ? Map.of()
+                : tables;
+    }
+
+    /** Whether a write is allowed by one of these declarations, and not by an allowance. */
+    boolean allow(MethodState body, SqlUse use, WriteSite site) {
+        return site.status() == WriteSite.Status.ALLOWED
+                && at(body, use).values().stream().map(site::ofNonJobWriter).anyMatch(site::equals);
+    }
+
+    /** Returns the write of a jOOQ record that leaves the epoch alone, if that is what a generated statement is. */
+    public Optional<WriteSite> recordWrite(MethodState body, SqlUse use, Declarations declared) {
+        return use.generated()
+                .flatMap(kind -> ImplicitWrites.table(use)
+                        .flatMap(declared::fenced)
+                        .filter(FencedTable::hasEpochColumn)
+                        .flatMap(table -> new WriteContext(false, true, at(body, use))
+                                .nonJobReason(table.name())
+                                .filter(any -> new RecordColumns(module, body.types(), table).keepsEpoch(use.at()))
+                                .map(reason -> new WriteSite(
+                                                table.name().toString(),
+                                                kind,
+                                                body.file().path(),
+                                                use.at().start(),
+                                                WriteSite.Status.FENCED,
+                                                "")
+                                        .ofNonJobWriter(reason))));
+    }
+
+    /** Returns the invalid declarations in a type and its members. */
+    public List<Finding> validate(Known in, Declarations declared) {
+        List<Finding> findings = new ArrayList<>();
+        validate(in, in.type().annotations(), declared).ifPresent(findings::add);
+        in.type()
+                .methods()
+                .forEach(method -> onJob(in, method)
+                        .or(() -> validate(in, method.annotations(), declared))
+                        .ifPresent(findings::add));
+        in.type().types().forEach(type -> findings.addAll(validate(new Known(in.file(), type), declared)));
+        return findings;
+    }
+
+    private Optional<Finding> onJob(Known in, Method method) {
+        return annotation(in, method.annotations())
+                .filter(any -> new JobMethods(CallGraph.of(module))
+                        .annotation(new Member(in, method))
+                        .isPresent())
+                .map(annotation -> new Problem(
+                                Rule.InvalidAllowance,
+                                annotation.span(),
+                                "This @NonJobWriter is on a @FencedJob method, which is a job.",
+                                "Remove @NonJobWriter. If web code needs the same write, give it a method of its own.")
+                        .in(in.file()));
+    }
+
+    private Optional<Finding> validate(Known in, List<Annotation> annotations, Declarations declared) {
+        return annotation(in, annotations)
+                .flatMap(annotation -> problem(in, annotation, declared)
+                        .map(problem -> new Problem(
+                                        Rule.InvalidAllowance,
+                                        annotation.span(),
+                                        "This @NonJobWriter " + problem + ".",
+                                        "List the fenced tables that it writes, and say in the reason who writes them.")
+                                .in(in.file())));
+    }
+
+    private Optional<String> problem(Known in, Annotation annotation, Declarations declared) {
+        List<String> tables = module.strings(annotation, "tables", in);
+        if (tables.isEmpty()) {
+            return Optional.of("names no table");
+        }
+        if (reason(in, annotation).isEmpty()) {
+            return Optional.of("has no reason");
+        }
+        return tables.stream()
+                .filter(table -> declared.fenced(Names.table(table)).isEmpty())
+                .findFirst()
+                .map(table -> "names " + table + ", which is not a fenced table");
+    }
+
+    private boolean isInJobCode(MethodState body, Span at) {
+        return body.place()
+                .member()
+                .map(CallGraph.of(module)::body)
+                .flatMap(code -> code.syntax().calls().stream()
+                        .filter(call -> call.span().contains(at))
+                        .min(Comparator.comparingInt(
+                                call -> call.span().end() - call.span().start()))
+                        .flatMap(call -> JobCode.of(module).at(code, call)))
+                .isPresent();
+    }
+
+    private static boolean isInExecution(MethodState body, Span at) {
+        return body.executions().stream().anyMatch(run -> run.contains(at));
+    }
+
+    private Optional<Annotation> annotation(Known in, List<Annotation> annotations) {
+        return module.names(in.file()).ours(annotations, "NonJobWriter");
+    }
+
+    private String reason(Known in, Annotation annotation) {
+        return module.string(annotation, "reason", in).strip();
+    }
+}

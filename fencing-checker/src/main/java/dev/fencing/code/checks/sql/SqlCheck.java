@@ -1,0 +1,321 @@
+package dev.fencing.code.checks.sql;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.code.checks.entities.OrmCheck;
+import dev.fencing.code.checks.file.StatementParameters;
+import dev.fencing.code.library.Library;
+import dev.fencing.code.models.builders.BuilderAdvice;
+import dev.fencing.code.models.mybatis.MapperScripts;
+import dev.fencing.code.models.orm.EntityQueries;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.state.EnclosingMember;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Permissions;
+import dev.fencing.code.summary.ClaimContext;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.Bindings;
+import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.JavaPlace;
+import dev.fencing.rule.Notation;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteContext;
+import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.check.JobStatements;
+import dev.fencing.rule.check.SqlChecker;
+import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.rule.parse.Placeholders;
+import dev.fencing.rule.result.UnprovedWrites;
+import dev.fencing.sql.SqlText;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
+import dev.fencing.text.Alternative;
+import dev.fencing.text.Expansion;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Checks one SQL string with its bindings, and positions the findings in the Java source.
+ *
+ * @param assumesJob whether the string is checked as if a fenced job ran it
+ */
+public record SqlCheck(
+        ProgramIndex module,
+        SourceFile file,
+        Declarations declarations,
+        SqlChecker checker,
+        EntityQueries queries,
+        FencedTransactions transactions,
+        OrmCheck orm,
+        boolean assumesJob) {
+
+    /** The rules that concern the statement itself, and are reported where it is written. */
+    private static final Set<Rule> STATEMENT_RULES = EnumSet.of(
+            Rule.MissingEpochPredicate,
+            Rule.EpochNotFromClaim,
+            Rule.EpochNotAdvanced,
+            Rule.UnparsableSql,
+            Rule.UnfencedAcknowledgement);
+
+    SqlCheck inJob() {
+        return new SqlCheck(module, file, declarations, checker, queries, transactions, orm, true);
+    }
+
+    /**
+     * Returns the findings of a SQL string at their source positions.
+     *
+     * @param knownTableOnly whether an unknown table has already been reported in the callee
+     */
+    CheckResult of(MethodState body, SqlUse use, Alternative text, Notation notation, boolean knownTableOnly) {
+        List<SqlUse.Bound> others = new ArrayList<>();
+        Set<Integer> unknown = new HashSet<>();
+        ParsedSql atUse = module.sql().parse(text.atUse());
+        Bindings bindings = (name, ordinal) -> {
+            Optional<SqlUse.Bound> bound = use.bound(name, ordinal, Placeholders.in(atUse));
+            if (bound.isEmpty() || bound.get().source() instanceof Source.Unknown) {
+                unknown.add(ordinal);
+            }
+            bound.filter(each -> each.source() instanceof Bindings.Source.Other).ifPresent(others::add);
+            return bound.map(SqlUse.Bound::source).orElse(new Bindings.Source.Unknown());
+        };
+        CheckResult found = check(body, use, text.atUse(), notation, bindings);
+        Map<Rule, Deque<Finding>> atDeclarations = new EnumMap<>(Rule.class);
+        if (!text.constants().isEmpty()
+                && found.findings().stream().map(Finding::rule).anyMatch(STATEMENT_RULES::contains)) {
+            // All characters of a constant are mapped to the one position at which it is used. To find positions and
+            // edits inside its declaration, check the string again with its characters mapped to the declaration.
+            check(body, use, text.atHome(), notation, bindings)
+                    .findings()
+                    .forEach(each -> atDeclarations
+                            .computeIfAbsent(each.rule(), rule -> new ArrayDeque<>())
+                            .add(each));
+        }
+        List<Finding> all = new ArrayList<>();
+        for (Finding finding : found.findings()) {
+            // Findings are sorted by position, so the two checks may list them in different orders. Pair them by rule.
+            Finding atDeclaration = Optional.ofNullable(atDeclarations.get(finding.rule()))
+                    .map(Deque::poll)
+                    .orElse(finding);
+            if (knownTableOnly
+                    && (finding.rule() == Rule.UnverifiableWrite || finding.rule() == Rule.UnverifiableSql)) {
+                continue;
+            }
+            boolean ofBinding = finding.rule() == Rule.EpochNotFromClaim && !others.isEmpty();
+            boolean elsewhere = use.is(SqlUse.Trait.CHECKED_ELSEWHERE) && !ofBinding;
+            if (elsewhere || isUnrelated(use, finding)) {
+                continue;
+            }
+            Finding placed = STATEMENT_RULES.contains(finding.rule()) ? atDeclaration : finding;
+            if (ofBinding) {
+                placed = finding.at(
+                        others.get(0).at().start(), others.get(0).at().end());
+            }
+            if (use.is(SqlUse.Trait.RUN_BY_PROVIDER) && finding.rule() != Rule.UnfencedInsert) {
+                placed = placed.as(Rule.UnfencedWrite);
+            }
+            if (use.is(SqlUse.Trait.UNKNOWN_COLUMNS) && finding.rule() == Rule.EpochNotAdvanced) {
+                placed = unread(placed);
+            }
+            if (use.is(SqlUse.Trait.BUILT) && STATEMENT_RULES.contains(placed.rule())) {
+                Optional<SqlUse.Bound> wrongValue = ofBinding ? Optional.of(others.get(0)) : Optional.empty();
+                placed = withBuilderFix(placed, use, text.atUse().text(), body.place(), wrongValue);
+            }
+            if (use.is(SqlUse.Trait.POSSIBLE)) {
+                placed = possible(placed, use.generated().orElseThrow());
+            } else if (use.generated().isPresent()) {
+                placed = generated(placed, use.generated().get(), context(body, use));
+            }
+            if (use.generated().isPresent() && placed.statement().isPresent()) {
+                placed = placed.about(placed.statement().get().withoutText());
+            }
+            if (!placed.edits().isEmpty() && Expansion.of(use.text()).size() > 1) {
+                // An edit for one value of the string may miss or break the others.
+                placed = placed.withoutEdits();
+            }
+            all.add(orm.explain(placed, use));
+        }
+        if (UnprovedWrites.looksFenced(found)) {
+            if (use.is(SqlUse.Trait.INCOMPLETE)) {
+                return UnprovedWrites.unknownSql(found);
+            }
+            if (!unknown.isEmpty() && use.needsBindings() && EpochCheck.reportsUnknown(body)) {
+                return UnprovedWrites.unknownEpoch(found, bindingFix(body, use));
+            }
+        }
+        boolean elsewhere = all.isEmpty() && (use.is(SqlUse.Trait.MESSAGE) || use.is(SqlUse.Trait.CHECKED_ELSEWHERE));
+        return new CheckResult(
+                all,
+                elsewhere
+                        ? List.of()
+                        : found.sites().stream()
+                                .filter(site -> found.findings().isEmpty()
+                                        || !found.findings().stream().allMatch(each -> isUnrelated(use, each)))
+                                .map(site -> withKind(site, use))
+                                .toList());
+    }
+
+    private static WriteSite withKind(WriteSite site, SqlUse use) {
+        return new WriteSite(
+                site.table(),
+                use.kind().orElse(site.kind()),
+                site.path(),
+                site.start(),
+                site.status(),
+                site.note(),
+                site.indirection());
+    }
+
+    /** Checks SQL with the permissions that apply at its use. */
+    public CheckResult check(MethodState body, SqlUse use, SqlText text, Notation notation, Bindings bindings) {
+        EnclosingMember place = body.place();
+        Permissions.Rights own = body.rights(use);
+        CheckResult found = check(body, own, use, text, notation, bindings);
+        if (!assumesJob && !found.findings().isEmpty() && found.isAccepted() && orm.runsOnlyInJobs(use)) {
+            return inJob().check(body, own, use, text, notation, bindings);
+        }
+        if (!use.is(SqlUse.Trait.RETURNED) || own.isSome() || found.findings().isEmpty()) {
+            return found;
+        }
+        // SQL that a method only returns is executed by its callers.
+        return place.member()
+                .map(Permissions.of(module)::ofCallers)
+                .filter(Permissions.Rights::isSome)
+                .map(callers -> check(body, callers, use, text, notation, bindings))
+                .orElse(found);
+    }
+
+    private CheckResult check(
+            MethodState body,
+            Permissions.Rights rights,
+            SqlUse use,
+            SqlText text,
+            Notation notation,
+            Bindings bindings) {
+        Budget.spend(500 + 10L * text.length());
+        JavaPlace declared = new JavaPlace(
+                rights.permission(),
+                rights.claims(),
+                module.hasClaims(file),
+                use.isRun(),
+                bindings,
+                StatementParameters.at(body.place()),
+                context(body, use));
+        JavaPlace place = assumesJob
+                ? new JobStatements(declarations).inJob(declared, body.place().className())
+                : declared;
+        ParsedSql sql = module.sql().parse(text);
+        return switch (use.language()) {
+            case SQL, MAPPER -> checker.java(file.path(), sql, place, notation, MapperScripts.wordings(notation));
+            case ENTITIES -> queries.check(file.path(), sql, place);
+            case UNKNOWN ->
+                queries.inEither(
+                        file.path(),
+                        sql,
+                        place,
+                        checker.java(file.path(), sql, place, notation, MapperScripts.wordings(notation)));
+        };
+    }
+
+    public WriteContext context(MethodState body, SqlUse use) {
+        // The provider runs its statements for any caller, and an open statement may store any column.
+        boolean unseen = use.is(SqlUse.Trait.RUN_BY_PROVIDER) || use.is(SqlUse.Trait.UNKNOWN_COLUMNS);
+        return ClaimContext.of(
+                body,
+                use,
+                new WriteContext(
+                        transactions.covers(body.place(), use) || orm.isInJob(use),
+                        use.generated().isPresent(),
+                        unseen ? Map.of() : new NonJobWriters(module).at(body, use)));
+    }
+
+    /** Whether a finding is about generated SQL that cannot write a fenced table. */
+    private boolean isUnrelated(SqlUse use, Finding finding) {
+        if (use.generated().isEmpty() || use.isAmongAll()) {
+            return false;
+        }
+        if (!use.among().isEmpty()) {
+            return use.among().stream()
+                            .allMatch(table -> declarations.fenced(table).isEmpty())
+                    || use.beside().stream()
+                            .anyMatch(table -> declarations.fenced(table).isPresent());
+        }
+        return finding.table()
+                .map(table -> declarations.fenced(Names.table(table)).isEmpty())
+                .orElse(queries.declarations().fenced().isEmpty());
+    }
+
+    /** Rewords the fix in the API of the query builder. */
+    private Finding withBuilderFix(
+            Finding finding, SqlUse use, String statement, EnclosingMember place, Optional<SqlUse.Bound> wrongValue) {
+        Optional<FencedTable> table = finding.table().map(Names::table).flatMap(declarations::fenced);
+        if (table.filter(FencedTable::hasEpochColumn).isEmpty() || finding.rule() == Rule.UnparsableSql) {
+            return finding;
+        }
+        BuilderAdvice advice = new BuilderAdvice(table.get(), place);
+        if (wrongValue.isPresent()) {
+            return advice.replacingValue(finding, wrongValue.get().source());
+        }
+
+        Optional<String> attribute = queries.epoch(BuilderAdvice.entity(statement));
+        String written = file.written(use.at());
+        String library = use.library().map(Library::name).orElse("");
+        String said = advice.describe(library, statement, attribute, written);
+        return finding.saying(finding.message(), said);
+    }
+
+    private static Finding unread(Finding finding) {
+        return finding.as(Rule.UnverifiableWrite)
+                .saying(
+                        "The columns written to " + finding.table().orElse("a fenced table")
+                                + " cannot be determined and may not include the epoch.",
+                        "Set the epoch with its own set(column, value) call, or build the values in this method.");
+    }
+
+    private static Finding possible(Finding finding, String call) {
+        return finding.as(Rule.UnverifiableWrite)
+                .saying(
+                        "The fenced table " + finding.table().orElse("") + " is passed to " + call
+                                + ", which may write it in a way that cannot be checked.",
+                        "Use an explicit statement in a @FencedWrite method.");
+    }
+
+    private Finding generated(Finding finding, String by, WriteContext context) {
+        String table = finding.table()
+                .map(name -> "The fenced table " + name + (finding.rule() == Rule.UnverifiableWrite ? " may be" : " is")
+                        + " written by ")
+                .orElse("A fenced table may be written by ");
+        Optional<FencedTable> declared = finding.table().map(Names::table).flatMap(declarations::fenced);
+        if (declared.filter(each -> !each.hasEpochColumn()).isPresent()) {
+            return finding.saying(
+                    table + by + ", and is not known to run in a fenced transaction.",
+                    "Write it in a @FencedWrite method, on tx.connection() of a FencedTransaction.");
+        }
+        if (declared.flatMap(each -> context.nonJobReason(each.name())).isPresent()) {
+            return finding.saying(
+                    table + by + ", which may write back an old epoch.",
+                    "Use a statement that leaves out the epoch column.");
+        }
+        String message = table + by + ", whose generated SQL has no epoch predicate.";
+        return finding.saying(message, "Use an explicit statement with the epoch predicate in a @FencedWrite method.");
+    }
+
+    private static String bindingFix(MethodState body, SqlUse use) {
+        if (use.is(SqlUse.Trait.RUN_BY_PROVIDER)) {
+            return "Write the entity in a fenced transaction instead, or use a query that binds the claim's epoch.";
+        }
+        return body.place().method().isEmpty()
+                ? "Execute it in a @FencedWrite method of this module, and bind the claim's epoch there."
+                : "Bind the claim's epoch in this method, by name or at a constant index, after any other code has bound its values.";
+    }
+}

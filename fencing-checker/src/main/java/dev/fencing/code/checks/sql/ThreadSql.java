@@ -1,0 +1,155 @@
+package dev.fencing.code.checks.sql;
+
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.checks.file.FileFindings;
+import dev.fencing.code.checks.file.FileWrites;
+import dev.fencing.code.checks.file.Suppressions;
+import dev.fencing.code.checks.paths.PathCheck;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.paths.Write;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.Bindings;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Notation;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.check.JobStatements;
+import dev.fencing.sql.StatementDigest;
+import dev.fencing.table.FencedTable;
+import dev.fencing.text.Alternative;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Checks SQL that may rely on its thread's job for the fence. A statement that would be accepted in a job is no finding
+ * here: it becomes a write whose paths {@link PathCheck} judges.
+ */
+public record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, FileWrites writes) {
+
+    /** Returns the findings that no caller can remove, and records the other writes. */
+    public CheckResult check(
+            MethodState body, SqlUse use, Alternative text, Notation notation, boolean knownTableOnly) {
+        JobStatements statements = new JobStatements(orm.declarations());
+        CheckResult alone = sql.of(body, use, text, notation, knownTableOnly);
+        if (use.is(SqlUse.Trait.CHECKED_ELSEWHERE) && orm.hasTransactionFence() && isNamedQuery(use)) {
+            statements
+                    .fenced(sql.inJob().check(body, use, text.atUse(), notation, Bindings.unknown()))
+                    .forEach(site -> record(use, site, Optional.empty(), Optional.empty(), text));
+        }
+        alone.sites().stream()
+                .filter(site -> new NonJobWriters(body.module()).allow(body, use, site))
+                .forEach(site -> ofNonJobWriter(use, site, digest(use, text)));
+        if (!statements.needsJob(alone) || hasAllowance(text, alone) || suppressesUnparsable(use, alone)) {
+            return alone;
+        }
+        CheckResult inJob = sql.inJob().of(body, use, text, notation, knownTableOnly);
+        List<WriteSite> fenced = statements.fenced(inJob);
+        if (use.is(SqlUse.Trait.RUN_BY_PROVIDER)) {
+            // It replaces a statement that the provider would generate, and the callers of that one are checked.
+            return fenced.stream().allMatch(site -> isOwnTable(body, site)) ? statements.without(inJob, fenced) : alone;
+        } else if (writes.at(use.at()).isEmpty()) {
+            // A named query is a write where it is prepared.
+            return use.is(SqlUse.Trait.BOUND_ELSEWHERE) ? statements.without(inJob, fenced) : alone;
+        }
+        fenced.forEach(site -> record(
+                use,
+                site,
+                alone.findings().stream()
+                        .filter(each ->
+                                each.table().filter(site.table()::equals).isPresent())
+                        .findFirst(),
+                digest(use, text),
+                text));
+        return statements.without(inJob, fenced);
+    }
+
+    /** Records a write that is already listed, because no background work may reach it. */
+    public void ofNonJobWriter(SqlUse use, WriteSite site, Optional<StatementDigest> digest) {
+        writes.at(use.at())
+                .ifPresent(at -> table(site)
+                        .ifPresent(table -> writes.add(
+                                at.member(),
+                                new Write(
+                                        at.at(),
+                                        writes.reach(at, table).coveredByOwnObject(),
+                                        Rule.UnfencedWrite,
+                                        subject(use, site),
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        digest,
+                                        site.indirection()))));
+    }
+
+    private void record(
+            SqlUse use, WriteSite site, Optional<Finding> alone, Optional<StatementDigest> digest, Alternative text) {
+        Mention at = writes.at(use.at()).orElseThrow();
+        table(site)
+                .ifPresent(table -> writes.add(
+                        at.member(),
+                        new Write(
+                                        at.at(),
+                                        writes.reach(at, table),
+                                        alone.map(Finding::rule)
+                                                .filter(Rule.IndirectWrite::equals)
+                                                .orElse(Rule.UnfencedWrite),
+                                        subject(use, site),
+                                        Optional.of(site),
+                                        alone,
+                                        digest,
+                                        site.indirection())
+                                .running(digest(use, text).stream().toList())));
+    }
+
+    private Optional<StatementDigest> digest(SqlUse use, Alternative text) {
+        return use.generated().isPresent()
+                ? Optional.empty()
+                : Optional.of(orm.graph().module().sql().parse(text.atUse()).digest());
+    }
+
+    private boolean hasAllowance(Alternative text, CheckResult alone) {
+        return text.constants().stream()
+                .flatMap(name -> findings.ofField(name).stream())
+                .anyMatch(allowance -> alone.findings().stream()
+                        .flatMap(each -> each.table().stream())
+                        .anyMatch(table -> allowance.covers(Names.table(table))));
+    }
+
+    /** Releases up to 0.4.0 reported such a statement instead of its paths, so the suppression covers those. */
+    private boolean suppressesUnparsable(SqlUse use, CheckResult alone) {
+        return alone.findings().stream().anyMatch(each -> each.rule() == Rule.UnparsableSql)
+                && writes.at(use.at())
+                        .filter(at -> Suppressions.cover(orm.graph().annotations(at.member()), Rule.UnparsableSql))
+                        .isPresent();
+    }
+
+    private boolean isNamedQuery(SqlUse use) {
+        return writes.at(use.at())
+                .filter(at -> {
+                    TypedBody body = orm.graph().body(at.member());
+                    return at.at() instanceof Expression.Call call
+                            && body.operations(call).contains(new Operation.PreparesNamed());
+                })
+                .isPresent();
+    }
+
+    private boolean isOwnTable(MethodState body, WriteSite site) {
+        return Entities.of(body.module()).of(body.place().className()).stream()
+                .flatMap(entity -> entity.tables().stream())
+                .anyMatch(Names.table(site.table())::matches);
+    }
+
+    private Optional<FencedTable> table(WriteSite site) {
+        return orm.declarations().fenced(Names.table(site.table()));
+    }
+
+    private static String subject(SqlUse use, WriteSite site) {
+        return "This " + (use.generated().isPresent() ? "call" : site.kind()) + " writes";
+    }
+}

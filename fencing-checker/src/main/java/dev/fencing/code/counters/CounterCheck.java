@@ -1,0 +1,145 @@
+package dev.fencing.code.counters;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.checks.file.Suppressions;
+import dev.fencing.code.counters.EpochSources.Counter;
+import dev.fencing.code.counters.EpochSources.Source;
+import dev.fencing.code.execution.Roles;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteSite;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
+import dev.fencing.table.TableName;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reports {@code IncomparableEpochs}. It needs the whole build and the application's properties, so javac does not run
+ * it. This type is internal.
+ */
+public final class CounterCheck {
+    private static final int NAMED_WRITERS = 6;
+
+    private final CallGraph graph;
+    private final Declarations declarations;
+    private final EpochSources sources;
+
+    /** Takes the same arguments as {@link EpochSources}. */
+    public CounterCheck(
+            ProgramIndex module,
+            Declarations declarations,
+            Optional<String> leaseCounter,
+            Map<String, String> mapperSql) {
+        this.graph = CallGraph.of(module);
+        this.declarations = declarations;
+        this.sources = new EpochSources(graph, declarations, leaseCounter, mapperSql);
+    }
+
+    /** Whether a write compares epochs. A plain insert only stores one. */
+    public static boolean compares(WriteSite site) {
+        return !site.kind().equals("INSERT")
+                && (site.status() == WriteSite.Status.FENCED
+                        || Stream.of(Rule.UnfencedInsert, Rule.UnverifiableEpoch)
+                                .anyMatch(rule -> rule.id().equals(site.note())));
+    }
+
+    /** Returns at most one finding for each table of some writes that compare epochs. */
+    public List<Finding> check(List<WriteSite> writes) {
+        Roles roles = new Roles(graph.module());
+        Map<Member, List<TableName>> marked = new LinkedHashMap<>();
+        graph.module().files().stream()
+                .filter(file -> file.text().contains("FencedWrite"))
+                .sorted(Comparator.comparing(SourceFile::path))
+                .flatMap(file -> graph.members(file).stream())
+                .forEach(member -> roles.fencedWrite(member).ifPresent(tables -> marked.put(member, tables)));
+        Map<String, List<WriteSite>> byTable = writes.stream().collect(Collectors.groupingBy(WriteSite::table));
+        List<Finding> findings = new ArrayList<>();
+        for (FencedTable table : declarations.fenced()) {
+            List<WriteSite> own = byTable.get(table.name().toString());
+            if (own != null && table.hasEpochColumn() && !isSettled(table)) {
+                check(
+                                table,
+                                marked.entrySet().stream()
+                                        .filter(each -> each.getValue().isEmpty()
+                                                ? declarations.fenced().size() == 1 || contains(each.getKey(), own)
+                                                : each.getValue().stream()
+                                                        .anyMatch(name -> declarations.isNamed(table.name(), name)))
+                                        .map(Map.Entry::getKey)
+                                        .toList())
+                        .ifPresent(findings::add);
+            }
+        }
+        return findings;
+    }
+
+    private boolean isSettled(FencedTable table) {
+        return table.oneJobPerRow()
+                || CounterSettings.of(graph).rowsOf(table.name()).anyMatch(CounterSettings.Chain::isOfOneJob);
+    }
+
+    private static boolean contains(Member member, List<WriteSite> writes) {
+        return writes.stream()
+                .anyMatch(site -> site.path().equals(member.in().file().path())
+                        && member.method().span().contains(new Span(site.start(), site.start())));
+    }
+
+    private Optional<Finding> check(FencedTable table, List<Member> writers) {
+        Set<Source> found = sources.above(writers);
+        List<Counter> counters = found.stream().map(Source::counter).distinct().toList();
+        if ((counters.size() < 2 && counters.stream().noneMatch(Counter::isMany))
+                || writers.stream()
+                        .anyMatch(each -> Suppressions.cover(graph.annotations(each), Rule.IncomparableEpochs))) {
+            return Optional.empty();
+        }
+        Member first = writers.get(0);
+        Span at = first.method().annotations().stream()
+                .filter(each -> each.is("FencedWrite"))
+                .map(Annotation::span)
+                .findFirst()
+                .orElse(first.method().span());
+        return Optional.of(
+                new Finding(
+                        Rule.IncomparableEpochs,
+                        first.in().file().path(),
+                        at.start(),
+                        at.end(),
+                        Optional.of(table.name().toString()),
+                        "The fenced table " + table.name()
+                                + " is written with epochs of different counters, so a row can refuse a healthy job and accept a stale one: "
+                                + describe(found) + ".",
+                        Optional.of(
+                                "Take all epochs from one counter: "
+                                        + counters.stream()
+                                                .map(Counter::advice)
+                                                .distinct()
+                                                .sorted()
+                                                .collect(Collectors.joining(", and "))
+                                        + ". Then generate the next migration. If each row belongs to one job, add oneJobPerRow = true to @FencedTable instead. Fence.TRANSACTION needs neither.")));
+    }
+
+    private static String describe(Set<Source> sources) {
+        List<String> writers = sources.stream()
+                .map(each -> Names.simple(each.worker().className()) + "."
+                        + each.worker().method().name() + " uses "
+                        + each.counter().name())
+                .distinct()
+                .sorted()
+                .toList();
+        return writers.stream().limit(NAMED_WRITERS).collect(Collectors.joining("; "))
+                + (writers.size() > NAMED_WRITERS ? "; and " + (writers.size() - NAMED_WRITERS) + " more" : "");
+    }
+}

@@ -1,0 +1,115 @@
+package dev.fencing.code.counters;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.library.FencingRuntime;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Usages;
+import dev.fencing.sql.SqlText;
+import dev.fencing.table.TableName;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * What the sources tell the runtime about counters, in the chains that build a {@code JobTable} or {@code FencedRows}.
+ */
+record CounterSettings(List<Chain> jobTables, List<Chain> rows) {
+
+    /** Stands for a name that is not a constant. */
+    static final String UNKNOWN = "?";
+
+    /**
+     * One chain of calls.
+     *
+     * @param start the call that names the table
+     */
+    record Chain(Expression.Call start, String table, Optional<String> counter, boolean isOfOneJob) {}
+
+    private static final Pattern JOB_PARAMETER = Pattern.compile(":job\\b");
+
+    static CounterSettings of(CallGraph graph) {
+        return graph.module()
+                .shared(
+                        CounterSettings.class,
+                        "",
+                        () -> new CounterSettings(chains(graph, "JobTable"), chains(graph, "FencedRows")));
+    }
+
+    Stream<Chain> rowsOf(TableName table) {
+        return rows.stream().filter(each -> table.matches(Names.table(each.table())));
+    }
+
+    private static List<Chain> chains(CallGraph graph, String type) {
+        return graph.module().files().stream()
+                .filter(file -> file.text().contains(type) && file.text().contains("dev.fencing.runtime"))
+                .flatMap(file -> graph.members(file).stream())
+                .map(graph::body)
+                .flatMap(body -> body.syntax().calls().stream()
+                        .filter(call -> call.arguments().size() == 1
+                                && Set.of("of", "newBuilder").contains(call.name()))
+                        .filter(call -> Trees.nameOf(body.receiver(call)).equals(type)
+                                || Names.simple(body.owner(call)).equals(type))
+                        .map(call -> chain(graph, new Mention(body.member(), call))))
+                .toList();
+    }
+
+    /** Follows the object through the calls on it, and through the variables and fields that it initialises. */
+    private static Chain chain(CallGraph graph, Mention start) {
+        Optional<String> counter = Optional.empty();
+        boolean isOfOneJob = false;
+        Set<Expression> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (Deque<Mention> pending = new ArrayDeque<>(List.of(start)); !pending.isEmpty(); ) {
+            Mention next = pending.pop();
+            if (next.at() instanceof Expression.Call call) {
+                String argument = argument(graph, next.member(), call);
+                counter = call.name().equals(FencingRuntime.SHARED_COUNTER) ? Optional.of(argument) : counter;
+                isOfOneJob |= call.name().equals("ofOneJob")
+                        || (call.name().equals("where")
+                                && JOB_PARAMETER.matcher(argument).find());
+            }
+            uses(graph, next).filter(use -> seen.add(use.at())).forEach(pending::add);
+        }
+        Expression.Call first = (Expression.Call) start.at();
+        return new Chain(first, argument(graph, start.member(), first), counter, isOfOneJob && counter.isEmpty());
+    }
+
+    private static Stream<Mention> uses(CallGraph graph, Mention value) {
+        Member member = value.member();
+        BodySyntax syntax = graph.body(member).syntax();
+        Stream<Expression> local = Stream.concat(
+                syntax
+                        .parent(value.at())
+                        .filter(parent -> parent instanceof Expression.Call
+                                && syntax.consumer(value.at()).isEmpty())
+                        .stream(),
+                syntax.initialized(value.at()).stream().flatMap(variable -> syntax.uses(variable).stream()));
+        return Stream.concat(
+                local.map(use -> new Mention(member, use)),
+                member.in().type().fields().stream()
+                        .filter(field -> field.initializer()
+                                .filter(each -> each.span().equals(value.at().span()))
+                                .isPresent())
+                        .flatMap(field ->
+                                new Usages(graph.module()).reads(new ProgramIndex.KnownField(member.in(), field))));
+    }
+
+    private static String argument(CallGraph graph, Member member, Expression.Call call) {
+        return call.arguments().stream()
+                .flatMap(each -> graph.module().strings(each, member.in()).stream())
+                .filter(text -> text.indexOf(SqlText.HOLE) < 0)
+                .findFirst()
+                .orElse(UNKNOWN);
+    }
+}

@@ -1,0 +1,73 @@
+package dev.fencing.code.counters;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.library.FencingRuntime;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.SourceText;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.rule.context.EpochCounters;
+import dev.fencing.table.Declarations;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Finds the shared counters that Java sources name. This type is internal. */
+public final class SharedCounters {
+
+    private SharedCounters() {}
+
+    public static EpochCounters in(ProgramIndex module, Declarations declarations) {
+        return module.shared(EpochCounters.class, declarations.claims().toString(), () -> find(module, declarations));
+    }
+
+    private static EpochCounters find(ProgramIndex module, Declarations declarations) {
+        return EpochCounters.DEFAULT
+                .andOfClaims(
+                        module.files().stream()
+                                .filter(file -> declarations.claims().stream()
+                                        .anyMatch(table -> file.text()
+                                                .toLowerCase(Locale.ROOT)
+                                                .contains(table.epochColumn())))
+                                .map(file -> SourceText.compact(file, SourceText.all(file)))
+                                .toList(),
+                        declarations)
+                .and(passedToRuntime(module));
+    }
+
+    /** Returns the names that are passed to the runtime, as they are written. */
+    public static List<String> ofRuntime(ProgramIndex module) {
+        return passedToRuntime(module).distinct().toList();
+    }
+
+    /**
+     * Returns the counter of each job table that the sources build with one. A table or counter whose name is not a
+     * constant appears as a question mark.
+     */
+    public static Map<String, String> ofJobTables(ProgramIndex module) {
+        Map<String, String> counters = new TreeMap<>();
+        for (CounterSettings.Chain table :
+                CounterSettings.of(CallGraph.of(module)).jobTables()) {
+            table.counter()
+                    .ifPresent(counter -> counters.merge(
+                            table.table(), counter, (one, other) -> one.equals(other) ? one : CounterSettings.UNKNOWN));
+        }
+        return counters;
+    }
+
+    private static Stream<String> passedToRuntime(ProgramIndex module) {
+        return module.files().stream()
+                .filter(file -> file.text().contains(FencingRuntime.SHARED_COUNTER))
+                .flatMap(file -> passedToRuntime(module, file));
+    }
+
+    private static Stream<String> passedToRuntime(ProgramIndex module, SourceFile file) {
+        CallGraph graph = CallGraph.of(module);
+        return graph.members(file).stream()
+                .flatMap(member -> graph.body(member).syntax().calls().stream()
+                        .filter(call -> call.name().equals(FencingRuntime.SHARED_COUNTER))
+                        .flatMap(call -> call.arguments().stream())
+                        .flatMap(name -> module.strings(name, member.in()).stream()));
+    }
+}

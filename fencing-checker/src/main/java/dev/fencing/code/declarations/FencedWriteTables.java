@@ -1,0 +1,27 @@
+package dev.fencing.code.declarations;
+
+import dev.fencing.code.resolve.Methods;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.table.TableName;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The tables that the {@code @FencedWrite} annotations of a module name, whether they are declared or not. */
+public final class FencedWriteTables {
+
+    private FencedWriteTables() {}
+
+    /** Returns the valid table names in source order. */
+    public static Set<TableName> in(ProgramIndex module) {
+        Methods methods = module.methods();
+        return module.allTypes()
+                .flatMap(in -> in.type().methods().stream()
+                        .filter(method -> method.annotations().stream().anyMatch(each -> each.is("FencedWrite")))
+                        .map(method -> methods.callee(in, method)))
+                .flatMap(callee -> callee.fencedTables().orElse(List.of()).stream())
+                .flatMap(name -> TableName.parse(name).stream())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+}

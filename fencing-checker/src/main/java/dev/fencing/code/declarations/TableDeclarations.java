@@ -1,0 +1,228 @@
+package dev.fencing.code.declarations;
+
+import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.models.mapping.EntityTables;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.table.ClaimTable;
+import dev.fencing.table.DeclarationException;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.EntityName;
+import dev.fencing.table.FencedTable;
+import dev.fencing.table.Identifier;
+import dev.fencing.table.Spelling;
+import dev.fencing.table.TableName;
+import dev.fencing.table.TableOptions;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The tables that the annotations of a module declare: on its classes and packages, whatever the order of its files.
+ */
+public final class TableDeclarations {
+
+    private final ProgramIndex module;
+    private final List<FencedTable> fenced = new ArrayList<>();
+    private final List<ClaimTable> claims = new ArrayList<>();
+    private final Map<TableName, Spelling> spellings = new HashMap<>();
+
+    private final Map<TableName, EntityName> entities = new HashMap<>();
+    private final EntityTables mapping;
+
+    /** The names that entities declare in more than one schema. Such a table is known by its qualified name. */
+    private final Set<String> namesakes;
+
+    private final Map<String, Set<Optional<String>>> schemas = new HashMap<>();
+
+    private TableDeclarations(ProgramIndex module, Set<String> namesakes) {
+        this.module = module;
+        this.mapping = new EntityTables(module);
+        this.namesakes = namesakes;
+    }
+
+    /**
+     * The tables that a module declares. The table of an entity has a provisional name, until
+     * {@link dev.fencing.table.Naming#apply} gives it the real one.
+     *
+     * @throws DeclarationException if a declaration names no table, or two of one table do not agree; the message is
+     *     one sentence
+     */
+    public static Declarations in(ProgramIndex module) {
+        TableDeclarations found = read(module, Set.of());
+        Set<String> namesakes = found.schemas.entrySet().stream()
+                .filter(each -> each.getValue().size() > 1)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+        if (!namesakes.isEmpty()) {
+            found = read(module, namesakes);
+        }
+        // Merging with nothing but itself finds the contradictions.
+        return Declarations.none()
+                .and(new Declarations(found.fenced, List.of()))
+                .and(new Declarations(List.of(), found.claims, found.spellings))
+                .withEntities(found.entities);
+    }
+
+    private static TableDeclarations read(ProgramIndex module, Set<String> namesakes) {
+        TableDeclarations found = new TableDeclarations(module, namesakes);
+        for (SourceFile file : module.files()) {
+            Known around = new Known(file, packageOf(file));
+            file.packageAnnotations().forEach(each -> found.add(each, around, true));
+            Known.in(file).forEach(in -> in.type().annotations().forEach(each -> found.add(each, in, false)));
+        }
+        return found;
+    }
+
+    private static TypeDeclaration packageOf(SourceFile file) {
+        return new TypeDeclaration(
+                new Span(0, 0),
+                TypeDeclaration.Kind.INTERFACE,
+                "package-info",
+                file.packageName(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
+    }
+
+    private void add(Annotation annotation, Known in, boolean onPackage) {
+        Names names = module.names(in.file());
+        if (names.isOurs(annotation, "FencedTable")) {
+            fenced.add(fenced(annotation, in, onPackage));
+        } else if (names.isOurs(annotation, "ClaimTable")) {
+            claims.add(claim(annotation, in, onPackage));
+        } else if (annotation.type().endsWith("FencedTable.Tables")
+                || annotation.type().endsWith("ClaimTable.Tables")) {
+            for (Expression each :
+                    annotation.value("value").map(Trees::elements).orElse(List.of())) {
+                if (each instanceof Expression.Annotated inner) {
+                    add(inner.annotation(), in, onPackage);
+                }
+            }
+        }
+    }
+
+    private FencedTable fenced(Annotation annotation, Known in, boolean onPackage) {
+        Optional<String> sequence = text(annotation, "sequenceColumn", in).filter(name -> !name.isBlank());
+        return new FencedTable(
+                table(annotation, in, onPackage),
+                column(text(annotation, "epochColumn", in).orElse(TableOptions.EPOCH_COLUMN)),
+                comparison(annotation),
+                sequence.map(TableDeclarations::column),
+                repository(annotation, in),
+                isConstant(annotation, "fence", "TRANSACTION")
+                        ? FencedTable.Fence.TRANSACTION
+                        : FencedTable.Fence.EPOCH,
+                Attribute.constants(annotation, "oneJobPerRow").contains("true"));
+    }
+
+    private ClaimTable claim(Annotation annotation, Known in, boolean onPackage) {
+        List<String> statuses = annotation
+                .value("claimedStatuses")
+                .map(value -> module.strings(value, in))
+                .orElse(List.of(TableOptions.CLAIMED_STATUS));
+        return new ClaimTable(
+                        table(annotation, in, onPackage),
+                        column(text(annotation, "epochColumn", in).orElse(TableOptions.CLAIM_EPOCH_COLUMN)),
+                        column(text(annotation, "statusColumn", in).orElse(TableOptions.STATUS_COLUMN)),
+                        statuses,
+                        column(text(annotation, "leaseColumn", in).orElse(TableOptions.LEASE_COLUMN)))
+                .withLease(Stream.of(ClaimTable.LeaseKind.values())
+                        .filter(kind -> isConstant(annotation, "leaseKind", kind.name()))
+                        .findFirst()
+                        .orElse(ClaimTable.LeaseKind.UNKNOWN));
+    }
+
+    private static String column(String written) {
+        return written.replace("\"", "").replace("`", "").strip().toLowerCase(Locale.ROOT);
+    }
+
+    private Optional<String> text(Annotation annotation, String element, Known in) {
+        return module.strings(annotation, element, in).stream().findFirst();
+    }
+
+    private static FencedTable.Comparison comparison(Annotation annotation) {
+        return isConstant(annotation, "comparison", "REENTRANT")
+                ? FencedTable.Comparison.REENTRANT
+                : FencedTable.Comparison.STRICT;
+    }
+
+    private static boolean isConstant(Annotation annotation, String element, String constant) {
+        return annotation
+                .value(element)
+                .map(Trees::nameOf)
+                .filter(constant::equals)
+                .isPresent();
+    }
+
+    private Optional<String> repository(Annotation annotation, Known in) {
+        return annotation
+                .value("repository")
+                .filter(Expression.ClassLiteral.class::isInstance)
+                .map(value -> ((Expression.ClassLiteral) value).type())
+                .filter(type -> !type.equals("void"))
+                .map(type -> module.qualified(type, in));
+    }
+
+    private TableName table(Annotation annotation, Known in, boolean onPackage) {
+        Optional<String> written = text(annotation, "value", in).filter(name -> !name.isBlank());
+        if (written.isEmpty() && onPackage) {
+            throw new DeclarationException("The @" + annotation.type() + " on package "
+                    + in.file().packageName() + " names no table: set its value to the table name.");
+        }
+        String name = written.orElseGet(() -> provisionalName(in));
+        TableName parsed = TableName.parse(name)
+                .orElseThrow(() -> new DeclarationException("The @" + annotation.type() + " on "
+                        + in.type().qualifiedName() + " declares '" + name
+                        + "', which is not a valid table name: use table or schema.table."));
+        TableName table = Optional.of(in)
+                .filter(type -> type.type().annotations().stream().anyMatch(each -> each.is("Entity")))
+                .map(mapping::primary)
+                .filter(mapped -> !mapped.table().text().contains(".")
+                        && (written.isEmpty() || mapped.possible().contains(parsed.name())))
+                .map(mapped -> ofEntity(parsed, new EntityName(mapped.schema(), mapped.table(), written.isPresent())))
+                .orElse(parsed);
+        spellings.merge(
+                table,
+                Spelling.of(
+                        name,
+                        text(annotation, "epochColumn", in).orElse(""),
+                        text(annotation, "sequenceColumn", in).orElse("")),
+                Spelling::or);
+        return table;
+    }
+
+    private TableName ofEntity(TableName name, EntityName entity) {
+        Optional<String> schema = name.schema().or(() -> entity.schema().map(Identifier::lowerCase));
+        schemas.computeIfAbsent(name.name(), any -> new HashSet<>()).add(schema);
+        TableName table = namesakes.contains(name.name()) ? new TableName(schema, name.name()) : name;
+        entities.putIfAbsent(table, entity);
+        return table;
+    }
+
+    /** Returns the name in the mapping, or else the class name in snake case. */
+    private String provisionalName(Known in) {
+        EntityName mapped = mapping.primary(in);
+        return mapping.isClassName(in, mapped)
+                ? Names.snakeCase(mapped.table().text())
+                : mapped.table().toString();
+    }
+}

@@ -1,0 +1,91 @@
+package dev.fencing.code.mappers;
+
+import dev.fencing.code.checks.entities.EntityCheck;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Notation;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.check.SqlChecker;
+import dev.fencing.sql.SqlText;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
+import dev.fencing.table.MappedClass;
+import dev.fencing.table.MappedRelation;
+import dev.fencing.table.TableName;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks the cascades that mapping files declare. */
+public final class MappedRelations {
+
+    private final ProgramIndex module;
+    private final Declarations declarations;
+    private final SqlChecker checker;
+
+    public MappedRelations(ProgramIndex module, Declarations declarations, LocalDate today) {
+        this.module = module;
+        this.declarations = declarations;
+        this.checker = new SqlChecker(declarations, today);
+    }
+
+    /** Checks the associations of a class. */
+    public CheckResult check(MappedClass type) {
+        return type.relations().stream()
+                .flatMap(each -> fenced(type, each).map(table -> cascade(each, table)).stream())
+                .reduce(CheckResult.empty(), CheckResult::and);
+    }
+
+    private Optional<FencedTable> fenced(MappedClass type, MappedRelation relation) {
+        return relation
+                .target()
+                .or(() -> module.field(type.type(), relation.attribute()).map(this::target))
+                .stream()
+                .flatMap(each -> tables(each).stream())
+                .flatMap(table -> declarations.fenced(table).stream())
+                .findFirst();
+    }
+
+    /** The type of a field, or that of its elements. */
+    private String target(ProgramIndex.KnownField field) {
+        List<String> arguments = field.field().arguments();
+        String written = arguments.isEmpty() ? field.field().type() : arguments.get(arguments.size() - 1);
+        return module.qualified(written, field.in());
+    }
+
+    private List<TableName> tables(String type) {
+        return Entities.of(module)
+                .of(type)
+                .map(Entity::tables)
+                .or(() -> module.mapped(type).map(MappedClass::tables))
+                .orElse(List.of());
+    }
+
+    /** Checks a cascade as an unfenced statement, so that an allowance comment applies to it. */
+    private CheckResult cascade(MappedRelation relation, FencedTable table) {
+        SqlText text = SqlText.builder()
+                .append(relation.comments())
+                .appendAt("TRUNCATE TABLE " + table.name(), relation.start())
+                .build();
+        CheckResult found = checker.mapper(relation.path(), module.sql().parse(text), Optional.empty(), Notation.SQL);
+        return new CheckResult(
+                found.findings().stream().map(each -> inWords(each, table)).toList(),
+                found.sites().stream().map(MappedRelations::inWords).toList());
+    }
+
+    private static Finding inWords(Finding finding, FencedTable table) {
+        return finding.rule() == Rule.UnfencedWrite
+                ? finding.as(Rule.IndirectWrite)
+                        .saying(EntityCheck.cascadeMessage(table.name().toString()), EntityCheck.REMOVE_CASCADE)
+                : finding;
+    }
+
+    private static WriteSite inWords(WriteSite site) {
+        String note = site.note().equals(Rule.UnfencedWrite.id()) ? Rule.IndirectWrite.id() : site.note();
+        return new WriteSite(site.table(), "CASCADE", site.path(), site.start(), site.status(), note);
+    }
+}

@@ -1,0 +1,261 @@
+package dev.fencing.code.survey;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.checks.advice.WriterAdvice;
+import dev.fencing.code.checks.entities.OrmCheck;
+import dev.fencing.code.checks.results.UnlockedReadCheck;
+import dev.fencing.code.entity.Change;
+import dev.fencing.code.entity.EntityChanges;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.execution.Components;
+import dev.fencing.code.execution.DeclaredTransactions;
+import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.library.Transactions;
+import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.models.orm.EntityQueries;
+import dev.fencing.code.paths.Step;
+import dev.fencing.code.paths.Write;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.table.FencedTable;
+import dev.fencing.table.TableName;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Tells the survey which changes to entities are likely to be stored, and which writes store values that were read. */
+final class StoredValues {
+    private final OrmAnalysis orm;
+    private final CallGraph graph;
+    private final EntityChanges edits;
+    private final MethodSummaries summaries;
+    private final UnlockedReadCheck reads;
+    private final Set<String> rows;
+    private final Map<Member, Set<String>> touched = new HashMap<>();
+    private final Map<Member, List<EntityChanges.Site>> edited = new HashMap<>();
+    private final Map<Member, Optional<DeclaredTransactions.Declared>> declared = new HashMap<>();
+    private final Map<Member, Boolean> byHand = new HashMap<>();
+    private final Map<Member, Set<String>> inEntities = new HashMap<>();
+    private final Map<Member, Set<String>> inSql = new HashMap<>();
+    private final Map<Member, Set<Map.Entry<Span, FencedTable>>> editedTables = new HashMap<>();
+
+    StoredValues(OrmAnalysis orm, EntityQueries queries, MethodSummaries summaries) {
+        this.orm = orm;
+        this.graph = orm.graph();
+        this.edits = orm.changes().withoutGetters();
+        this.summaries = summaries;
+        this.rows = rows(Entities.of(graph.module()).all().stream());
+        this.reads = new UnlockedReadCheck(orm, queries, summaries, call -> true);
+    }
+
+    /** Whether a write only changes an object, and leaves the statement to dirty checking. */
+    static boolean isChange(Step write) {
+        return write.own()
+                .flatMap(Write::site)
+                .filter(site -> site.kind().equals(OrmCheck.DIRTY_CHECK))
+                .isPresent();
+    }
+
+    /** Whether a change is only made by a getter, which fills a default or a cache. */
+    boolean isOfGetter(Step change) {
+        return !editedTables
+                .computeIfAbsent(
+                        change.member(),
+                        member -> editsIn(member).stream()
+                                .flatMap(site -> orm.changed(member, site).keySet().stream()
+                                        .map(table -> Map.entry(site.at().span(), table)))
+                                .collect(Collectors.toSet()))
+                .contains(Map.entry(change.at().span(), change.reach().table()));
+    }
+
+    /** Whether a change is only to a collection that is stored in another table than its owner's. */
+    boolean sparesOwner(Step change) {
+        String table = change.reach().table().name().name();
+        List<Change> ofOwner = editsIn(change.member()).stream()
+                .filter(site -> site.at().span().equals(change.at().span()))
+                .map(site -> site.origin().change())
+                .filter(each -> rows(edits.affected(each).stream()).contains(table))
+                .toList();
+        return !ofOwner.isEmpty()
+                && ofOwner.stream()
+                        .allMatch(each ->
+                                each.attribute().filter(this::hasOwnTable).isPresent());
+    }
+
+    private boolean hasOwnTable(Attribute attribute) {
+        return attribute.isCollection()
+                && (attribute.annotation("ElementCollection").isPresent()
+                        || !orm.entities().of(attribute.target()).isEmpty());
+    }
+
+    /** Whether a write reaches the rows of another entity only if some of those are new or changed. */
+    boolean needsChildren(Step write) {
+        FencedTable table = write.reach().table();
+        String method = Trees.methodOf(write.at());
+        if (!rows.contains(table.name().name()) || ManagedEntities.deletes(method) || method.equals("clear")) {
+            return false;
+        }
+        return isChange(write)
+                ? write.own().flatMap(Write::indirection).isEmpty()
+                : write.own()
+                        .flatMap(Write::site)
+                        .filter(site -> site.kind().equals(OrmCheck.CASCADE))
+                        .isPresent();
+    }
+
+    /** Returns the tables of the entities that a method creates or changes. */
+    Set<String> touchedBy(Member member) {
+        return touched.computeIfAbsent(member, key -> {
+            TypedBody body = graph.body(member);
+            Stream<Entity> created = body.syntax().calls().stream()
+                    .filter(call -> edits.creates(body, call))
+                    .map(call -> call.name().equals(BodySyntax.CONSTRUCTOR)
+                            ? body.owner(call)
+                            : body.type(call).content().name())
+                    .flatMap(type -> Entities.of(graph.module()).of(type).stream());
+            return rows(Stream.concat(
+                    created,
+                    editsIn(member).stream()
+                            .flatMap(site -> edits.affected(site.origin().change()).stream())));
+        });
+    }
+
+    private static Set<String> rows(Stream<Entity> entities) {
+        return entities.flatMap(entity -> entity.rows().stream())
+                .map(TableName::name)
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether the last method of a job's path is likely to run in a transaction that stores changed entities. */
+    boolean flushes(List<Member> path) {
+        Member entry = path.get(0);
+        // Spring Batch and other containers than Spring begin transactions without an annotation.
+        boolean flushes = flushes(
+                entry,
+                true,
+                !Components.of(graph).areUsed()
+                        || EntryPoints.of(graph).isJob(entry)
+                        || JobCode.of(graph.module()).calledAs(entry).equals(Optional.of(JobCode.Kind.STEP)));
+        for (int i = 1; i < path.size(); i++) {
+            flushes = flushes(path.get(i - 1), path.get(i), flushes);
+        }
+        return flushes;
+    }
+
+    /** The same after one more call. A call within a class bypasses the proxy, and so the annotations. */
+    boolean flushes(Member caller, Member callee, boolean inCaller) {
+        return flushes(callee, !callee.className().equals(caller.className()), inCaller);
+    }
+
+    private boolean flushes(Member member, boolean isProxied, boolean inCaller) {
+        return declared.computeIfAbsent(member, new DeclaredTransactions(graph)::of)
+                        .filter(any -> isProxied)
+                        .map(each -> !each.isReadOnly())
+                        .orElse(inCaller)
+                || byHand.computeIfAbsent(member, key -> {
+                    TypedBody body = graph.body(member);
+                    return body.syntax().calls().stream()
+                            .anyMatch(call -> Transactions.mayFlush(body.owner(call), call.name()));
+                });
+    }
+
+    private List<EntityChanges.Site> editsIn(Member member) {
+        return edited.computeIfAbsent(member, key -> orm.changesIn(member).isEmpty() ? List.of() : edits.in(member));
+    }
+
+    /** Whether one of the steps on a job's paths to a table stores values that it has read from that table. */
+    boolean writesBack(String table, List<Step> steps) {
+        List<Member> members = steps.stream()
+                .filter(step -> !WriterAdvice.isGeneric(step))
+                .map(Step::member)
+                .distinct()
+                .toList();
+        // Following values through SQL evaluates every callee, and can only find an update or an upsert.
+        boolean mayUpdate = steps.stream()
+                .filter(step -> !isChange(step))
+                .flatMap(step -> step.own().stream())
+                .anyMatch(write -> write.site()
+                        .filter(site -> site.kind().equals("DELETE"))
+                        .isEmpty());
+        return members.stream()
+                        .anyMatch(member -> inEntities
+                                .computeIfAbsent(member, this::inEntities)
+                                .contains(table))
+                || (mayUpdate && steps.stream().anyMatch(this::returnsToMapper))
+                || (mayUpdate
+                        && members.stream()
+                                .anyMatch(member -> inSql.computeIfAbsent(member, this::inSql)
+                                        .contains(table)));
+    }
+
+    /** Whether a call gives a mapper an object that it has loaded, or a sum computed from one of its results. */
+    private boolean returnsToMapper(Step step) {
+        TypedBody body = graph.body(step.member());
+        return step.at() instanceof Expression.Call call
+                && !ManagedEntities.deletes(call.name())
+                && !call.name().startsWith("insert")
+                && !body.targets(call).isEmpty()
+                && body.targets(call).stream()
+                        .allMatch(each -> each.method().body().isEmpty())
+                && call.arguments().stream()
+                        .filter(each -> each instanceof Expression.Operation
+                                || each instanceof Expression.Concatenation
+                                || (graph.isApplication(
+                                                body.type(each).content().name())
+                                        && body.syntax().variable(each).isPresent()
+                                        && !isBuilt(body, each)))
+                        .flatMap(body.syntax()::ingredients)
+                        .anyMatch(each -> each instanceof Expression.Call read
+                                && body.owner(read).equals(body.owner(call)));
+    }
+
+    private Set<String> inSql(Member member) {
+        return Budget.separately(() ->
+                        summaries.bodies(graph.module().methods().callee(member.in(), member.method())).stream()
+                                .flatMap(each -> reads.writtenBack(each).stream())
+                                .flatMap(problem -> problem.table().stream())
+                                .collect(Collectors.toSet()))
+                .orElse(Set.of());
+    }
+
+    /** Returns the tables of the loaded entities that a method changes or saves. */
+    private Set<String> inEntities(Member member) {
+        TypedBody body = graph.body(member);
+        Stream<Entity> changed = editsIn(member).stream()
+                .filter(site -> site.origin().source() == Change.Source.MANAGED)
+                .flatMap(site -> orm.changes().affected(site.origin().change()).stream());
+        Stream<Entity> saved = body.syntax().calls().stream()
+                .filter(call -> call.arguments().size() == 1
+                        && call.name().matches("(?:save|update|merge)\\w*")
+                        && orm.changes().saves(body, call)
+                        && !isBuilt(body, call.arguments().get(0))
+                        && orm.changes().mayBeLoaded(member, orm.changes().saved(body, call)))
+                .flatMap(call ->
+                        Entities.of(graph.module())
+                                .of(body.type(call.arguments().get(0)).content().name())
+                                .stream());
+        return rows(Stream.concat(changed, saved));
+    }
+
+    /** Generated setters, builders and converters have no source from which to tell that their result is new. */
+    private static boolean isBuilt(TypedBody body, Expression object) {
+        return body.syntax()
+                .chain(object)
+                .anyMatch(each -> each instanceof Expression.New
+                        || body.types().named(each).isPresent());
+    }
+}
