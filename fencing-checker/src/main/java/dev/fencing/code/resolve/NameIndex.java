@@ -32,6 +32,7 @@ public final class NameIndex {
     private final List<SourceFile> files;
     private final Map<String, List<SourceFile>> byWord = new HashMap<>();
     private final Map<String, IdentityHashMap<SourceFile, Boolean>> searched = new HashMap<>();
+    private final IdentityHashMap<SourceFile, String> code = new IdentityHashMap<>();
     private final IdentityHashMap<SourceFile, List<Member>> members = new IdentityHashMap<>();
     private final Map<String, Map<String, List<Member>>> byFile = new HashMap<>();
     private final IdentityHashMap<Member, Map<String, List<Mention>>> byMember = new IdentityHashMap<>();
@@ -61,7 +62,11 @@ public final class NameIndex {
      */
     public boolean contains(SourceFile file, String text) {
         return searched.computeIfAbsent(text, key -> new IdentityHashMap<>())
-                .computeIfAbsent(file, key -> SourceText.contains(file, text));
+                .computeIfAbsent(
+                        file,
+                        key -> file.text().contains(text)
+                                && code.computeIfAbsent(file, each -> SourceText.code(each, SourceText.all(each)))
+                                        .contains(text));
     }
 
     public Stream<Mention> find(String name) {

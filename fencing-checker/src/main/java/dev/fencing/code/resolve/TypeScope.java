@@ -53,12 +53,15 @@ public record TypeScope(ProgramIndex module, Known in, List<TypeParameter> varia
         String source = in.file().text();
         String simple = Names.simple(name);
         for (int i = code.start(); i < Math.min(code.end(), source.length()); i++) {
-            if (source.charAt(i) == '/' || (source.charAt(i) == '<' && i > 0 && source.charAt(i - 1) <= ' ')) {
+            char next = source.charAt(i);
+            if (next == '/'
+                    ? source.startsWith("/*", i) || source.startsWith("//", i)
+                    : next == ' ' && source.startsWith(" <", i) && source.startsWith(simple, i - simple.length())) {
                 // A comment or a space may stand before the arguments, and a comment may name other ones.
                 String compact = SourceText.code(in.file(), code);
                 int at = compact.indexOf(simple + "<");
                 return at < 0 ? List.of() : split(compact, at + simple.length());
-            } else if (source.charAt(i) == '<' && source.startsWith(simple, i - simple.length())) {
+            } else if (next == '<' && source.startsWith(simple, i - simple.length())) {
                 return split(source, i);
             }
         }
