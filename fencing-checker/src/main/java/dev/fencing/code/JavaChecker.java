@@ -222,7 +222,7 @@ public final class JavaChecker {
     }
 
     JobSurvey survey() {
-        return new JobSurvey(orm, paths, queries, summaries);
+        return new JobSurvey(orm, paths);
     }
 
     /** Returns the entry points in the files that have been checked. */

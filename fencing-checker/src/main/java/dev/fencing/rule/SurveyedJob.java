@@ -1,6 +1,7 @@
 package dev.fencing.rule;
 
 import java.util.List;
+import java.util.Set;
 
 /**
  * What the survey shows of one job or listener. This type is internal.
@@ -25,7 +26,7 @@ public record SurveyedJob(
 
     /** What keeps two runs of the job apart today. */
     public enum Protection {
-        NONE("nothing that Fencing knows"),
+        NONE(""),
         SHEDLOCK("ShedLock"),
         FENCED("@FencedJob");
 
@@ -40,11 +41,60 @@ public record SurveyedJob(
         }
     }
 
+    /** How a write relates to what its job has read before, the riskiest form first. */
+    public enum Form {
+        SAVES_LOADED("saves an entity that it loaded"),
+        BY_KEY("updates by key alone"),
+        UNCONDITIONAL("updates or deletes without a condition"),
+        DELETES_RESELECTED("deletes rows that it selects by the result of an earlier read"),
+        UNKNOWN("writes in a way that was not understood"),
+        DELETES_READ("deletes what an earlier read chose"),
+        DELETES_BY_KEY("deletes by key"),
+        VERSIONED("saves an entity with a check of its version"),
+        CONDITIONAL("has a condition in the statement"),
+        LOCKED("holds row locks from its read to its commit"),
+        INSERTS("only inserts");
+
+        private final String label;
+
+        Form(String label) {
+            this.label = label;
+        }
+
+        public String label() {
+            return label;
+        }
+
+        /** Whether a run that resumes after a pause may overwrite or delete newer data. */
+        public boolean isRisky() {
+            return compareTo(UNKNOWN) <= 0;
+        }
+    }
+
+    /** What protects a single write. */
+    public enum Guard {
+        SKIP_LOCKED("SKIP LOCKED"),
+        ROW_LOCK("row locks"),
+        VERSION("@Version"),
+        CONDITION("conditional writes");
+
+        private final String label;
+
+        Guard(String label) {
+            this.label = label;
+        }
+
+        public String label() {
+            return label;
+        }
+    }
+
     /**
      * A table that the job writes.
      *
-     * @param calls a shortest path to one of the writes
-     * @param writesBack whether the job is known to store values that it has read from the table
+     * @param calls a shortest path to a write of the riskiest form
+     * @param guards those that at least one of the writes has
+     * @param isVersioned whether its entity has a version, which a statement of the application may ignore
      */
-    public record Written(String table, List<String> calls, boolean writesBack) {}
+    public record Written(String table, List<String> calls, Form form, Set<Guard> guards, boolean isVersioned) {}
 }

@@ -6,6 +6,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -19,13 +20,20 @@ import java.util.stream.Stream;
  * @param complete whether the whole statement is known before run time
  * @param text the beginning of the SQL on one line, for people to read; {@link #equals} ignores it
  * @param holes the source offsets of the parts that are computed at run time; {@link #equals} ignores them
+ * @param whole all of the SQL, if it is a string that a program runs; {@link #equals} ignores it
  */
-public record StatementDigest(String hash, boolean complete, String text, List<Integer> holes) {
+public record StatementDigest(
+        String hash, boolean complete, String text, List<Integer> holes, Optional<SqlText> whole) {
 
     private static final int LONGEST_TEXT = 200;
 
     public StatementDigest {
         holes = List.copyOf(holes);
+    }
+
+    /** Creates a digest that keeps only the beginning of its SQL. */
+    public StatementDigest(String hash, boolean complete, String text, List<Integer> holes) {
+        this(hash, complete, text, holes, Optional.empty());
     }
 
     /** Creates a digest that has no text. */

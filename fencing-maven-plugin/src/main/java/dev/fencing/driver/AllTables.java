@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,7 +29,7 @@ final class AllTables {
     private static final String NAME = GAP + QUOTES + "(?:[\\w${}]++" + QUOTES + "\\." + QUOTES + ")?([a-z_]\\w*+)";
 
     private static final Pattern NAMED = Pattern.compile(
-            "(?i)(?=[cdimrtuw])\\b(?:(?:create\\s++(?:\\w++\\s++)?table(?:\\s++if\\s++not\\s++exists)?|rename\\s++to|delete\\s++from"
+            "(?i)(?=[cdimrtuw])\\b(?:(?:(?:create|drop)\\s++(?:\\w++\\s++)?table(?:\\s++if(?:\\s++not)?\\s++exists)?|rename\\s++to|delete\\s++from"
                     // An entity's quoted name is used as it is written.
                     + "|table\\(name\\s*+=\\s*+(?=\"[`\\\\])"
                     + "|(?:insert|ignore|merge|replace)\\s++into|truncate\\s++table|(?:withTableName\\(|table\\(|table(?:_name)?\\s*+=\\s*+)(?=\"))"
@@ -45,20 +46,31 @@ final class AllTables {
         build.declarations(program)
                 .fenced()
                 .forEach(table -> names.add(table.name().name()));
+        Set<String> dropped = new HashSet<>();
+        Set<String> inCode = new HashSet<>();
         for (LoadedModule module : build.inGroup(program.tableGroup())) {
-            Stream<Chars> migrations = module.inputs().histories().stream()
+            module.inputs().histories().stream()
                     .flatMap(List::stream)
                     .flatMap(step -> step.texts().stream())
-                    .map(each -> each.text().chars());
-            Stream.concat(migrations, module.inputs().texts().values().stream())
-                    .flatMap(text -> Stream.concat(
-                            NAMED.matcher(text).results(),
-                            text.indexOf("org.jooq", 0) < 0
-                                    ? Stream.empty()
-                                    : GENERATED.matcher(text).results()))
-                    .forEach(found ->
-                            names.add(found.group(found.start(1) < 0 ? 2 : 1).toLowerCase(Locale.ROOT)));
+                    .flatMap(each -> found(each.text().chars()))
+                    .forEach(found -> {
+                        names.add(name(found));
+                        if (isDrop(found)) {
+                            dropped.add(name(found));
+                        } else {
+                            dropped.remove(name(found));
+                        }
+                    });
+            module.inputs()
+                    .texts()
+                    .forEach((path, text) -> found(text)
+                            .filter(found -> !isDrop(found))
+                            .map(AllTables::name)
+                            .forEach((path.endsWith(".sql") ? names : inCode)::add));
         }
+        // A table that the code still writes may be created in another way.
+        names.removeAll(dropped);
+        names.addAll(inCode);
         // Of an entity's possible names, take the one in the SQL, or else the one in snake case.
         Set<String> known =
                 names.stream().map(name -> name.replace("_", "")).collect(Collectors.toCollection(HashSet::new));
@@ -81,5 +93,21 @@ final class AllTables {
                                 FencedTable.Fence.TRANSACTION))
                         .toList(),
                 List.of());
+    }
+
+    private static Stream<MatchResult> found(Chars text) {
+        return Stream.concat(
+                NAMED.matcher(text).results(),
+                text.indexOf("org.jooq", 0) < 0
+                        ? Stream.empty()
+                        : GENERATED.matcher(text).results());
+    }
+
+    private static String name(MatchResult found) {
+        return found.group(found.start(1) < 0 ? 2 : 1).toLowerCase(Locale.ROOT);
+    }
+
+    private static boolean isDrop(MatchResult found) {
+        return found.group().regionMatches(true, 0, "drop", 0, "drop".length());
     }
 }

@@ -1,11 +1,14 @@
 package dev.fencing.report;
 
 import dev.fencing.rule.SurveyedJob;
+import dev.fencing.rule.SurveyedJob.Form;
+import dev.fencing.rule.SurveyedJob.Guard;
 import dev.fencing.rule.SurveyedJob.Protection;
 import dev.fencing.rule.SurveyedJob.Written;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,7 +22,7 @@ import java.util.stream.Stream;
 public record Survey(List<Entry> jobs, List<Table> tables, List<String> unknownEntries, List<String> unread) {
 
     static final String ORDER =
-            "Unfenced jobs come first, ordered by how many tables they write back, then how many they share with other writers, then how many they write.";
+            "Jobs that can overwrite newer data come first, ordered by their riskiest write and then by how many tables they share with other writers.";
 
     /** A job with its file and line. */
     public record Job(SurveyedJob found, String place) {}
@@ -40,6 +43,10 @@ public record Survey(List<Entry> jobs, List<Table> tables, List<String> unknownE
             return table.isOfRequests() || otherJobs > 0;
         }
 
+        String writer() {
+            return written.calls().get(written.calls().size() - 1);
+        }
+
         String path() {
             return String.join(" -> ", written.calls());
         }
@@ -50,15 +57,34 @@ public record Survey(List<Entry> jobs, List<Table> tables, List<String> unknownE
                             otherJobs > 0 ? Counted.of(otherJobs, "other job") : "")
                     .filter(each -> !each.isEmpty())
                     .collect(Collectors.joining(" and "));
-            return (written.writesBack() ? "read and written back; " : "")
+            return written.form().label()
+                    + (written.isVersioned() && written.form() != Form.VERSIONED ? "; its entity has @Version; " : "; ")
                     + (isShared() ? "also written by " + others : "no request or other job found");
         }
     }
 
     /** A job with what it writes, the most exposed table first. */
     public record Entry(SurveyedJob job, String place, List<Use> uses) {
-        long writtenBack() {
-            return uses.stream().filter(use -> use.written().writesBack()).count();
+        Optional<Form> riskiest() {
+            return uses.stream().findFirst().map(use -> use.written().form());
+        }
+
+        boolean isRisky() {
+            return riskiest().filter(Form::isRisky).isPresent();
+        }
+
+        String protection() {
+            String found = Stream.concat(
+                            Stream.of(job.protection())
+                                    .filter(each -> each != Protection.NONE)
+                                    .map(Protection::label),
+                            uses.stream()
+                                    .flatMap(use -> use.written().guards().stream())
+                                    .distinct()
+                                    .sorted()
+                                    .map(Guard::label))
+                    .collect(Collectors.joining(", "));
+            return found.isEmpty() ? "no protection was recognised" : "protection found: " + found;
         }
 
         long shared() {
@@ -71,28 +97,49 @@ public record Survey(List<Entry> jobs, List<Table> tables, List<String> unknownE
 
         /** Returns the CSS class. */
         String tone() {
-            return uses.isEmpty() ? "muted" : isFenced() ? "allowed" : writtenBack() > 0 ? "violating" : "unverified";
+            return uses.isEmpty() ? "muted" : isFenced() ? "allowed" : isRisky() ? "violating" : "unverified";
         }
 
         public String advice() {
-            return ofTables() + (job.effects().isEmpty() ? "" : " Give what it sends an idempotency key.");
+            return ofTables()
+                    + (job.effects().isEmpty() ? "" : " It can send twice, so give what it sends an idempotency key.");
         }
 
         private String ofTables() {
             if (uses.isEmpty()) {
                 return !job.unclear().isEmpty()
-                        ? "Read the code that was not understood: it may write a table."
-                        : job.starts().isEmpty()
-                                ? "No write to a table was found, so Fencing would not help."
-                                : "See the jobs that it starts.";
+                        ? "No write was found. Read the code that was not understood: it may write a table."
+                        : job.starts().isEmpty() ? "No write was found." : "See the jobs that it starts.";
             } else if (isFenced()) {
                 return uses.stream().allMatch(use -> use.table().isDeclared())
                         ? "Run the check, which judges each of its writes."
                         : "Declare its tables, so that the check judges their writes.";
             }
-            return writtenBack() > 0
-                    ? "Fence it: unless its updates check a version, a stale run overwrites newer values."
-                    : "Fence it, unless a late or repeated write does no harm.";
+            Use first = uses.get(0);
+            Form form = first.written().form();
+            if (form.isRisky()) {
+                return "Fence it: " + first.writer() + " " + form.label() + ", so a late run "
+                        + (form == Form.UNKNOWN ? "might" : "can") + " overwrite or delete newer data in "
+                        + first.table().name() + ".";
+            }
+            return "No write that overwrites newer data was found. A late run could still "
+                    + uses.stream()
+                            .map(use -> lateEffect(use.written().form()))
+                            .distinct()
+                            .collect(Collectors.joining(", or "))
+                    + (job.unclear().isEmpty() && job.distant().isEmpty()
+                            ? "."
+                            : ". It may have other writes, which were not judged.");
+        }
+
+        private static String lateEffect(Form form) {
+            return switch (form) {
+                case DELETES_READ, DELETES_BY_KEY -> "delete a row that has changed since it was chosen";
+                case VERSIONED -> "fail at the version check after doing other work";
+                case CONDITIONAL -> "write a row that meets the condition again";
+                case LOCKED -> "act on what it read before it took the locks";
+                default -> "insert twice";
+            };
         }
 
         /** Returns a line for each kind of thing that it does besides writing. */
@@ -125,13 +172,14 @@ public record Survey(List<Entry> jobs, List<Table> tables, List<String> unknownE
                                 .map(each -> new Use(
                                         each, tables.apply(each.table()), writers.getOrDefault(each.table(), 1L) - 1))
                                 .sorted(Comparator.comparing(
-                                                (Use use) -> !use.written().writesBack())
+                                                (Use use) -> use.written().form())
                                         .thenComparing(
                                                 use -> use.written().calls().size()))
                                 .toList()))
                 .sorted(Comparator.comparing(Entry::isFenced)
-                        .thenComparing(Comparator.comparing(Entry::writtenBack)
-                                .thenComparing(Entry::shared)
+                        .thenComparing(each -> each.uses().isEmpty())
+                        .thenComparing(each -> each.riskiest().orElse(Form.INSERTS))
+                        .thenComparing(Comparator.comparing(Entry::shared)
                                 .thenComparing(each -> each.uses().size())
                                 .thenComparing(each -> each.job().effects().size())
                                 .reversed())

@@ -28,13 +28,12 @@ public final class SurveyReport {
         }
         survey.jobs().stream().limit(LISTED_JOBS).forEach(entry -> {
             lines.add("");
-            lines.add(entry.job().name() + " (" + entry.job().kind() + "), protected by "
-                    + entry.job().protection().label());
+            lines.add(entry.job().name() + " (" + entry.job().kind() + "), " + entry.protection());
             lines.add("  at " + entry.place());
             entry.uses().stream()
                     .limit(LISTED_PARTS)
-                    .forEach(use -> lines.add("  writes " + use.table().name() + " (" + use.notes() + ") in "
-                            + use.written().calls().get(use.written().calls().size() - 1)));
+                    .forEach(use ->
+                            lines.add("  writes " + use.table().name() + " (" + use.notes() + ") in " + use.writer()));
             more("  ", entry.uses().size() - LISTED_PARTS, "more table").ifPresent(lines::add);
             entry.others(LISTED_PARTS).forEach(line -> lines.add("  " + line));
             lines.add("  advice: " + entry.advice());
@@ -93,7 +92,7 @@ public final class SurveyReport {
                                         middle(tables.indexOf(use.table()), tables.size(), height),
                                         jobs.get(i).isFenced()
                                                 ? "allowed"
-                                                : use.written().writesBack() ? "violating" : "unverified"))
+                                                : use.written().form().isRisky() ? "violating" : "unverified"))
                                 .toList()))
                 .toList();
         List<Node> right = IntStream.range(0, tables.size())

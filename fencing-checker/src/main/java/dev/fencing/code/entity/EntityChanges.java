@@ -196,11 +196,16 @@ public final class EntityChanges {
         boolean loads = EntryPoints.of(graph).isCalledByFramework(member)
                 || graph.callers(member).isEmpty();
         for (CallGraph.Site site : graph.callers(member)) {
-            OriginTrace trace = trace(graph.body(site.caller()));
-            trace.resume(site.call(), member, origin);
-            loads |= mayBeLoaded(site.caller(), trace.origins());
+            loads |= mayBeLoaded(site.caller(), passedAt(site, member, origin));
         }
         return loads ? Set.of(true) : Set.of();
+    }
+
+    /** Returns the origins of the entity that one call passes as a member's parameter. */
+    public Set<Origin> passedAt(CallGraph.Site site, Member member, Origin parameter) {
+        OriginTrace trace = trace(graph.body(site.caller()));
+        trace.resume(site.call(), member, parameter);
+        return trace.origins();
     }
 
     private static boolean isDeserialized(Member member, Origin origin) {

@@ -1,5 +1,6 @@
 package dev.fencing.code.library;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -83,6 +84,12 @@ public final class ManagedEntities {
     /** Whether a copier only wraps its argument, which changes when a setter of the wrapper is called. */
     public static boolean wrapsBean(String method) {
         return method.equals("<init>") || method.endsWith("Access");
+    }
+
+    /** Whether a type with these supertypes has a {@code save} that never updates. */
+    public static boolean savesByInsert(List<String> supertypes, String method) {
+        return (method.equals("save") || method.equals("saveBatch"))
+                && supertypes.stream().anyMatch(MyBatisPlus::isRepository);
     }
 
     public static boolean deletes(String method) {

@@ -28,6 +28,13 @@ public final class Transactions {
         return (receiverType + method).contains("Transaction") || method.equals("flush");
     }
 
+    /** Whether a call may begin a transaction by hand, judging only by the names. It proves nothing. */
+    public static boolean begins(String receiverType, String method) {
+        return method.startsWith("begin")
+                || method.equals("setAutoCommit")
+                || (receiverType.endsWith("TransactionManager") && method.equals("getTransaction"));
+    }
+
     /** Whether a method passes its callback a handle that is in a transaction. */
     public static boolean passesHandle(String method) {
         return Stream.of("inTransaction", "useTransaction", "transaction", "transactionResult")
@@ -55,6 +62,11 @@ public final class Transactions {
                         "Repository",
                         "Mapper")
                 .anyMatch(type::endsWith);
+    }
+
+    /** Whether calls on objects of a type are likely to run queries, judging only by its name. */
+    public static boolean mayQuery(String type) {
+        return joins(type) || type.endsWith("QueryFactory");
     }
 
     /** Whether a method of a connection or transaction manager may release locks. */

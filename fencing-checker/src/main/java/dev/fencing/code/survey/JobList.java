@@ -45,7 +45,17 @@ final class JobList {
      *
      * @param code tells which of the method's code belongs to the job
      */
-    record Job(Member member, String kind, Protection protection, Predicate<Expression> code) {}
+    record Job(Member member, String kind, Protection protection, Predicate<Expression> code) {
+        boolean isLoop() {
+            return kind.equals(PathMessages.kind(Start.LOOP));
+        }
+
+        boolean schedulesParameter() {
+            return kind.equals(CALLBACK)
+                    && member.method().parameters().stream()
+                            .anyMatch(each -> BackgroundWork.isTask(Names.simple(each.type()), "run"));
+        }
+    }
 
     /**
      * What a job runs, on any thread.
@@ -56,6 +66,7 @@ final class JobList {
     record Run(Job job, Map<Member, Member> callers, Set<Member> jobs) {}
 
     private static final int FEW_LISTENERS = 3;
+    private static final String CALLBACK = "scheduled callback";
     private static final String RUN_BY = "run by ";
 
     private final IdentityHashMap<Expression.Call, List<Member>> likely = new IdentityHashMap<>();
@@ -70,8 +81,10 @@ final class JobList {
     }
 
     List<Run> all(Paths paths) {
-        Set<Member> starting = graph.calling(name ->
-                        BackgroundWork.maySchedule(name) || BackgroundWork.subscribes(name) || name.endsWith("IfFree"))
+        Set<Member> starting = graph.calling(name -> BackgroundWork.maySchedule(name)
+                        || BackgroundWork.subscribes(name)
+                        || BackgroundWork.waits(name)
+                        || name.endsWith("IfFree"))
                 .collect(Collectors.toSet());
         graph.members()
                 .filter(member -> member.method().body().isPresent())
@@ -113,8 +126,11 @@ final class JobList {
 
     private Optional<Job> callbacks(Member member) {
         TypedBody body = graph.body(member);
+        // A scheduler's own method passes on the tasks of others to the method that it overrides or wraps.
+        boolean isScheduler = BackgroundWork.maySchedule(member.method().name())
+                && body.syntax().calls().stream()
+                        .anyMatch(call -> call.name().equals(member.method().name()));
         return body.syntax().calls().stream()
-
                 // A call that only registers a class with a scheduler runs no code of the application.
                 .filter(call -> body.syntax().enclosingClosure(call).isPresent()
                         || Links.of(graph).from(member).stream()
@@ -124,11 +140,10 @@ final class JobList {
                 .findFirst()
                 .map(entry -> new Job(
                         member,
-                        entry.kind() == JobCode.Kind.SCHEDULED
-                                ? "scheduled callback"
-                                : PathMessages.kind(Start.of(entry.kind())),
+                        entry.kind() == JobCode.Kind.SCHEDULED ? CALLBACK : PathMessages.kind(Start.of(entry.kind())),
                         protection(member, Protection.NONE),
-                        code -> jobCode.at(body, code).isPresent()));
+                        code -> jobCode.at(body, code).isPresent()))
+                .filter(job -> !isScheduler || !job.schedulesParameter());
     }
 
     private Protection protection(Member member, Protection inherited) {

@@ -6,23 +6,23 @@ import dev.fencing.code.checks.jobs.EffectCalls;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.BatchParts;
 import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.paths.OpenType;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.paths.Step;
 import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.survey.JobList.Run;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.SurveyedJob;
+import dev.fencing.rule.SurveyedJob.Form;
+import dev.fencing.rule.SurveyedJob.Guard;
 import dev.fencing.rule.SurveyedJob.Written;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,19 +47,28 @@ public final class JobSurvey {
      *
      * @param isTold whether one of the methods has told the class of the written object
      * @param flushes whether a change to an entity is likely to be stored here
+     * @param reads what the reads up to the step have locked and returned
      */
-    private record Trail(Step step, List<Member> calls, boolean isTold, boolean flushes) {}
+    private record Trail(Step step, List<Member> calls, boolean isTold, boolean flushes, EarlierReads.State reads) {
+        long classes() {
+            return calls.stream().map(Member::className).distinct().count();
+        }
+    }
 
     private final OrmAnalysis orm;
     private final CallGraph graph;
     private final Paths paths;
     private final StoredValues stored;
+    private final EarlierReads reads;
+    private final WriteForms forms;
 
-    public JobSurvey(OrmAnalysis orm, Paths paths, EntityQueries queries, MethodSummaries summaries) {
+    public JobSurvey(OrmAnalysis orm, Paths paths) {
         this.orm = orm;
         this.graph = orm.graph();
         this.paths = paths;
-        this.stored = new StoredValues(orm, queries, summaries);
+        this.stored = new StoredValues(orm);
+        this.reads = new EarlierReads(orm);
+        this.forms = new WriteForms(orm);
     }
 
     public List<SurveyedJob> jobs(List<Finding> findings) {
@@ -79,15 +89,22 @@ public final class JobSurvey {
         return runs.values().stream().map(run -> describe(run, unclear)).toList();
     }
 
-    /** A bean that only reads for a batch job or assembles it is no job: the parts that write are listed. */
+    /**
+     * A bean that only reads for a batch job or assembles it is no job: the parts that write are listed. Nor is a
+     * method that only schedules the task that it is given, or a loop that is not seen to do anything.
+     */
     private boolean isWiring(Run run, Map<String, List<Finding>> findings) {
-        if (!new BatchParts(graph).isBean(run.job().member())) {
+        boolean onlySchedules = run.job().schedulesParameter();
+        if (!onlySchedules
+                && !run.job().isLoop()
+                && !new BatchParts(graph).isBean(run.job().member())) {
             return false;
         }
         SurveyedJob job = describe(run, findings);
         return job.tables().isEmpty()
                 && job.effects().isEmpty()
-                && job.unclear().isEmpty();
+                && (job.starts().isEmpty() || !run.job().isLoop())
+                && (onlySchedules || job.unclear().isEmpty());
     }
 
     private SurveyedJob describe(Run run, Map<String, List<Finding>> findings) {
@@ -96,9 +113,13 @@ public final class JobSurvey {
                 .filter(member -> findings.getOrDefault(member.in().file().path(), List.of()).stream()
                         .anyMatch(each -> member.method().span().contains(new Span(each.start(), each.start()))))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
-        List<Written> all = tables(run, unclear);
+        Map<String, List<Step>> visited = new HashMap<>();
+        List<Trail> writes = writes(run, visited, unclear);
         long near =
-                Math.max(NEAR, all.stream().mapToLong(JobSurvey::classes).min().orElse(0) + 1);
+                Math.max(NEAR, writes.stream().mapToLong(Trail::classes).min().orElse(0) + 1);
+        Map<String, List<Trail>> tables = writes.stream()
+                .filter(each -> each.classes() <= near)
+                .collect(Collectors.groupingBy(each -> table(each.step()), TreeMap::new, Collectors.toList()));
         List<String> effects = run.callers().keySet().stream()
                 .map(graph::body)
                 .flatMap(body -> body.syntax().calls().stream()
@@ -114,31 +135,66 @@ public final class JobSurvey {
                 entry.in().file().path(),
                 entry.method().span().start(),
                 run.job().protection(),
-                all.stream().filter(each -> classes(each) <= near).toList(),
-                all.stream()
-                        .filter(each -> classes(each) > near)
-                        .map(Written::table)
+                tables.entrySet().stream()
+                        .map(each -> written(each.getValue(), visited.getOrDefault(each.getKey(), List.of())))
+                        .toList(),
+                writes.stream()
+                        .map(each -> table(each.step()))
+                        .filter(table -> !tables.containsKey(table))
+                        .distinct()
+                        .sorted()
                         .toList(),
                 effects,
                 names(run.jobs()),
                 names(unclear));
     }
 
-    private static long classes(Written written) {
-        return written.calls().stream().map(Names::parent).distinct().count();
+    private static String table(Step step) {
+        return step.reach().table().name().toString();
     }
 
-    private List<Written> tables(Run run, Set<Member> unclear) {
-        Map<String, List<Member>> found = new TreeMap<>();
-        Map<String, List<Step>> visited = new HashMap<>();
+    /** Sums up the writes of one table, given the steps that lead to them. */
+    private Written written(List<Trail> writes, List<Step> visited) {
+        Step first = writes.get(0).step();
+        boolean hasLoaded = stored.hasLoaded(table(first), visited);
+        TreeMap<Form, Trail> byForm = new TreeMap<>();
+        Set<Guard> guards = EnumSet.noneOf(Guard.class);
+        for (Trail write : writes) {
+            Form form = forms.of(write.step(), write.reads().source(), hasLoaded);
+            guards.addAll(write.reads().locks());
+            if (form == Form.CONDITIONAL || form == Form.VERSIONED) {
+                guards.add(form == Form.VERSIONED ? Guard.VERSION : Guard.CONDITION);
+            }
+            byForm.putIfAbsent(form == Form.INSERTS || write.reads().locks().isEmpty() ? form : Form.LOCKED, write);
+        }
+        return new Written(
+                table(first),
+                names(byForm.firstEntry().getValue().calls()),
+                byForm.firstKey(),
+                guards,
+                forms.isVersioned(first.reach().table().name()));
+    }
+
+    /** Returns the paths to a job's writes, the shortest first, and collects their steps by table. */
+    private List<Trail> writes(Run run, Map<String, List<Step>> visited, Set<Member> unclear) {
+        List<Trail> found = new ArrayList<>();
         Set<String> touched = run.callers().keySet().stream()
                 .flatMap(member -> stored.touchedBy(member).stream())
                 .collect(Collectors.toSet());
         Set<List<Object>> seen = new HashSet<>();
-        for (Deque<Trail> pending = beginnings(run); !pending.isEmpty(); ) {
-            Trail trail = pending.pop();
+        // Paths begin at different depths, and a long one must not take the place of a short one.
+        TreeMap<Long, Deque<Trail>> pending = new TreeMap<>();
+        Consumer<Trail> enqueue = trail -> pending.computeIfAbsent(trail.classes(), key -> new ArrayDeque<>())
+                .add(trail);
+        beginnings(run).forEach(enqueue);
+        while (!pending.isEmpty()) {
+            Trail trail = pending.firstEntry().getValue().poll();
+            if (trail == null) {
+                pending.pollFirstEntry();
+                continue;
+            }
             Step step = trail.step();
-            String table = step.reach().table().name().toString();
+            String table = table(step);
             boolean isChange = StoredValues.isChange(step);
             if (isChange && stored.isOfGetter(step)) {
                 continue;
@@ -161,7 +217,7 @@ public final class JobSurvey {
                         unclear.add(step.member());
                     }
                 } else if ((trail.isTold() || isOfOneEntity(step)) && (trail.flushes() || !isChange)) {
-                    found.putIfAbsent(table, trail.calls());
+                    found.add(trail);
                 } else {
                     unclear.add(step.member());
                 }
@@ -171,30 +227,28 @@ public final class JobSurvey {
                     && !call.callee().isCompiled()) {
                 unclear.add(step.member());
             } else if (!run.jobs().contains(call.callee())
-                    && seen.add(List.of(call, trail.isTold(), trail.flushes()))) {
+                    && seen.add(List.of(call, trail.isTold(), trail.flushes(), trail.reads()))) {
                 List<Member> calls = Stream.concat(trail.calls().stream(), Stream.of(call.callee()))
                         .toList();
                 boolean flushes = stored.flushes(step.member(), call.callee(), trail.flushes());
+                boolean isProxied =
+                        !call.callee().className().equals(step.member().className());
                 paths.continuing(call)
-                        .forEach(next -> pending.add(new Trail(
+                        .forEach(next -> enqueue.accept(new Trail(
                                 next,
                                 calls,
                                 trail.isTold() || next.reach().open().isEmpty(),
-                                flushes)));
+                                flushes,
+                                reads.at(next, trail.reads(), isProxied))));
             }
         }
-        return found.entrySet().stream()
-                .map(each -> new Written(
-                        each.getKey(),
-                        names(each.getValue()),
-                        stored.writesBack(each.getKey(), visited.getOrDefault(each.getKey(), List.of()))))
-                .toList();
+        return found;
     }
 
     /** A path also begins where the job's work leaves its thread, or calls another entry point. */
-    private Deque<Trail> beginnings(Run run) {
+    private List<Trail> beginnings(Run run) {
         Member entry = run.job().member();
-        Deque<Trail> found = new ArrayDeque<>();
+        List<Trail> found = new ArrayList<>();
         for (Member member : run.callers().keySet()) {
             for (Step step : paths.steps(member)) {
                 if (member.equals(entry)
@@ -211,7 +265,8 @@ public final class JobSurvey {
                             step,
                             List.copyOf(calls),
                             step.reach().open().isEmpty(),
-                            stored.flushes(List.copyOf(calls))));
+                            stored.flushes(List.copyOf(calls)),
+                            reads.at(step, EarlierReads.State.NONE, true)));
                 }
             }
         }

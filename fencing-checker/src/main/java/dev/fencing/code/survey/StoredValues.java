@@ -1,11 +1,9 @@
 package dev.fencing.code.survey;
 
-import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.WriterAdvice;
 import dev.fencing.code.checks.entities.OrmCheck;
-import dev.fencing.code.checks.results.UnlockedReadCheck;
 import dev.fencing.code.entity.Change;
 import dev.fencing.code.entity.EntityChanges;
 import dev.fencing.code.entity.OrmAnalysis;
@@ -18,18 +16,19 @@ import dev.fencing.code.library.Transactions;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
-import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.paths.Step;
 import dev.fencing.code.paths.Write;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,36 +36,38 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Tells the survey which changes to entities are likely to be stored, and which writes store values that were read. */
+/** Tells the survey which changes to entities are likely to be stored, and which entities were loaded. */
 final class StoredValues {
     private final OrmAnalysis orm;
     private final CallGraph graph;
     private final EntityChanges edits;
-    private final MethodSummaries summaries;
-    private final UnlockedReadCheck reads;
     private final Set<String> rows;
     private final Map<Member, Set<String>> touched = new HashMap<>();
     private final Map<Member, List<EntityChanges.Site>> edited = new HashMap<>();
     private final Map<Member, Optional<DeclaredTransactions.Declared>> declared = new HashMap<>();
     private final Map<Member, Boolean> byHand = new HashMap<>();
-    private final Map<Member, Set<String>> inEntities = new HashMap<>();
-    private final Map<Member, Set<String>> inSql = new HashMap<>();
     private final Map<Member, Set<Map.Entry<Span, FencedTable>>> editedTables = new HashMap<>();
 
-    StoredValues(OrmAnalysis orm, EntityQueries queries, MethodSummaries summaries) {
+    StoredValues(OrmAnalysis orm) {
         this.orm = orm;
         this.graph = orm.graph();
         this.edits = orm.changes().withoutGetters();
-        this.summaries = summaries;
         this.rows = rows(Entities.of(graph.module()).all().stream());
-        this.reads = new UnlockedReadCheck(orm, queries, summaries, call -> true);
     }
 
     /** Whether a write only changes an object, and leaves the statement to dirty checking. */
     static boolean isChange(Step write) {
+        return isOfKind(write, OrmCheck.DIRTY_CHECK);
+    }
+
+    static boolean isCascade(Step write) {
+        return isOfKind(write, OrmCheck.CASCADE);
+    }
+
+    private static boolean isOfKind(Step write, String kind) {
         return write.own()
                 .flatMap(Write::site)
-                .filter(site -> site.kind().equals(OrmCheck.DIRTY_CHECK))
+                .filter(site -> site.kind().equals(kind))
                 .isPresent();
     }
 
@@ -109,12 +110,7 @@ final class StoredValues {
         if (!rows.contains(table.name().name()) || ManagedEntities.deletes(method) || method.equals("clear")) {
             return false;
         }
-        return isChange(write)
-                ? write.own().flatMap(Write::indirection).isEmpty()
-                : write.own()
-                        .flatMap(Write::site)
-                        .filter(site -> site.kind().equals(OrmCheck.CASCADE))
-                        .isPresent();
+        return isChange(write) ? write.own().flatMap(Write::indirection).isEmpty() : isCascade(write);
     }
 
     /** Returns the tables of the entities that a method creates or changes. */
@@ -177,63 +173,18 @@ final class StoredValues {
         return edited.computeIfAbsent(member, key -> orm.changesIn(member).isEmpty() ? List.of() : edits.in(member));
     }
 
-    /** Whether one of the steps on a job's paths to a table stores values that it has read from that table. */
-    boolean writesBack(String table, List<Step> steps) {
-        List<Member> members = steps.stream()
+    /** Whether one of the steps on a job's paths to a table changes or saves an entity that was loaded from it. */
+    boolean hasLoaded(String table, List<Step> steps) {
+        Set<Member> ofJob = steps.stream().map(Step::member).collect(Collectors.toSet());
+        return steps.stream()
                 .filter(step -> !WriterAdvice.isGeneric(step))
                 .map(Step::member)
                 .distinct()
-                .toList();
-        // Following values through SQL evaluates every callee, and can only find an update or an upsert.
-        boolean mayUpdate = steps.stream()
-                .filter(step -> !isChange(step))
-                .flatMap(step -> step.own().stream())
-                .anyMatch(write -> write.site()
-                        .filter(site -> site.kind().equals("DELETE"))
-                        .isEmpty());
-        return members.stream()
-                        .anyMatch(member -> inEntities
-                                .computeIfAbsent(member, this::inEntities)
-                                .contains(table))
-                || (mayUpdate && steps.stream().anyMatch(this::returnsToMapper))
-                || (mayUpdate
-                        && members.stream()
-                                .anyMatch(member -> inSql.computeIfAbsent(member, this::inSql)
-                                        .contains(table)));
-    }
-
-    /** Whether a call gives a mapper an object that it has loaded, or a sum computed from one of its results. */
-    private boolean returnsToMapper(Step step) {
-        TypedBody body = graph.body(step.member());
-        return step.at() instanceof Expression.Call call
-                && !ManagedEntities.deletes(call.name())
-                && !call.name().startsWith("insert")
-                && !body.targets(call).isEmpty()
-                && body.targets(call).stream()
-                        .allMatch(each -> each.method().body().isEmpty())
-                && call.arguments().stream()
-                        .filter(each -> each instanceof Expression.Operation
-                                || each instanceof Expression.Concatenation
-                                || (graph.isApplication(
-                                                body.type(each).content().name())
-                                        && body.syntax().variable(each).isPresent()
-                                        && !isBuilt(body, each)))
-                        .flatMap(body.syntax()::ingredients)
-                        .anyMatch(each -> each instanceof Expression.Call read
-                                && body.owner(read).equals(body.owner(call)));
-    }
-
-    private Set<String> inSql(Member member) {
-        return Budget.separately(() ->
-                        summaries.bodies(graph.module().methods().callee(member.in(), member.method())).stream()
-                                .flatMap(each -> reads.writtenBack(each).stream())
-                                .flatMap(problem -> problem.table().stream())
-                                .collect(Collectors.toSet()))
-                .orElse(Set.of());
+                .anyMatch(member -> loadedIn(member, ofJob).contains(table));
     }
 
     /** Returns the tables of the loaded entities that a method changes or saves. */
-    private Set<String> inEntities(Member member) {
+    private Set<String> loadedIn(Member member, Set<Member> ofJob) {
         TypedBody body = graph.body(member);
         Stream<Entity> changed = editsIn(member).stream()
                 .filter(site -> site.origin().source() == Change.Source.MANAGED)
@@ -243,12 +194,36 @@ final class StoredValues {
                         && call.name().matches("(?:save|update|merge)\\w*")
                         && orm.changes().saves(body, call)
                         && !isBuilt(body, call.arguments().get(0))
-                        && orm.changes().mayBeLoaded(member, orm.changes().saved(body, call)))
+                        && isLoaded(member, orm.changes().saved(body, call), ofJob))
                 .flatMap(call ->
                         Entities.of(graph.module())
                                 .of(body.type(call.arguments().get(0)).content().name())
                                 .stream());
         return rows(Stream.concat(changed, saved));
+    }
+
+    /** A helper may get a new entity from this job, and a loaded one from other code. */
+    private boolean isLoaded(Member helper, Set<Change.Origin> origins, Set<Member> ofJob) {
+        Set<Map.Entry<Member, Change.Origin>> seen = new HashSet<>();
+        Deque<Map.Entry<Member, Change.Origin>> pending = new ArrayDeque<>();
+        origins.forEach(origin -> pending.add(Map.entry(helper, origin)));
+        while (!pending.isEmpty()) {
+            Map.Entry<Member, Change.Origin> next = pending.pop();
+            Member member = next.getKey();
+            Change.Origin origin = next.getValue();
+            if (seen.add(next) && orm.changes().mayBeLoaded(member, Set.of(origin))) {
+                List<CallGraph.Site> calls = graph.callers(member).stream()
+                        .filter(site -> ofJob.contains(site.caller()))
+                        .toList();
+                if (origin.source() != Change.Source.PARAMETER || calls.isEmpty()) {
+                    return true;
+                }
+                calls.forEach(site -> orm.changes()
+                        .passedAt(site, member, origin)
+                        .forEach(each -> pending.add(Map.entry(site.caller(), each))));
+            }
+        }
+        return false;
     }
 
     /** Generated setters, builders and converters have no source from which to tell that their result is new. */

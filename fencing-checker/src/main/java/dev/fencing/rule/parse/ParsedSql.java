@@ -102,7 +102,8 @@ public final class ParsedSql {
 
     /** Returns the hash of the whole text, for a fingerprint. */
     public StatementDigest digest() {
-        return StatementDigest.of(text, 0, text.length(), fingerprintDialect());
+        StatementDigest digest = StatementDigest.of(text, 0, text.length(), fingerprintDialect());
+        return new StatementDigest(digest.hash(), digest.complete(), digest.text(), digest.holes(), Optional.of(text));
     }
 
     /**

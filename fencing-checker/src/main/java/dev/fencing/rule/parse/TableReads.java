@@ -1,6 +1,7 @@
 package dev.fencing.rule.parse;
 
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.LockClause;
 import dev.fencing.sql.syntax.Query;
 import dev.fencing.sql.syntax.Select;
 import dev.fencing.sql.syntax.TableSource;
@@ -33,6 +34,13 @@ public final class TableReads {
         return Select.allIn(sql.tokens()).stream().anyMatch(TableReads::locksRows)
                 || Query.of(sql.tokens()).with().stream()
                         .anyMatch(table -> table.query().is(0, "UPDATE"));
+    }
+
+    /** Whether any part of a query has {@code SKIP LOCKED}. */
+    public static boolean skipsLockedRows(ParsedSql sql) {
+        return Select.allIn(sql.tokens()).stream()
+                .flatMap(select -> select.locks().stream())
+                .anyMatch(LockClause::skipLocked);
     }
 
     private static boolean locksRows(Select select) {

@@ -68,12 +68,7 @@ public final class UnlockedReadCheck {
     public List<Problem> check(MethodState body) {
         boolean writes = body.place().permission() instanceof Permission.FencedWrite
                 || body.calls().values().stream().anyMatch(summaries::sharesClaim);
-        return writes ? writtenBack(body) : List.of();
-    }
-
-    /** Finds such updates, whether or not they are fenced. */
-    public List<Problem> writtenBack(MethodState body) {
-        if (body.code().isEmpty()) {
+        if (!writes || body.code().isEmpty()) {
             return List.of();
         }
         List<Problem> problems = new ArrayList<>();

@@ -1,0 +1,114 @@
+package dev.fencing.code.survey;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.checks.advice.WriterAdvice;
+import dev.fencing.code.entity.Change;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.models.mapping.VersionedEntities;
+import dev.fencing.code.paths.Step;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.rule.SurveyedJob.Form;
+import dev.fencing.rule.check.SqlForms;
+import dev.fencing.table.TableName;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Tells the survey the form of a write, apart from the row locks that its job holds. */
+final class WriteForms {
+    private final OrmAnalysis orm;
+    private final CallGraph graph;
+    private final Map<String, List<Entity>> entities;
+
+    WriteForms(OrmAnalysis orm) {
+        this.orm = orm;
+        this.graph = orm.graph();
+        this.entities = Entities.of(graph.module()).all().stream()
+                .flatMap(entity -> entity.rows().stream().map(table -> Map.entry(table.name(), entity)))
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
+    }
+
+    /** @param hasLoaded whether the job changes or saves an entity of the table that it has loaded */
+    Form of(Step write, EarlierReads.Source source, boolean hasLoaded) {
+        TableName table = write.reach().table().name();
+        List<Form> ofSql = write.own().stream()
+                .flatMap(each -> each.statements().stream())
+                .flatMap(each -> each.whole().stream())
+                .map(sql -> SqlForms.of(graph.module().sql().parse(sql), table))
+                .toList();
+        Form form = ofSql.isEmpty() ? generated(write, source, hasLoaded) : SqlForms.riskiest(ofSql.stream());
+        if (form == Form.DELETES_BY_KEY && source != EarlierReads.Source.OTHER) {
+            return source == EarlierReads.Source.RESELECTED ? Form.DELETES_RESELECTED : Form.DELETES_READ;
+        }
+        return form == Form.SAVES_LOADED && isVersioned(table) ? Form.VERSIONED : form;
+    }
+
+    boolean isVersioned(TableName table) {
+        return entities.containsKey(table.name())
+                && entitiesOf(table).stream()
+                        .allMatch(entity -> new VersionedEntities(graph.module())
+                                .isVersioned(entity.in().type().qualifiedName()));
+    }
+
+    private List<Entity> entitiesOf(TableName table) {
+        return entities.getOrDefault(table.name(), List.of());
+    }
+
+    /** A library generates the statement from the name of its method, or of a repository's. */
+    private Form generated(Step write, EarlierReads.Source source, boolean hasLoaded) {
+        if (StoredValues.isChange(write)) {
+            return changesOnlySaved(write) ? Form.INSERTS : Form.SAVES_LOADED;
+        }
+        TypedBody body = graph.body(write.member());
+        if (!(write.at() instanceof Expression.Call || write.at() instanceof Expression.Reference)) {
+            String name = write.member().method().name();
+            return ManagedEntities.deletes(name) ? ofDelete(name, source) : Form.UNKNOWN;
+        }
+        Expression.Call call = body.syntax().asCall(write.at());
+        String name = call.name();
+        if (ManagedEntities.deletes(name)) {
+            return name.startsWith("deleteAll") && call.arguments().isEmpty() && !name.contains("By")
+                    ? Form.UNCONDITIONAL
+                    : ofDelete(name, source);
+        } else if (name.startsWith("update") || name.contains("OrUpdate")) {
+            return hasLoaded ? Form.SAVES_LOADED : Form.BY_KEY;
+        } else if (name.startsWith("insert")
+                || name.startsWith("persist")
+                || ManagedEntities.savesByInsert(graph.module().withSupertypes(body.owner(call)), name)) {
+            return Form.INSERTS;
+        } else if (hasLoaded) {
+            return Form.SAVES_LOADED;
+        } else if (StoredValues.isCascade(write)) {
+            return Form.INSERTS;
+        } else if (!orm.changes().saves(body, call) || !(name.startsWith("save") || name.equals("merge"))) {
+            return Form.UNKNOWN;
+        } else if (WriterAdvice.isGeneric(write) && source != EarlierReads.Source.OTHER) {
+            // A helper for any entity does not show whether it gets the one that was read, or a new one made from it.
+            return Form.UNKNOWN;
+        }
+        // A new object with an assigned id replaces the row that has this id.
+        List<Entity> saved = entitiesOf(write.reach().table().name());
+        return !saved.isEmpty() && name.startsWith("save") && saved.stream().allMatch(orm.entities()::isInsertedWhenNew)
+                ? Form.INSERTS
+                : Form.BY_KEY;
+    }
+
+    /** If the saved entity was not new, the call that saves it is a write of its own. */
+    private boolean changesOnlySaved(Step change) {
+        return orm.changesIn(change.member()).stream()
+                .filter(site -> site.at().span().equals(change.at().span()))
+                .allMatch(site -> site.origin().source() == Change.Source.SAVED);
+    }
+
+    /** A derived query such as {@code deleteByCreatedBefore} has its condition in its name. */
+    private static Form ofDelete(String method, EarlierReads.Source source) {
+        return method.contains("By") && !method.contains("Id") && source == EarlierReads.Source.OTHER
+                ? Form.CONDITIONAL
+                : Form.DELETES_BY_KEY;
+    }
+}

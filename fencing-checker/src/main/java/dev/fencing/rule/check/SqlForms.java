@@ -1,0 +1,119 @@
+package dev.fencing.rule.check;
+
+import dev.fencing.rule.SurveyedJob.Form;
+import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.sql.Token;
+import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.BooleanExpression;
+import dev.fencing.table.TableName;
+import dev.fencing.write.Assignment;
+import dev.fencing.write.Condition;
+import dev.fencing.write.Target;
+import dev.fencing.write.Write;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Tells the survey the form of a write from its SQL. A key is any column that a statement compares with a given value
+ * and does not assign, because such a test still holds after another run has written the row.
+ */
+public final class SqlForms {
+    private SqlForms() {}
+
+    /** Returns the riskiest form in which some SQL writes a table. */
+    public static Form of(ParsedSql sql, TableName table) {
+        List<Write> all = sql.writes();
+        // An entity query names no table, and a cascade begins at another one.
+        List<Write> own = all.stream()
+                .filter(each -> each instanceof Write.ToTable write
+                        && write.target().name() instanceof Target.Name.Known known
+                        && known.table().matches(table))
+                .toList();
+        return riskiest((own.isEmpty() ? all : own).stream().map(SqlForms::of));
+    }
+
+    public static Form riskiest(Stream<Form> forms) {
+        return forms.min(Comparator.naturalOrder()).orElse(Form.UNKNOWN);
+    }
+
+    private static Form of(Write write) {
+        if (write instanceof Write.Update update) {
+            return of(update.condition(), update.assignments(), Form.BY_KEY);
+        } else if (write instanceof Write.Delete delete) {
+            return of(delete.condition(), List.of(), Form.DELETES_BY_KEY);
+        } else if (write instanceof Write.Insert insert) {
+            return insert.onExisting() instanceof Write.OnExisting.Updates updates
+                    ? ofUpsert(updates.condition(), updates.assignments())
+                    : insert.onExisting() instanceof Write.OnExisting.Assigns ? Form.BY_KEY : Form.INSERTS;
+        } else if (write instanceof Write.Merge merge) {
+            return riskiest(merge.branches().stream()
+                    .map(branch -> branch instanceof Write.Branch.Updates updates
+                            ? ofUpsert(updates.condition(), updates.assignments())
+                            : branch instanceof Write.Branch.Inserts ? Form.INSERTS : Form.DELETES_BY_KEY));
+        }
+        return write.at().is(0, "TRUNCATE") ? Form.UNCONDITIONAL : Form.UNKNOWN;
+    }
+
+    private static Form ofUpsert(Condition condition, List<Assignment> assignments) {
+        return condition.parts().isEmpty() ? Form.BY_KEY : of(condition, assignments, Form.BY_KEY);
+    }
+
+    private static Form of(Condition condition, List<Assignment> assignments, Form byKey) {
+        List<BooleanExpression> parts = condition.parts().stream()
+                .map(part -> BooleanExpression.of(part, false))
+                .toList();
+        if (parts.isEmpty()) {
+            return Form.UNCONDITIONAL;
+        }
+        // In SET position = ? WHERE name = 'import', only a constant can be the key.
+        boolean constantIsKey = condition.parts().stream().noneMatch(SqlForms::isGiven)
+                && assignments.stream().anyMatch(each -> isGiven(each.value()));
+        if (parts.stream().anyMatch(part -> testsState(part, assignments, constantIsKey))) {
+            return Form.CONDITIONAL;
+        }
+        return condition.parts().stream().anyMatch(part -> part.has(TokenKind.HOLE) && !hasWord(part, "IN"))
+                ? Form.UNKNOWN
+                : byKey;
+    }
+
+    private static boolean testsState(BooleanExpression test, List<Assignment> assignments, boolean constantIsKey) {
+        if (test instanceof BooleanExpression.And and) {
+            return and.parts().stream().anyMatch(part -> testsState(part, assignments, constantIsKey));
+        } else if (test instanceof BooleanExpression.Or or) {
+            return or.parts().stream().allMatch(part -> testsState(part, assignments, constantIsKey));
+        } else if (test instanceof BooleanExpression.Comparison is
+                && is.operator() == BooleanExpression.Operator.EQUAL) {
+            return Stream.of(is.left(), is.right()).anyMatch(side -> readsState(side, assignments))
+                    || !(isGiven(is.left())
+                            || isGiven(is.right())
+                            || !(hasName(is.left()) || hasName(is.right()))
+                            || (constantIsKey && !(hasName(is.left()) && hasName(is.right()))));
+        } else if (test instanceof BooleanExpression.Opaque other) {
+            Tokens all = other.tokens();
+            return readsState(all, assignments) || (hasName(all) && !isGiven(all));
+        }
+        return true;
+    }
+
+    private static boolean readsState(Tokens part, List<Assignment> assignments) {
+        return hasWord(part, "SELECT")
+                || part.list().stream()
+                        .filter(Token::isName)
+                        .anyMatch(name -> assignments.stream()
+                                .anyMatch(each -> each.column().equalsIgnoreCase(name.value())));
+    }
+
+    private static boolean isGiven(Tokens value) {
+        return value.has(TokenKind.PARAMETER) || value.has(TokenKind.HOLE);
+    }
+
+    private static boolean hasName(Tokens part) {
+        return part.list().stream().anyMatch(Token::isName);
+    }
+
+    private static boolean hasWord(Tokens part, String word) {
+        return part.list().stream().anyMatch(token -> token.is(word));
+    }
+}
