@@ -76,6 +76,14 @@ public class Sweep {
         crates.saveAll(index.findAll());
     }
 
+    // expect: UnfencedWrite
+    @Scheduled(fixedDelay = 1000)
+    public void indexOrTable() {
+        for (var store : java.util.List.of(index, crates)) {
+            store.deleteAll();
+        }
+    }
+
     // expect: none
     @Scheduled(fixedDelay = 1000)
     public void ownOverload() {

@@ -242,6 +242,10 @@ public final class Callees {
         // The repository of a search index inherits the same save() as that of a table.
         return (found.contains(new Operation.WritesOwn()) || found.contains(new Operation.MayWrite()))
                         && new Repositories(module).isOfOtherStore(receiverType(call))
+                        && types.alternatives(types.receiver(call))
+                                .allMatch(each -> new Repositories(module)
+                                        .isOfOtherStore(
+                                                types.type(each).content().name()))
                 ? List.of()
                 : found;
     }
