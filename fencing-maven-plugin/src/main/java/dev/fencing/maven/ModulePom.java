@@ -215,7 +215,10 @@ record ModulePom(MavenProject project) {
     /** A plugin's configuration in each execution that is not for tests, then its general one, even if empty. */
     private Stream<Xpp3Dom> configurations(String artifactId) {
         Plugin plugin = plugin(artifactId).orElseGet(Plugin::new);
-        return Stream.concat(plugin.getExecutions().stream().filter(each -> !isForTests(each)), Stream.of(plugin))
+        return Stream.concat(
+                        plugin.getExecutions().stream()
+                                .filter(each -> !isForTests(each) && (artifactId.equals(FENCING) || !isOff(each))),
+                        Stream.of(plugin))
                 .map(each -> each.getConfiguration() instanceof Xpp3Dom found ? found : new Xpp3Dom("configuration"));
     }
 
@@ -239,7 +242,14 @@ record ModulePom(MavenProject project) {
                         && execution.getGoals().stream().allMatch(goal -> goal.contains("test")))
                 || (execution.getConfiguration() instanceof Xpp3Dom options
                         && values(options.getChild("outputDirectory"))
-                                .anyMatch(folder -> folder.endsWith("test-classes")));
+                                .anyMatch(folder -> folder.endsWith("test-classes")
+                                        || String.valueOf(execution.getPhase()).contains("test")));
+    }
+
+    private static boolean isOff(PluginExecution execution) {
+        return "none".equals(execution.getPhase())
+                || (execution.getConfiguration() instanceof Xpp3Dom options
+                        && values(options.getChild("skipMain")).anyMatch(Boolean::parseBoolean));
     }
 
     private static Stream<String> values(@Nullable Xpp3Dom element) {

@@ -201,8 +201,23 @@ final class ReactorTest {
                         "compile",
                         roots.formatted("it") + "<outputDirectory>target/test-classes</outputDirectory>"));
         module("e", plugin("kotlin-maven-plugin", "compile", "<sourceDirs><d>more</d><d>target/made</d></sourceDirs>"));
-        for (String root :
-                List.of("a/src/main/java21", "b/it", "c/src/test/java21", "d/it", "e/more", "e/target/made")) {
+        String further = plugin("maven-compiler-plugin", "compile", roots.formatted("it") + "<!-- options -->");
+        module("f", further.replace("<goals>", "<phase>none</phase><goals>"));
+        module("g", further.replace("<!-- options -->", "<skipMain>true</skipMain>"));
+        module(
+                "h",
+                further.replace("<goals>", "<phase>test-compile</phase><goals>")
+                        .replace("<!-- options -->", "<outputDirectory>target/it</outputDirectory>"));
+        for (String root : List.of(
+                "a/src/main/java21",
+                "f/it",
+                "g/it",
+                "h/it",
+                "b/it",
+                "c/src/test/java21",
+                "d/it",
+                "e/more",
+                "e/target/made")) {
             write(root + "/A.java", "");
         }
 
