@@ -68,6 +68,15 @@ final class SharedCounterCommandsTest {
     }
 
     @Test
+    void withoutSourcesTheUsualCounterIsCompared() throws Exception {
+        Files.delete(folder.resolve("src/Shop.java"));
+
+        assertThat(run(postgres.url(), "verify-database", "--fail-on=warning"))
+                .startsWith("0 ")
+                .contains("The shared counter job_epoch is at 1", "setval");
+    }
+
+    @Test
     @Tag("slow")
     void theRepairAlsoWorksOnATable() throws Exception {
         try (DatabaseServer mariaDb = MariaDbServer.start();

@@ -17,6 +17,8 @@ import java.util.Optional;
  */
 record CounterReset(LiveDatabase database, String counter) {
 
+    static final String USUAL_COUNTER = "job_epoch";
+
     /** Returns the counter's value, 0 if this user may not read it, or empty if there is no such counter. */
     Optional<Long> value() throws SQLException {
         return OwnWork.inOwnStatement(database, connection -> {

@@ -78,7 +78,7 @@ public final class DatabaseRun {
 
     static Report of(List<ModuleConfig> modules, Connection connection) throws SQLException {
         try (Build build = Build.complete(modules)) {
-            return of(build.checked().get(0).config(), declarations(build), counters(build), connection);
+            return of(build.checked().get(0).config(), build, connection);
         }
     }
 
@@ -92,13 +92,13 @@ public final class DatabaseRun {
         return NamedCounters.in(build, build.checked().get(0).module().tableGroup());
     }
 
-    private static Report of(CheckConfig config, Declarations declarations, NamedCounters named, Connection connection)
-            throws SQLException {
+    private static Report of(CheckConfig config, Build build, Connection connection) throws SQLException {
+        Declarations declarations = declarations(build);
         if (declarations.isEmpty() && !config.allowEmpty()) {
             throw new ConfigurationException(frontEnd -> DeclaredNames.nothingDeclared(frontEnd) + ".");
         }
         LiveSchema live = LiveSchema.read(connection, declarations);
-        LiveCounters counters = LiveCounters.read(connection, live, declarations, named);
+        LiveCounters counters = LiveCounters.read(connection, live, build);
         // The definitions have no order, so they are checked as one migration, in their final state.
         List<Migration> all = List.of(new Migration("database", live.sources()));
         FenceChecker checker = new FenceChecker(declarations);

@@ -38,8 +38,6 @@ public final class EpochResetRun {
     /** A table that the user may not read is not a missing one, although its SQLSTATE has the same class. */
     private static final Set<Integer> MYSQL_DENIED = Set.of(1044, 1142, 1143);
 
-    private static final String USUAL_COUNTER = "job_epoch";
-
     private static final int MAX_NAMES = 100;
     private static final Set<JobStatus.State> MAY_RESUME =
             Set.of(JobStatus.State.RUNNING, JobStatus.State.UNFINISHED, JobStatus.State.BLOCKED);
@@ -159,8 +157,8 @@ public final class EpochResetRun {
         jobTables.forEach(table -> table.sharedCounter().ifPresent(otherCounters::add));
         Set<String> names = new LinkedHashSet<>(named.ofRuntime());
         names.addAll(named.ofClaims());
-        for (String name :
-                Stream.concat(names.stream(), Stream.of(USUAL_COUNTER)).toList()) {
+        for (String name : Stream.concat(names.stream(), Stream.of(CounterReset.USUAL_COUNTER))
+                .toList()) {
             String counter = tables.find(name);
             Optional<Long> value = new CounterReset(database, counter).value();
             // The runtime's schema files create the usual counter even for an application that never uses it.

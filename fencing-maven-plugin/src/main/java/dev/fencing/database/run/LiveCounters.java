@@ -1,6 +1,7 @@
 package dev.fencing.database.run;
 
 import dev.fencing.database.LiveSchema;
+import dev.fencing.driver.Build;
 import dev.fencing.driver.NamedCounters;
 import dev.fencing.migration.LeaseTable;
 import dev.fencing.rule.Finding;
@@ -33,7 +34,25 @@ record LiveCounters(List<Finding> findings, List<String> notes) {
     private static final int TIMEOUT_SECONDS = 120;
 
     /** Scans the tables, without locking their rows. */
-    static LiveCounters read(Connection connection, LiveSchema live, Declarations declared, NamedCounters named)
+    static LiveCounters read(Connection connection, LiveSchema live, Build build) throws SQLException {
+        Declarations declared = DatabaseRun.declarations(build);
+        NamedCounters named = DatabaseRun.counters(build);
+        if (!named.isEmpty()
+                || build.modules().stream()
+                        .anyMatch(each -> !each.inputs().sources().isEmpty())) {
+            return read(connection, live, declared, named);
+        }
+        // Without sources, nothing says whether the usual counter is in use, so it gets only a note.
+        NamedCounters usual = new NamedCounters(List.of(CounterReset.USUAL_COUNTER), List.of(), List.of(), Map.of());
+        return new LiveCounters(
+                List.of(),
+                read(connection, live, declared, usual).findings().stream()
+                        .map(each -> "This matters only if your jobs use a shared counter. " + each.message() + " "
+                                + each.remedy().orElse(""))
+                        .toList());
+    }
+
+    private static LiveCounters read(Connection connection, LiveSchema live, Declarations declared, NamedCounters named)
             throws SQLException {
         List<Finding> findings = new ArrayList<>();
         List<String> notes = new ArrayList<>();
