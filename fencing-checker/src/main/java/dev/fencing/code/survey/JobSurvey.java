@@ -160,7 +160,8 @@ public final class JobSurvey {
         TreeMap<Form, Trail> byForm = new TreeMap<>();
         Set<Guard> guards = EnumSet.noneOf(Guard.class);
         for (Trail write : writes) {
-            Form form = forms.of(write.step(), write.reads().source(), hasLoaded);
+            Form form = forms.of(
+                    write.step(), write.reads().source(), hasLoaded && !stored.isOfNewParent(write.step(), visited));
             guards.addAll(write.reads().locks());
             if (form == Form.CONDITIONAL || form == Form.VERSIONED) {
                 guards.add(form == Form.VERSIONED ? Guard.VERSION : Guard.CONDITION);

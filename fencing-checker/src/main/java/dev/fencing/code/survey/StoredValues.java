@@ -175,12 +175,23 @@ final class StoredValues {
 
     /** Whether one of the steps on a job's paths to a table changes or saves an entity that was loaded from it. */
     boolean hasLoaded(String table, List<Step> steps) {
-        Set<Member> ofJob = steps.stream().map(Step::member).collect(Collectors.toSet());
+        Set<Member> ofJob = members(steps);
         return steps.stream()
                 .filter(step -> !WriterAdvice.isGeneric(step))
                 .map(Step::member)
                 .distinct()
                 .anyMatch(member -> loadedIn(member, ofJob).contains(table));
+    }
+
+    /** Whether a write is a cascade from a new entity, whose children are taken to be new too. */
+    boolean isOfNewParent(Step write, List<Step> steps) {
+        return isCascade(write)
+                && write.at() instanceof Expression.Call call
+                && !isLoaded(write.member(), orm.changes().saved(graph.body(write.member()), call), members(steps));
+    }
+
+    private static Set<Member> members(List<Step> steps) {
+        return steps.stream().map(Step::member).collect(Collectors.toSet());
     }
 
     /** Returns the tables of the loaded entities that a method changes or saves. */
