@@ -1,5 +1,6 @@
 package dev.fencing.baseline;
 
+import dev.fencing.rule.CallPaths;
 import java.util.List;
 import java.util.Optional;
 
@@ -9,13 +10,16 @@ import java.util.Optional;
  *
  * @param entry the entry that would accept it
  * @param position tells its statement from copies of it
- * @param jobStart tells its job from other tasks of the same name
  */
 record Occurrence(
-        BaselineEntry entry, List<Object> position, int jobStart, Fingerprint finding, Optional<PathIdentity> path) {
+        BaselineEntry entry,
+        List<Object> position,
+        CallPaths.Job job,
+        Fingerprint finding,
+        Optional<PathIdentity> path) {
 
     /** Returns a value that is the same for each path and finding that leads to this occurrence. */
     List<Object> id() {
-        return List.of(entry.path(), entry.owner().job(), jobStart, entry.identity(), position);
+        return List.of(entry.path(), entry.owner().job(), job.start(), entry.identity(), position);
     }
 }

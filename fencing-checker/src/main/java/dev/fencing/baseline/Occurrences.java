@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 final class Occurrences {
 
     private static final int HASH_LENGTH = 20;
+    private static final CallPaths.Job NO_JOB = new CallPaths.Job(Owner.NO_JOB, "", 0, false, List.of());
 
     /** A statement that a write runs, wherever its text is. */
     private record Statement(String fingerprint, String text, String source, List<Object> position) {}
@@ -54,7 +55,7 @@ final class Occurrences {
         return Stream.of(new Occurrence(
                 entry(finding.path(), finding, table, statement, owner),
                 List.of(statement.position(), finding.end(), finding.message()),
-                0,
+                NO_JOB,
                 fingerprint,
                 Optional.empty()));
     }
@@ -62,9 +63,8 @@ final class Occurrences {
     private Stream<Occurrence> of(Fingerprint fingerprint, PathIdentity path) {
         CallPaths.Write write = path.write();
         Place at = write.write();
-        List<CallPaths.Job> jobs = path.entry().jobs().isEmpty()
-                ? List.of(new CallPaths.Job(Owner.NO_JOB, "", 0))
-                : path.entry().jobs();
+        List<CallPaths.Job> jobs =
+                path.entry().jobs().isEmpty() ? List.of(NO_JOB) : path.entry().jobs();
         return statements.computeIfAbsent(write, this::statements).stream()
                 .flatMap(statement -> jobs.stream()
                         .map(job -> new Occurrence(
@@ -79,7 +79,7 @@ final class Occurrences {
                                                 at.member(),
                                                 statement.source())),
                                 List.of(at.type(), at.member(), at.at().start(), statement.position()),
-                                job.start(),
+                                job,
                                 fingerprint,
                                 Optional.of(path))));
     }
@@ -137,7 +137,7 @@ final class Occurrences {
         return shortened(StatementDigest.of(Stream.of(table, code)).hash());
     }
 
-    private static String shortened(String hash) {
+    static String shortened(String hash) {
         return hash.substring(0, Math.min(hash.length(), HASH_LENGTH));
     }
 

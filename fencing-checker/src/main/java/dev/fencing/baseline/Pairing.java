@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,7 +94,12 @@ final class Pairing {
                 .collect(Collectors.groupingBy(each -> List.<Object>of(each.identity(), key.apply(each))))
                 .forEach((group, entries) -> Optional.ofNullable(open.get(group))
                         .ifPresent(occurrences -> pair(
-                                occurrences, entries.stream().filter(eligible).toList(), allOrNone)));
+                                occurrences,
+                                entries.stream()
+                                        .filter(eligible)
+                                        .filter(entry -> occurrences.stream().anyMatch(each -> mayPass(entry, each)))
+                                        .toList(),
+                                allOrNone)));
     }
 
     private void pair(Deque<Occurrence> occurrences, List<BaselineEntry> entries, boolean allOrNone) {
@@ -103,12 +109,26 @@ final class Pairing {
             return;
         }
         for (BaselineEntry entry : entries) {
-            while (unused(entry) > 0 && !occurrences.isEmpty()) {
-                Occurrence next = occurrences.pop();
-                used.merge(entry.key(), 1, Integer::sum);
-                pairs.put(next.id(), new Pair(next, entry));
+            for (Iterator<Occurrence> rest = occurrences.iterator(); unused(entry) > 0 && rest.hasNext(); ) {
+                Occurrence next = rest.next();
+                if (mayPass(entry, next)) {
+                    rest.remove();
+                    used.merge(entry.key(), 1, Integer::sum);
+                    pairs.put(next.id(), new Pair(next, entry));
+                }
             }
         }
+    }
+
+    /**
+     * Without a job, the owner is the writer. While that exists, it passes its entry only to a method that it calls.
+     */
+    private boolean mayPass(BaselineEntry entry, Occurrence heir) {
+        String writer = heir.entry().owner().writer();
+        return entry.owner().isJob()
+                || (entry.path().equals(heir.entry().path())
+                        && entry.owner().writer().equals(writer))
+                || view.mayPassWrite(entry, writer);
     }
 
     Stream<BaselineEntry> entries(List<String> identity) {

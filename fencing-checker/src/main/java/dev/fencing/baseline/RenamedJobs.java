@@ -6,13 +6,16 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
  * Recognises jobs that were renamed or moved. A job is the same if two of three things are: its name, its trigger and
- * its writes. The old job must be gone, and neither may have another such partner.
+ * its writes. A new name must keep the class or the method, because unrelated jobs often share a trigger and a write.
+ * The old job must be gone, and neither may have another such partner.
  */
 final class RenamedJobs {
 
@@ -30,6 +33,24 @@ final class RenamedJobs {
 
         boolean hasNameOf(Job old) {
             return first.owner().job().equals(old.first.owner().job());
+        }
+
+        /** Whether it differs at most in its parameter types, or in the schedule with which it is registered. */
+        boolean hasPlaceOf(Job old) {
+            return first.path().equals(old.first.path()) && place().equals(old.place());
+        }
+
+        private String place() {
+            return first.owner().job().replaceFirst("[(#].*", "");
+        }
+
+        /** Whether a job has its trigger, and the name of its class or of its method. */
+        boolean mayBe(CallPaths.Job other) {
+            String[] own = first.owner().method().split("\\.", 2);
+            String[] names = other.name().replaceFirst("[(/].*", "").split("\\.", 2);
+            return first.owner().evidence().equals(Occurrences.shortened(other.evidence()))
+                    && (own[0].equals(names[0])
+                            || (own.length == names.length && (own.length == 1 || own[1].equals(names[1]))));
         }
 
         boolean hasTriggerOf(Job old) {
@@ -73,12 +94,26 @@ final class RenamedJobs {
         Map<List<String>, List<String>> renamed = new HashMap<>();
         pair(gone, added, renamed, (old, job) -> job.hasNameOf(old) && job.hasTriggerOf(old) && job.hasWritesOf(old));
         pair(gone, added, renamed, (old, job) -> job.hasNameOf(old) && (job.hasTriggerOf(old) || job.hasWritesOf(old)));
+
+        Map<List<String>, CallPaths.Job> declared = found.stream()
+                .collect(Collectors.toMap(each -> job(each.entry()), Occurrence::job, (one, other) -> one));
+        Function<Job, CallPaths.Job> today = job -> Objects.requireNonNull(declared.get(job.id()));
+        // The old job may have been renamed and fenced.
+        BiPredicate<Job, Job> isTie =
+                (old, job) -> today.apply(job).fenced().stream().anyMatch(old::mayBe);
+        BiPredicate<Job, Job> isRenamed = (old, job) -> old.mayBe(today.apply(job)) && !isTie.test(old, job);
+        pair(gone, added, renamed, (old, job) -> job.writes().equals(old.writes()) && isRenamed.test(old, job));
+        pair(gone, added, renamed, (old, job) -> job.hasWritesOf(old) && isRenamed.test(old, job));
         pair(
                 gone,
                 added,
                 renamed,
-                (old, job) -> job.hasTriggerOf(old) && job.writes().equals(old.writes()));
-        pair(gone, added, renamed, (old, job) -> job.hasTriggerOf(old) && job.hasWritesOf(old));
+                (old, job) -> job.hasPlaceOf(old)
+                        && today.apply(job).isAlone()
+                        && !isTie.test(old, job)
+                        && added.stream()
+                                .noneMatch(other ->
+                                        !other.equals(job) && other.hasWritesOf(old) && isRenamed.test(old, other)));
         return renamed;
     }
 

@@ -32,6 +32,18 @@ public final class SourceMethods {
         return declarations(entry.owner().writer()).findAny().isPresent();
     }
 
+    /** Whether the writer of an entry has no body here any more, or calls a method such as {@code Stock.reserve}. */
+    public boolean mayPassWrite(BaselineEntry entry, String member) {
+        String callee = member.substring(member.indexOf('.') + 1);
+        int[] bodies = declarations(entry.owner().writer())
+                .filter(name -> !is(Math.min(boundary(name, 1), tokens.size() - 1), ";"))
+                .toArray();
+        return bodies.length == 0
+                || IntStream.of(bodies)
+                        .flatMap(name -> IntStream.range(name + 1, boundary(name, 1) - 1))
+                        .anyMatch(i -> is(i, callee) && (is(i + 1, "(") || is(i - 1, ":")));
+    }
+
     /** Whether a position is in the member that makes the write of an entry. */
     public boolean isInWriter(BaselineEntry entry, int position) {
         return declarations(entry.owner().writer())

@@ -23,4 +23,9 @@ public interface SourceView {
     default boolean hasLostWrite(BaselineEntry entry) {
         return false;
     }
+
+    /** Whether the writer of an entry is gone, or calls a member into which its write may have been extracted. */
+    default boolean mayPassWrite(BaselineEntry entry, String member) {
+        return false;
+    }
 }

@@ -55,8 +55,10 @@ public record CallPaths(List<Entry> entries, List<Write> writes) {
      * @param name such as {@code Nightly.run()}
      * @param evidence a hash by which it is recognised under another name: of its trigger, or else of its code
      * @param start tells it from other tasks of the same name in its file
+     * @param isAlone whether its method has no overload, and registers no other task in the same way
+     * @param fenced the jobs of its module that hold a lease, and so have no finding that shows them
      */
-    public record Job(String name, String evidence, int start) {}
+    public record Job(String name, String evidence, int start, boolean isAlone, List<Job> fenced) {}
 
     /**
      * A shortest path from an entry point, which ends at the finding.

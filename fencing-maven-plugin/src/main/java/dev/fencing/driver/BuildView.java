@@ -110,6 +110,11 @@ public final class BuildView implements SourceView {
                 && !hasAcceptedWrite(entry);
     }
 
+    @Override
+    public boolean mayPassWrite(BaselineEntry entry, String member) {
+        return methods(entry.path()).mayPassWrite(entry, member);
+    }
+
     /** Whether the writer of an entry has a write of its table that is fenced or allowed, which may be the entry's. */
     private boolean hasAcceptedWrite(BaselineEntry entry) {
         String path = entry.owner().isJob() ? entry.owner().source() : entry.path();

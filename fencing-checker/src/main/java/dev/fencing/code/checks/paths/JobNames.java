@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Names jobs for a baseline. A job is a method with its parameter types, or a task that a method registers. */
 final class JobNames {
 
     private final CallGraph graph;
     private final Map<Member, Job> methods = new HashMap<>();
+    private @Nullable List<Job> fenced;
 
     JobNames(CallGraph graph) {
         this.graph = graph;
@@ -49,11 +51,34 @@ final class JobNames {
                 ? tasks
                 : List.of(task.filter(any -> jobCode.calledAs(member).isEmpty())
                         .map(each ->
-                                new Job(own.name(), own.evidence(), each.span().start()))
+                                new Job(own.name(), own.evidence(), each.span().start(), false, own.fenced()))
                         .orElse(own));
     }
 
+    private List<Job> fenced() {
+        if (fenced == null) {
+            fenced = graph.members()
+                    .filter(each -> graph.module()
+                            .names(each.in().file())
+                            .has(each.method().annotations(), "FencedJob"))
+                    .map(each -> ofMethod(each, List.of()))
+                    .toList();
+        }
+        return fenced;
+    }
+
+    private static boolean hasNoOverload(Member member) {
+        return member.in().type().methods().stream()
+                        .filter(each -> each.name().equals(member.method().name()))
+                        .count()
+                <= 1;
+    }
+
     private Job ofMethod(Member member) {
+        return ofMethod(member, fenced());
+    }
+
+    private Job ofMethod(Member member, List<Job> others) {
         List<Annotation> triggers = member.method().annotations().stream()
                 // ShedLock's annotation shows that a method is a job, but does not start it.
                 .filter(each -> !each.values().isEmpty()
@@ -66,7 +91,9 @@ final class JobNames {
                         .map(each -> Names.simple(each.type().replace("[]", "")))
                         .collect(Collectors.joining(", ", CodeSummaries.name(member) + "(", ")")),
                 CodeTokens.of(graph, member, triggers.isEmpty() ? List.of(member.method()) : triggers),
-                member.method().span().start());
+                member.method().span().start(),
+                hasNoOverload(member),
+                others);
     }
 
     /** A task has no name, so the hash of its schedule stands for one. Its code is the evidence if that changes. */
@@ -84,6 +111,13 @@ final class JobNames {
                         graph,
                         member,
                         List.of(body.syntax().enclosingClosure(code).orElse(code))),
-                call.span().end());
+                call.span().end(),
+                hasNoOverload(member)
+                        && body.syntax()
+                                        .nodes(Expression.Call.class)
+                                        .filter(each -> each.name().equals(call.name()))
+                                        .count()
+                                == 1,
+                fenced());
     }
 }
