@@ -730,7 +730,9 @@
                         <excludedGroups>${test.excludedGroups}</excludedGroups>
                         <trimStackTrace>false</trimStackTrace>
                         <!-- Prints the failures and each module's totals, but no line for each class. -->
-                        <printSummary>false</printSummary>
+                        <statelessTestsetInfoReporter>
+                            <disable>${maven.test.redirectTestOutputToFile}</disable>
+                        </statelessTestsetInfoReporter>
                         <properties>
                             <configurationParameters>
                                 jqwik.database = ${project.build.directory}/jqwik-database
