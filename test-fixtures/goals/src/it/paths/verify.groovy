@@ -15,7 +15,7 @@ assert findings('selected.sarif') == findings('parallel.sarif')
 
 assert log.count('These modules are not checked, because their POMs do not run the plugin: loose.') == 2
 assert log.count('read, but not checked: jobs, last.') == 1
-assert log.count('Jobs.reset (scheduled job), protected by nothing') == 1
+assert log.count('Jobs.reset (scheduled job), no protection was recognised') == 1
 assert new File(basedir, 'target/fencing/survey.html').text.contains('Jobs.reset -&gt; ')
 // Modules that are not built yet are not looked for in repositories.
 assert !new File(localRepositoryPath, 'dev/fencing/it/core/1-SNAPSHOT/resolver-status.properties').exists()
