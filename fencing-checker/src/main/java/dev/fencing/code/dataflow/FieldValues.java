@@ -141,15 +141,17 @@ public final class FieldValues {
 
     /** Returns a final string field as the constructors of a subclass initialise it. */
     Optional<Value> inherited(Known subclass, String field, Span use) {
-        return inherited(subclass, field, use, false);
+        return atUse(stored(subclass, field, false), subclass.type().qualifiedName() + "." + field, use.start());
     }
 
     /** The same for {@link NameSources}. A constructor may read the field of another object of its class. */
     Optional<Value> ofAnyObject(Known type, String field, Span use) {
-        return guarded(type.type().qualifiedName() + "?" + field, () -> inherited(type, field, use, true));
+        String name = type.type().qualifiedName();
+        return cached(name + "?" + field, () -> Optional.of(stored(type, field, true)))
+                .flatMap(value -> atUse(value, name + "." + field, use.start()));
     }
 
-    private Optional<Value> inherited(Known subclass, String field, Span use, boolean seeksNames) {
+    private Value stored(Known subclass, String field, boolean seeksNames) {
         List<Method> constructors = constructors(subclass).toList();
         Stream<Integer> arities = constructors.isEmpty()
                 ? Stream.of(0)
@@ -157,7 +159,7 @@ public final class FieldValues {
         List<Value> values = arities.map(
                         count -> constructed(subclass, Collections.nCopies(count, Value.unknown()), field, seeksNames))
                 .toList();
-        return atUse(Lattice.joinAll(values, use), subclass.type().qualifiedName() + "." + field, use.start());
+        return Lattice.joinAll(values, subclass.type().span());
     }
 
     private static Optional<Value> atUse(Value value, String name, int use) {

@@ -18,6 +18,7 @@ import dev.fencing.text.TextExpression;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,14 +44,18 @@ public record StringTemplates(Set<Integer> executed, Set<Integer> joined, List<T
         }
     }
 
-    private record Cache(Map<Callee, StringTemplates> byMethod) {}
+    private record Cache(Map<Callee, StringTemplates> byMethod, IdentityHashMap<Method, List<SqlUse>> seekingNames) {
+        Cache() {
+            this(new HashMap<>(), new IdentityHashMap<>());
+        }
+    }
 
     private static final StringTemplates NONE = new StringTemplates(Set.of(), Set.of(), List.of(), true);
     private static final StringTemplates UNKNOWN = new StringTemplates(Set.of(), Set.of(), List.of(), false);
 
     public static StringTemplates of(ProgramIndex module, Callee callee) {
         Map<Callee, StringTemplates> cache =
-                module.shared(Cache.class, "", () -> new Cache(new HashMap<>())).byMethod();
+                module.shared(Cache.class, "", Cache::new).byMethod();
         if (cache.putIfAbsent(callee, NONE) == null) {
             module.methods()
                     .declaration(callee)
@@ -87,7 +92,14 @@ public record StringTemplates(Set<Integer> executed, Set<Integer> joined, List<T
      * Returns every use of SQL in a method, from an evaluation that seeks table names. Its holes are parameters too.
      */
     public static List<SqlUse> seekingNames(ProgramIndex module, Known in, Method method) {
-        return evaluate(module, in, method, true).body().uses();
+        return module.shared(Cache.class, "", Cache::new)
+                .seekingNames()
+                .computeIfAbsent(
+                        method,
+                        key -> Budget.separately(() -> evaluate(module, in, method, true)
+                                        .body()
+                                        .uses())
+                                .orElse(List.of()));
     }
 
     private static Invocation evaluate(ProgramIndex module, Known in, Method method, boolean seeksNames) {
