@@ -1,6 +1,8 @@
 package dev.fencing.sql;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
@@ -98,6 +100,16 @@ public final class SqlText {
             }
         }
         return true;
+    }
+
+    /** Returns two numbers for each segment: where it starts, inverted unless it is verbatim, and its source offset. */
+    List<Integer> segments() {
+        List<Integer> segments = new ArrayList<>(2 * starts.length);
+        for (int i = 0; i < starts.length; i++) {
+            segments.add(linear[i] ? starts[i] : ~starts[i]);
+            segments.add(sources[i]);
+        }
+        return segments;
     }
 
     /** Returns a range of the text, keeping its source positions. */

@@ -115,7 +115,6 @@ final class Piece {
         Deque<Piece> rest = new ArrayDeque<>();
         pushOnto(rest);
         while (!rest.isEmpty()) {
-            Budget.spend(1);
             Piece next = rest.pop();
             if (next.content instanceof Piece nested) {
                 nested.pushOnto(rest);
@@ -126,9 +125,11 @@ final class Piece {
     }
 
     private void pushOnto(Deque<Piece> rest) {
+        int others = rest.size();
         for (Piece at = this; at != null && at.content != null; at = at.before) {
             rest.push(at);
         }
+        Budget.spend(rest.size() - others);
     }
 
     private static SqlText moved(SqlText text, int to) {

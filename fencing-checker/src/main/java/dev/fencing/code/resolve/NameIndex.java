@@ -64,7 +64,7 @@ public final class NameIndex {
         return searched.computeIfAbsent(text, key -> new IdentityHashMap<>())
                 .computeIfAbsent(
                         file,
-                        key -> file.text().contains(text)
+                        key -> (code.containsKey(file) || file.text().contains(text))
                                 && code.computeIfAbsent(file, each -> SourceText.code(each, SourceText.all(each)))
                                         .contains(text));
     }

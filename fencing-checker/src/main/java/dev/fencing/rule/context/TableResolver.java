@@ -6,6 +6,7 @@ import dev.fencing.schema.Schema;
 import dev.fencing.schema.SchemaBuilder;
 import dev.fencing.schema.Table;
 import dev.fencing.table.TableName;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -33,11 +34,7 @@ public final class TableResolver {
     /** Creates a resolver for scripts that start from the schema {@code initial}. */
     public TableResolver(DeclaredTables tables, List<ParsedScript> scripts, Schema initial) {
         this.tables = tables;
-        SchemaBuilder builder = SchemaBuilder.from(initial);
-        for (ParsedScript script : scripts) {
-            script.schemaSteps().forEach(step -> step.changes().forEach(builder::apply));
-        }
-        for (Table table : builder.everyTable()) {
+        for (Table table : everyTable(scripts, initial)) {
             finalState.put(table.id(), table);
             for (TableName name : table.names()) {
                 for (DeclaredTable declared : tables.named(name)) {
@@ -47,6 +44,18 @@ public final class TableResolver {
                 }
             }
         }
+    }
+
+    /** Most scripts are single statements in code, for which a copy of the schema would be most of the work. */
+    private static Collection<Table> everyTable(List<ParsedScript> scripts, Schema initial) {
+        if (scripts.stream().allMatch(script -> script.schemaSteps().isEmpty())) {
+            return initial.tables();
+        }
+        SchemaBuilder builder = SchemaBuilder.from(initial);
+        for (ParsedScript script : scripts) {
+            script.schemaSteps().forEach(step -> step.changes().forEach(builder::apply));
+        }
+        return builder.everyTable();
     }
 
     /** Returns the declarations that apply to a table of the schema. */

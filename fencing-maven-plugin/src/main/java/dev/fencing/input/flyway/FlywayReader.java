@@ -40,6 +40,10 @@ public final class FlywayReader {
 
     private static final Pattern DDL = Pattern.compile("(?i)\\s*+(?:create|alter)\\s++table\\s");
 
+    /** Flyway's configured prefixes and separator apply only to SQL files, so a Java migration uses the defaults. */
+    private static final FlywayConfig JAVA_NAMING =
+            new FlywayConfig(Settings.of("flyway", List.of()).get(0));
+
     private final InputLedger ledger;
     private final DialectChoice dialects;
 
@@ -167,11 +171,10 @@ public final class FlywayReader {
         if (!isJava(file)) {
             return config.stem(file.name()).flatMap(config::name);
         }
-        // Flyway's configured prefixes and separator apply only to SQL files, so a Java migration uses the defaults.
-        return file.text().contains("JavaMigration") || file.text().contains("org.flywaydb")
-                ? new FlywayConfig(Settings.of("flyway", List.of()).get(0))
-                        .name(file.name().replaceFirst("\\.java$", ""))
-                : Optional.empty();
+        return JAVA_NAMING
+                .name(file.name().replaceFirst("\\.java$", ""))
+                .filter(name ->
+                        file.text().contains("JavaMigration") || file.text().contains("org.flywaydb"));
     }
 
     private Step step(FlywayConfig config, FlywayHistories.Run run) {
