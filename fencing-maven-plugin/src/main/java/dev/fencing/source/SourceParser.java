@@ -23,8 +23,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -38,9 +40,9 @@ final class SourceParser {
 
     private static final long STACK_BYTES = 256L * 1024 * 1024;
 
-    /** Each thread holds the parser's tree of one file, and one core is left to the JVM's compiler. */
-    private static final int THREADS =
-            Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() - 1));
+    /** Modules that are built in parallel share these threads. Each holds the parser's tree of one file. */
+    private static final Executor THREADS =
+            threads(Math.min(4, Runtime.getRuntime().availableProcessors()));
 
     /** What became of a file. */
     sealed interface Parsed {
@@ -106,16 +108,23 @@ final class SourceParser {
     }
 
     private List<Parsed> parseAll(List<JavaFile> files, boolean defer) {
-        ExecutorService pool =
-                Executors.newFixedThreadPool(THREADS, task -> new Thread(null, task, "fencing-java", STACK_BYTES));
-        try {
-            List<CompletableFuture<Parsed>> results = files.stream()
-                    .map(file -> CompletableFuture.supplyAsync(() -> parsed(file, defer), pool))
-                    .toList();
-            return results.stream().map(CompletableFuture::join).toList();
-        } finally {
-            pool.shutdown();
-        }
+        List<CompletableFuture<Parsed>> results = files.stream()
+                .map(file -> CompletableFuture.supplyAsync(() -> parsed(file, defer), THREADS))
+                .toList();
+        return results.stream().map(CompletableFuture::join).toList();
+    }
+
+    /** The threads end when they are idle, so they keep neither the JVM nor the plugin's class loader alive. */
+    private static Executor threads(int count) {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                count,
+                count,
+                100,
+                TimeUnit.MILLISECONDS,
+                new LinkedBlockingQueue<>(),
+                task -> new Thread(null, task, "fencing-java", STACK_BYTES));
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
     }
 
     /** Read at the first level that accepts it; if none does, what the first said. */
