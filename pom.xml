@@ -166,7 +166,7 @@
         </javac.exports>
 
         <!-- Test runs end before the optimising compiler pays off; without it they need less than half the CPU time. -->
-        <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms512m ${test.huge-pages}</test.jvm>
+        <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:-DontCompileHugeMethods -XX:+UseSerialGC -Xms512m ${test.huge-pages}</test.jvm>
         <!-- Fewer page faults and address translations, as in .mvn/jvm.config. Only Linux knows the option. -->
         <test.huge-pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.huge-pages>
         <!-- javac's default class path in tests. Otherwise it opens every test jar for each trigger that H2 compiles. -->

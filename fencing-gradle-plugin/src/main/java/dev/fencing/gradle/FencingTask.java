@@ -87,8 +87,12 @@ public abstract class FencingTask extends DefaultTask {
             newestJdk(projects).ifPresent(jdk -> java.setExecutable(new File(jdk, "bin/java")));
             java.classpath(jar.toFile());
             java.getMainClass().set("dev.fencing.cli.GradleMain");
-            // A check usually ends before the optimising compiler pays off.
-            java.jvmArgs("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+            // A check usually ends before the optimising compiler pays off. TunedJvm explains the other options.
+            java.jvmArgs(
+                    "-XX:TieredStopAtLevel=1",
+                    "-XX:ReservedCodeCacheSize=240m",
+                    "-XX:-DontCompileHugeMethods",
+                    "-XX:+UseSerialGC");
             java.setMaxHeapSize(getOptions().get().get("maxHeapSize"));
             java.setWorkingDir(getRoot().get());
             java.setStandardInput(request);

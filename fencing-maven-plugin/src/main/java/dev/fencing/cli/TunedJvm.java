@@ -15,7 +15,17 @@ import java.util.OptionalInt;
  */
 final class TunedJvm {
 
-    private static final List<String> OPTIONS = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+    private static final List<String> OPTIONS = List.of(
+            "-XX:TieredStopAtLevel=1",
+            // The first option shrinks the code cache to less than a large project fills.
+            "-XX:ReservedCodeCacheSize=240m",
+            // JavaParser's lexer is one method, which the JVM would otherwise only interpret.
+            "-XX:-DontCompileHugeMethods",
+            "-XX:+UseSerialGC",
+            // What survives one collection is mostly syntax trees, which stay.
+            "-XX:MaxTenuringThreshold=1",
+            // Otherwise loading classes causes full collections.
+            "-XX:MetaspaceSize=128m");
 
     private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
 
