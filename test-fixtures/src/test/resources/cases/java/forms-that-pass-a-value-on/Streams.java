@@ -15,10 +15,17 @@ public class Streams {
         sequential(List.of(1L).stream());
         passedOn(List.of(1L).parallelStream().filter(id -> id > 0));
         returned();
+        sequential(List.of(1L).parallelStream().sequential());
+        parallelAgain(List.of(1L).stream().sequential().parallel());
     }
 
     // expect: none
     private void sequential(Stream<Long> ids) {
+        ids.forEach(id -> jdbc.update("DELETE FROM crate WHERE id = ?", id));
+    }
+
+    // expect: UnfencedWrite
+    private void parallelAgain(Stream<Long> ids) {
         ids.forEach(id -> jdbc.update("DELETE FROM crate WHERE id = ?", id));
     }
 

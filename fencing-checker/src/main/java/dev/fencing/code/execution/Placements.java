@@ -305,7 +305,8 @@ public final class Placements {
             Mention next = pending.pop();
             TypedBody body = graph.body(next.member());
             for (Expression step : body.syntax().sources().ends(next.at())) {
-                if (!seen.add(step) || Containers.collects(Trees.methodOf(step))) {
+                String name = Trees.methodOf(step);
+                if (!seen.add(step) || Containers.collects(name) || name.equals("sequential")) {
                     continue;
                 }
                 if (step instanceof Expression.Call made && makesParallel(made)) {
