@@ -46,6 +46,23 @@ class InheritedManager extends Stores {
         cache.getSession().remove(Cache.key());
     }
 
+    void receiversOfUnknownType(StockRow stock, List<StockRow> all, SupplierRow supplier) {
+        // expect: UnverifiableWrite
+        context.with(each -> each.remove(stock));
+
+        // expect: UnverifiableWrite
+        var opened = context.open();
+        opened.delete(stock);
+
+        // expect: UnverifiableWrite
+        context.open().saveAll(all);
+
+        // expect: none
+        context.with(each -> each.remove(supplier));
+        cache.getRecent().remove(stock);
+        List.of(all).forEach(each -> each.remove(stock));
+    }
+
     void wrapped(StockRow stock, SupplierRow supplier) {
         // expect: UnfencedWrite
         context.merge(stock);

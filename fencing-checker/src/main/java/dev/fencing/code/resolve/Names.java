@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /** Resolves the type names of one file through its imports and package. */
 public final class Names {
@@ -121,6 +122,20 @@ public final class Names {
                 .filter(each -> !mayBePackage || known.contains(each))
                 .map(each -> each + rest)
                 .orElse(written);
+    }
+
+    /**
+     * Returns the qualified names that a resolved name may stand for. One that is still simple may come from each
+     * package that is imported on demand and has no sources.
+     */
+    public Stream<String> possible(String type) {
+        return type.contains(".")
+                ? Stream.of(type)
+                : onDemand.stream()
+                        .map(SourceFile.Import::name)
+                        .filter(from ->
+                                known.stream().noneMatch(each -> parent(each).equals(from)))
+                        .map(from -> from + "." + type);
     }
 
     /** Returns the last segment of a qualified name. */

@@ -4,6 +4,7 @@ import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.Operation;
+import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.StoredRecords;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -38,7 +39,23 @@ record UntypedCalls(BodyTypes types) {
                         && (StoredRecords.identifiesContext(call.name())
                                 || isGenerated(call.arguments().get(0)))
                 ? writes
-                : List.of();
+                : mayPassEntity(call) ? List.of(new Operation.MayWrite()) : List.of();
+    }
+
+    /**
+     * Whether the receiver may be a session or repository that writes the argument. What a getter returns is more
+     * likely to be a collection, if that has the method too.
+     */
+    private boolean mayPassEntity(Expression.Call call) {
+        return call.arguments().size() == 1
+                && LibraryTypes.isUsualWrite(call.name())
+                && !LibraryTypes.isWrapped(call.name())
+                && Entities.of(types.module)
+                        .of(types.type(call.arguments().get(0)).content().name())
+                        .isPresent()
+                && !(call.name().startsWith("remove")
+                        && types.syntax().sources().ends(types.receiver(call)).stream()
+                                .allMatch(each -> Trees.methodOf(each).startsWith("get")));
     }
 
     /**
@@ -78,8 +95,11 @@ record UntypedCalls(BodyTypes types) {
     private boolean isMissingFromApplication(String type) {
         Matcher root = ROOT_PACKAGE.matcher(types.member().className());
         return root.lookingAt()
-                && type.startsWith(root.group())
-                && !types.callees().isKnown(type);
+                && !types.callees().isKnown(type)
+                && types.module
+                        .names(types.member().in().file())
+                        .possible(type)
+                        .anyMatch(each -> each.startsWith(root.group()));
     }
 
     /** Returns the expressions that a value is made from, with their arguments. */
