@@ -29,6 +29,12 @@ class Cleaner {
         finder.all().forEach(UpdatableRecord::delete);
     }
 
+    void textInAVariable() {
+        // expect: UnverifiableSql
+        var script = db.fetchOne("SELECT script FROM task").get(0).toString();
+        db.execute(script);
+    }
+
     void otherLibraries(Path file) {
         // expect: none
         file.toFile().delete();

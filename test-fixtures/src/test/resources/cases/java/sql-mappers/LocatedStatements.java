@@ -16,6 +16,12 @@ interface LocatedStatements {
     @SqlUpdate("clearShelf")
     int clearShelf(String shelf);
 
+    String CLEAR_AISLE = "clearAisle";
+
+    // expect: UnverifiableSql
+    @SqlUpdate(CLEAR_AISLE)
+    int clearAisle(String aisle);
+
     // expect: none
     @SqlQuery
     int count(String sku);

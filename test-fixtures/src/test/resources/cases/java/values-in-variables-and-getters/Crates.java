@@ -108,6 +108,18 @@ class Crates {
         return stamp(1, latest().get());
     }
 
+    private final AtomicReference<FencingToken> newest = new AtomicReference<>();
+
+    void startThroughAVariable(FencingToken token) {
+        var holder = Objects.requireNonNull(newest);
+        holder.set(token);
+    }
+
+    // expect: EpochNotFromClaim
+    int sharedTokenSetThroughAVariable() {
+        return stamp(1, newest.get());
+    }
+
     private AtomicReference<FencingToken> latest() {
         return latest;
     }

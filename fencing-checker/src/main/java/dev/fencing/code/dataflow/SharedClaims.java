@@ -12,10 +12,15 @@ import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.BodyTypes;
 import dev.fencing.code.types.Usages;
+import java.util.Collections;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Finds the fields in which a later claim replaces that of a job which may still be running. */
 public record SharedClaims(ProgramIndex module) {
+
+    private static final Set<String> SETS = Set.of("set", "lazySet", "getAndSet", "compareAndSet");
 
     /** Returns a place where the claim in a field is replaced, other than while its object is set up. */
     public Optional<Member> replacedIn(KnownField known) {
@@ -32,25 +37,26 @@ public record SharedClaims(ProgramIndex module) {
         return new Usages(module)
                 .aliases(known)
                 .filter(use -> !use.member().method().name().equals(BodySyntax.CONSTRUCTOR) && isOnSharedObject(use))
-                .filter(use -> stored(use)
-                        .filter(value -> !Trees.isLiteral(value, "null"))
-                        .isPresent())
+                .filter(use -> stored(use).anyMatch(value -> !Trees.isLiteral(value, "null")))
                 .map(Mention::member)
                 .filter(member -> !isSetter(member)
                         || new Usages(module).calls(member).stream().anyMatch(this::isOnSharedObject))
                 .findFirst();
     }
 
-    private Optional<Expression> stored(Mention access) {
+    /** Returns the values that are assigned to a field, or set in the reference that it holds. */
+    private Stream<Expression> stored(Mention access) {
         BodySyntax syntax = BodyTypes.in(module, access.member()).syntax();
         if (syntax.change(access.at()).orElse(null) instanceof Expression.Assignment assignment) {
-            return Optional.of(assignment.value());
+            return Stream.of(assignment.value());
         }
-        return syntax.parent(access.at()).orElse(null) instanceof Expression.Call call
-                        && syntax.consumer(access.at()).isEmpty()
-                        && call.name().matches("set|lazySet|getAndSet|compareAndSet")
-                ? call.arguments().stream().reduce((earlier, later) -> later)
-                : Optional.empty();
+        return syntax.calls().stream()
+                .filter(call -> SETS.contains(call.name())
+                        && call.receiver().stream()
+                                .anyMatch(each -> !Collections.disjoint(
+                                        syntax.sources().ends(each),
+                                        syntax.sources().ends(access.at()))))
+                .flatMap(call -> call.arguments().stream().reduce((earlier, later) -> later).stream());
     }
 
     /** An object in a local variable, or one that a call has just returned, belongs to one job. */

@@ -65,6 +65,7 @@ public final class InputReads {
         return graph.isApplication(callee.owner())
                 && body.types()
                         .field(receiver)
+                        .or(() -> body.types().fieldBehind(receiver))
                         .filter(field -> field.field().initializer().isEmpty())
                         .isPresent()
                 && module.implementations().subclasses(callee.owner()).stream()

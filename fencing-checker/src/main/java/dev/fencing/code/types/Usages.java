@@ -58,9 +58,7 @@ public record Usages(ProgramIndex module) {
                                 || types(use).owners(use.at()).isEmpty()));
     }
 
-    /**
-     * Returns the accesses of a field, the calls of its simple getters, and the calls that pass one of those through.
-     */
+    /** Returns the accesses of a field, and the calls of its simple getters. */
     public Stream<Mention> aliases(KnownField field) {
         return accesses(field)
                 .flatMap(use -> Stream.concat(
@@ -70,17 +68,7 @@ public record Usages(ProgramIndex module) {
                                                 .filter(use.at()::equals)
                                                 .isPresent()
                                 ? calls(use.member()).stream()
-                                : Stream.empty()))
-                .flatMap(use -> Stream.concat(
-                        Stream.of(use),
-                        types(use)
-                                .syntax()
-                                .parent(use.at())
-                                .filter(outer -> BodySyntax.position(
-                                                types(use).syntax().sources().operands(outer), use.at())
-                                        >= 0)
-                                .map(outer -> new Mention(use.member(), outer))
-                                .stream()));
+                                : Stream.empty()));
     }
 
     /**

@@ -72,10 +72,7 @@ public record AnnotationSql(ProgramIndex module, ExpressionEvaluator evaluator) 
                 continue;
             }
             if (SqlAnnotations.isLocated(type)
-                    && annotation
-                            .value("value")
-                            .filter(AnnotationSql::isStatement)
-                            .isEmpty()) {
+                    && annotation.value("value").filter(this::isStatement).isEmpty()) {
                 TextExpression anything = TextExpression.hole(annotation.span().start());
                 evaluator.body().use(anything, annotation.span(), true);
                 continue;
@@ -102,10 +99,9 @@ public record AnnotationSql(ProgramIndex module, ExpressionEvaluator evaluator) 
     }
 
     /** Whether a value is more than the one word by which a statement is found in a file. */
-    private static boolean isStatement(Expression value) {
-        return !(value instanceof Expression.Text text)
-                || text.text().text().strip().contains(" ")
-                || text.text().text().strip().contains("\n");
+    private boolean isStatement(Expression value) {
+        List<String> texts = module.strings(value, evaluator.body().place().in());
+        return texts.isEmpty() || texts.stream().anyMatch(text -> !text.strip().matches("\\S*"));
     }
 
     /** The SQL is checked in the provider method, but the mapper method must return the update count. */

@@ -310,7 +310,9 @@ public final class StatementModel implements LibraryModel {
                         .filter(any -> !body.types().type(argument).guessed()));
         if (overloaded) {
             return type.map(TEXTS::contains)
-                    .orElseGet(() -> Jooq.returnsSql(Trees.methodOf(argument)) || isText(evaluator.read(argument)));
+                    .orElseGet(() -> body.types().syntax().sources().ends(argument).stream()
+                                    .anyMatch(each -> Jooq.returnsSql(Trees.methodOf(each)))
+                            || isText(evaluator.read(argument)));
         }
         boolean made = argument instanceof Expression.New;
         return type.map(known -> TEXTS.contains(known) || (!made && !known.contains(".")))
