@@ -105,10 +105,7 @@ final class Compilation {
         if (outputs == null) {
             outputs = new SearchPaths(context.get(JavaFileManager.class)).of(StandardLocation.CLASS_OUTPUT);
         }
-        Optional<Path> source = Optional.of(unit.getSourceFile().toUri())
-                .filter(uri -> "file".equals(uri.getScheme()))
-                .map(uri -> Path.of(uri).normalize());
-        return outputs.stream().anyMatch(output -> TestCompilations.isTest(output, source));
+        return outputs.stream().anyMatch(output -> TestCompilations.isTest(output, unit.getSourceFile()));
     }
 
     private List<Finding> check(CompilationUnitTree unit, VisitorState state) {
@@ -169,7 +166,7 @@ final class Compilation {
         Declarations own = TableDeclarations.in(ConfiguredModule.index(module))
                 .and(retained.declarations())
                 .and(Options.declared(state.errorProneOptions().getFlags()));
-        Declarations all = CompilerNaming.of(JavacElements.instance(context), paths)
+        Declarations all = CompilerNaming.of(ConfiguredModule.index(module).outside(), paths)
                 .apply(dependencies.tables().and(own), List.of());
         ErrorProneFlags flags = state.errorProneOptions().getFlags();
         baseline = CompilerBaseline.load(

@@ -1,5 +1,6 @@
 package dev.fencing.javac;
 
+import dev.fencing.code.resolve.ClasspathLookup;
 import dev.fencing.table.Naming;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.lang.model.util.Elements;
 import javax.tools.StandardLocation;
 
 /** Finds the naming strategy from what the compiler can see: its class path, and the resources beside its output. */
@@ -24,7 +24,7 @@ final class CompilerNaming {
 
     private CompilerNaming() {}
 
-    static Naming of(Elements elements, SearchPaths paths) throws IOException {
+    static Naming of(ClasspathLookup classes, SearchPaths paths) throws IOException {
         List<String> configured = new ArrayList<>();
         for (Path output : paths.of(StandardLocation.CLASS_OUTPUT)) {
             for (String name : FILES) {
@@ -37,8 +37,8 @@ final class CompilerNaming {
         }
         Naming naming = Naming.of(
                 configured,
-                elements.getTypeElement("org.springframework.boot.SpringApplication") != null,
-                elements.getTypeElement("org.hibernate.boot.model.naming.PhysicalNamingStrategySnakeCaseImpl") != null);
+                classes.exists("org.springframework.boot.SpringApplication"),
+                classes.exists("org.hibernate.boot.model.naming.PhysicalNamingStrategySnakeCaseImpl"));
         // The setting may belong to one profile only.
         return new Naming(naming.likely(), false);
     }

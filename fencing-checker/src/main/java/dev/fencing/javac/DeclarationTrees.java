@@ -60,8 +60,8 @@ final class DeclarationTrees {
 
     private SourceFile.Import imported(ImportTree each) {
         String name = statements.name(each.getQualifiedIdentifier());
-        // ImportTree.isModule() does not exist in the oldest supported compiler.
-        if (each.toString().startsWith("import module ")) {
+        // ImportTree.isModule() does not exist in the oldest supported compiler, where all imports are of one class.
+        if (!(each instanceof JCTree.JCImport)) {
             return SourceFile.Import.ofModule(name);
         }
         boolean onDemand = name.endsWith(".*");

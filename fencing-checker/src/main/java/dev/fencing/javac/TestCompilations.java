@@ -2,8 +2,8 @@ package dev.fencing.javac;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
+import javax.tools.FileObject;
 
 /**
  * Recognises test code by the folder of its classes, which a build tool never packages with the application. The path
@@ -20,11 +20,11 @@ final class TestCompilations {
     private TestCompilations() {}
 
     /** Whether a source that is compiled into this folder is a test. One in the module's {@code src/main} never is. */
-    static boolean isTest(Path output, Optional<Path> source) {
+    static boolean isTest(Path output, FileObject source) {
         return OUTPUTS.stream()
                 .filter(output::endsWith)
                 .map(suffix -> output.resolve("../".repeat(Path.of(suffix).getNameCount() + 1) + "src/main"))
-                .anyMatch(main ->
-                        source.filter(file -> file.startsWith(main.normalize())).isEmpty());
+                .anyMatch(main -> !"file".equals(source.toUri().getScheme())
+                        || !Path.of(source.toUri()).normalize().startsWith(main.normalize()));
     }
 }

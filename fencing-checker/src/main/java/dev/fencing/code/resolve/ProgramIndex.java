@@ -36,14 +36,15 @@ public final class ProgramIndex {
 
         /** Returns the named types of a file, each before its member types. */
         public static List<Known> in(SourceFile file) {
-            return file.types().stream()
-                    .flatMap(type -> new Known(file, type).withMembers())
-                    .toList();
+            return add(file, file.types(), new ArrayList<>(1));
         }
 
-        private Stream<Known> withMembers() {
-            return Stream.concat(
-                    Stream.of(this), type.types().stream().flatMap(inner -> new Known(file, inner).withMembers()));
+        private static List<Known> add(SourceFile file, List<TypeDeclaration> types, List<Known> found) {
+            for (TypeDeclaration type : types) {
+                found.add(new Known(file, type));
+                add(file, type.types(), found);
+            }
+            return found;
         }
 
         /** Whether it is an interface, or a class in the sources that is declared abstract. */

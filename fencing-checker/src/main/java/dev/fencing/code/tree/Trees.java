@@ -47,21 +47,15 @@ public final class Trees {
     }
 
     public static void forEachExpression(Method method, Consumer<Expression> consumer) {
-        Deque<Object> rest = new ArrayDeque<>();
-        rest.push(method);
-        walk(rest, consumer);
+        forEach(List.of(method), consumer, any -> {});
     }
 
     public static void forEachExpression(Expression expression, Consumer<Expression> consumer) {
-        Deque<Object> rest = new ArrayDeque<>();
-        rest.push(expression);
-        walk(rest, consumer);
+        forEach(List.of(expression), consumer, any -> {});
     }
 
     public static void forEachExpression(Statement statement, Consumer<Expression> consumer) {
-        Deque<Object> rest = new ArrayDeque<>();
-        rest.push(statement);
-        walk(rest, consumer);
+        forEach(List.of(statement), consumer, any -> {});
     }
 
     /** Returns an expression and all expressions in it. */
@@ -138,20 +132,12 @@ public final class Trees {
 
     /** All statements of a method, with those of the lambdas and classes in it. */
     public static void forEachStatement(Method method, Consumer<Statement> consumer) {
-        Deque<Object> rest = new ArrayDeque<>();
-        rest.push(method);
-        walk(rest, expression -> {}, consumer);
+        forEach(List.of(method), any -> {}, consumer);
     }
 
     /** A statement with all of those in it, also in its lambdas and classes. */
     public static void forEachStatement(Statement statement, Consumer<Statement> consumer) {
-        Deque<Object> rest = new ArrayDeque<>();
-        rest.push(statement);
-        walk(rest, expression -> {}, consumer);
-    }
-
-    private static void walk(Deque<Object> rest, Consumer<Expression> consumer) {
-        walk(rest, consumer, statement -> {});
+        forEach(List.of(statement), any -> {}, consumer);
     }
 
     private static void walk(Deque<Object> rest, Consumer<Expression> consumer, Consumer<Statement> statements) {
