@@ -232,10 +232,9 @@ public final class JavaChecker {
 
     /** Entity changes and the paths to other files' writes are found without evaluating any member. */
     private Optional<Predicate<Span>> selected(SourceFile file) {
+        boolean isNeeded = followsPaths || jobStarts.isNeeded() || claimEntities.isNeeded();
         return demand.in(file)
-                .or(() -> followsPaths || jobStarts.isNeeded() || claimEntities.isNeeded() || unexplained.isNeeded()
-                        ? Optional.of(member -> false)
-                        : Optional.empty());
+                .or(() -> isNeeded || unexplained.mayBeIn(file) ? Optional.of(member -> false) : Optional.empty());
     }
 
     private CheckResult finish(SourceFile file, Local local) {

@@ -74,7 +74,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Applies the rules to an evaluated member. */
@@ -157,7 +156,7 @@ public final class MemberChecker {
     }
 
     private static UnexplainedCalls.Statements statements(List<MethodState> bodies) {
-        UnexplainedCalls.Statements found = new UnexplainedCalls.Statements(new HashSet<>(), new TreeSet<>());
+        UnexplainedCalls.Statements found = new UnexplainedCalls.Statements();
         for (MethodState body : bodies) {
             Set<SqlUse> fetched = body.calls().keySet().stream()
                     .flatMap(call -> body.executedBy(call).stream())

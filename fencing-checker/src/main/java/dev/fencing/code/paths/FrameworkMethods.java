@@ -22,6 +22,7 @@ import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.resolve.TypeScope;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.rule.classify.SqlShapes;
@@ -65,6 +66,33 @@ final class FrameworkMethods {
                                 && !isDeclared(each, in.type().qualifiedName())))
                 .map(each -> each.method().name())
                 .collect(Collectors.toSet());
+    }
+
+    /**
+     * Whether the compiler has found a call's method in the type of its receiver, and no library has a part in that
+     * type or could implement the method. Most calls on interfaces are such, and need not be resolved.
+     */
+    boolean isPlain(Expression call, String type) {
+        String name = Trees.methodOf(call);
+        return call.facts()
+                        .owner()
+                        .filter(module.withSupertypes(type)::contains)
+                        .isPresent()
+                && module.shared(Boolean.class, "plain " + type + "." + name, () -> !involvesLibrary(type, name));
+    }
+
+    private boolean involvesLibrary(String type, String name) {
+        List<String> hierarchy = module.withSupertypes(type);
+        List<Member> methods = hierarchy.stream()
+                .flatMap(each -> module.signature(each).stream())
+                .flatMap(in -> module.methods().of(in, name).stream().map(method -> new Member(in, method)))
+                .toList();
+        return hierarchy.stream()
+                        .anyMatch(each -> isOfLibrary(each) || graph.compiled().isInOtherRoot(each))
+                || Stream.concat(Stream.of(type), graph.subtypes(type))
+                        .filter(each -> mayLeave(each, name))
+                        .anyMatch(each ->
+                                libraryTypes(each, name, methods).findAny().isPresent());
     }
 
     /**
@@ -116,10 +144,7 @@ final class FrameworkMethods {
         boolean isPort = module.type(type).isPresent()
                 && orm.isRepository(type)
                 && LibraryTypes.isDerivedWrite(hierarchy, call.name(), false);
-        return module.signature(type)
-                        .filter(in -> in.isAbstract()
-                                || hierarchy.stream().anyMatch(each -> isLibraryWith(each, call.name())))
-                        .isPresent()
+        return mayLeave(type, call.name())
                 && targets.stream()
                         .noneMatch(each -> hierarchy.contains(each.className())
                                 ? isDeclared(each, type)
@@ -128,6 +153,13 @@ final class FrameworkMethods {
                                         : each.method().body().isPresent()
                                                 && (!isPort || each.className().endsWith("Impl")))
                 && graph.subtypes(type).noneMatch(each -> statements.contains(each + "." + call.name()));
+    }
+
+    private boolean mayLeave(String type, String method) {
+        return module.signature(type)
+                .filter(in -> in.isAbstract()
+                        || module.withSupertypes(type).stream().anyMatch(each -> isLibraryWith(each, method)))
+                .isPresent();
     }
 
     /** A class can implement the application's interface with a method that it inherits from a library. */
@@ -185,16 +217,29 @@ final class FrameworkMethods {
                     && !method.isCompiled()
                     && new Repositories(module).isWriter(type);
         }
+        return libraryTypes(type, method.method().name(), List.of(method))
+                .anyMatch(each -> Conventions.definesRepository(each) || databases.contains(each));
+    }
+
+    /** Returns the supertypes and annotations from libraries that may decide how a type's methods of a name work. */
+    private Stream<String> libraryTypes(String type, String name, List<Member> methods) {
+        Known in = module.signature(type).orElseThrow();
         return Stream.of(
                         module.withSupertypes(type).stream()
                                 .filter(each -> in.type().kind() == TypeDeclaration.Kind.INTERFACE
-                                        || isLibraryWith(each, method.method().name())),
+                                        || isLibraryWith(each, name)),
                         in.type().annotations().stream().map(each -> module.qualified(each.type(), in)),
-                        method.method().annotations().stream().map(each -> module.qualified(each.type(), method.in())))
+                        methods.stream()
+                                .flatMap(method -> method.method().annotations().stream()
+                                        .map(each -> module.qualified(each.type(), method.in()))))
                 .flatMap(types -> types)
-                .filter(each -> !graph.isApplication(each)
+                .filter(each -> isOfLibrary(each)
                         && !each.startsWith("dev.fencing.")
-                        && !each.endsWith(Transactions.ANNOTATION))
-                .anyMatch(each -> Conventions.definesRepository(each) || databases.contains(each));
+                        && !each.endsWith(Transactions.ANNOTATION));
+    }
+
+    /** Of the packages below {@code java}, only one leads to a database. */
+    private boolean isOfLibrary(String type) {
+        return (!type.startsWith("java.") || type.startsWith("java.sql.")) && !graph.isApplication(type);
     }
 }

@@ -30,10 +30,12 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.table.FencedTable;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -52,7 +54,11 @@ public final class UnexplainedCalls {
      *
      * @param waiting those that an unknown call may execute, unlike a query whose rows a known call fetches
      */
-    public record Statements(Set<Integer> all, NavigableSet<Integer> waiting) {}
+    public record Statements(Set<Integer> all, NavigableSet<Integer> waiting) {
+        public Statements() {
+            this(new HashSet<>(), new TreeSet<>());
+        }
+    }
 
     private final CallGraph graph;
     private final ProgramIndex module;
@@ -101,8 +107,13 @@ public final class UnexplainedCalls {
     }
 
     /** Without a class path, only the interfaces of the application can be judged. */
-    public boolean isNeeded() {
+    private boolean isNeeded() {
         return !words.isEmpty() && (hasClassPath || !abstractMethods.isEmpty());
+    }
+
+    /** Whether a file has any before its SQL explains them. In Kotlin, a function that was not read may hide one. */
+    public boolean mayBeIn(SourceFile file) {
+        return file.isKotlin() ? isNeeded() : !in(file, Statements::new).isEmpty();
     }
 
     /** Returns those of a file. */
@@ -175,15 +186,20 @@ public final class UnexplainedCalls {
                     .orElse(true);
         }
         String owner = call.facts().owner().orElse("");
+        // Inference can know more than the compiler about other receivers, but not about a field.
+        Expression on = call instanceof Expression.Call made ? made.receiver().orElse(call) : call;
+        boolean isField = on instanceof Expression.Name && on.facts().owner().isPresent();
         return !owner.startsWith("java.")
                 && module.type(owner)
                         .map(in -> module.methods().of(in, name).stream()
                                 .anyMatch(method -> method.body().isEmpty()))
-                        .orElse(true);
+                        .orElse(true)
+                && !(isField && framework.isPlain(call, on.facts().type().orElse("")));
     }
 
     private List<Found> at(TypedBody body, Expression.Call call, Statements explained) {
-        if (new Repositories(module).isOfOtherStore(body.owner(call))) {
+        if (framework.isPlain(call, body.type(body.receiver(call)).name())
+                || new Repositories(module).isOfOtherStore(body.owner(call))) {
             return List.of();
         }
         // A library's base class for entities has code, but that leads to no statement.
