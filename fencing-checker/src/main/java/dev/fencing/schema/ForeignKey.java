@@ -71,8 +71,4 @@ public record ForeignKey(
     ForeignKey named(String other) {
         return new ForeignKey(at, other, child, columns, parent, referenced, onDelete, onUpdate);
     }
-
-    ForeignKey on(TableName otherChild) {
-        return new ForeignKey(at, name, otherChild, columns, parent, referenced, onDelete, onUpdate);
-    }
 }

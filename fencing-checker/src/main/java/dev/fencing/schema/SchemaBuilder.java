@@ -21,10 +21,6 @@ public final class SchemaBuilder {
 
     private SchemaBuilder() {}
 
-    public static SchemaBuilder empty() {
-        return new SchemaBuilder();
-    }
-
     /** Returns a builder that starts from a copy of the given schema. */
     public static SchemaBuilder from(Schema start) {
         SchemaBuilder builder = new SchemaBuilder();

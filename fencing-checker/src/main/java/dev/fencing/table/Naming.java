@@ -19,8 +19,6 @@ import java.util.stream.Stream;
  */
 public record Naming(List<NamingStrategy> likely, boolean certain) {
 
-    public static final Naming UNKNOWN = new Naming(List.of(), false);
-
     /** The simple name of Hibernate's class for {@link NamingStrategy#AS_WRITTEN}. */
     public static final String STANDARD = "PhysicalNamingStrategyStandardImpl";
 

@@ -2,6 +2,7 @@ package dev.fencing.fuzz;
 
 import dev.fencing.proof.ProofRules;
 import dev.fencing.proof.claim.ClaimProof;
+import dev.fencing.proof.claim.ClaimSetting;
 import dev.fencing.proof.fence.FenceProof;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.script.Statement;
@@ -26,7 +27,7 @@ class ProofFuzzTest {
 
     private static void read(SqlSource source) {
         for (Statement statement : Statements.split(source.text(), source.dialect())) {
-            for (Write write : WriteFinder.writesIn(statement, source.dialect())) {
+            for (Write write : WriteFinder.parse(statement, source.dialect()).writes()) {
                 if (write instanceof Write.ToTable known) {
                     prove(known);
                 }
@@ -36,6 +37,6 @@ class ProofFuzzTest {
 
     private static void prove(Write.ToTable write) {
         DECLARED.fenced().forEach(table -> FenceProof.prove(write, table, ProofRules.SCRIPT, DECLARED));
-        DECLARED.claims().forEach(table -> ClaimProof.check(write, table, ProofRules.SCRIPT));
+        DECLARED.claims().forEach(table -> ClaimProof.check(write, table, ProofRules.SCRIPT, ClaimSetting.NONE));
     }
 }

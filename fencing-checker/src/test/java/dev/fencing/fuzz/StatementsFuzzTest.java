@@ -2,6 +2,7 @@ package dev.fencing.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.schema.Schema;
 import dev.fencing.schema.SchemaBuilder;
 import dev.fencing.schema.SchemaChanges;
 import dev.fencing.sql.SqlSource;
@@ -18,7 +19,7 @@ class StatementsFuzzTest {
     }
 
     private static void read(SqlSource source) {
-        SchemaBuilder schema = SchemaBuilder.empty();
+        SchemaBuilder schema = SchemaBuilder.from(Schema.unknown());
         int end = 0;
         for (Statement statement : Statements.split(source.text(), source.dialect())) {
             assertThat(statement.tokens().start()).isGreaterThanOrEqualTo(end);

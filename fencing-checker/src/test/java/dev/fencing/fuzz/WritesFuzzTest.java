@@ -20,7 +20,7 @@ class WritesFuzzTest {
 
     private static void checkWrites(SqlSource source) {
         for (Statement statement : Statements.split(source.text(), source.dialect())) {
-            for (Write write : WriteFinder.writesIn(statement, source.dialect())) {
+            for (Write write : WriteFinder.parse(statement, source.dialect()).writes()) {
                 assertValidPosition(write.at(), source);
                 if (write instanceof Write.ToTable known) {
                     assertValidPosition(known.target().written(), source);

@@ -1,6 +1,7 @@
 package dev.fencing.proof;
 
 import dev.fencing.proof.claim.ClaimProof;
+import dev.fencing.proof.claim.ClaimSetting;
 import dev.fencing.proof.claim.ClaimVerdict;
 import dev.fencing.proof.fence.FenceProof;
 import dev.fencing.proof.fence.Verdict;
@@ -43,13 +44,14 @@ public record ProofFixture(Declarations declarations, Dialect dialect, ProofRule
 
     public ClaimVerdict claim(String sql) {
         Write.ToTable write = write(sql);
-        return ClaimProof.check(write, declarations.claim(table(write)).orElseThrow(), rulesAt(write));
+        return ClaimProof.check(
+                write, declarations.claim(table(write)).orElseThrow(), rulesAt(write), ClaimSetting.NONE);
     }
 
     /** Returns the statement's only write to a declared table. */
     public Write.ToTable write(String sql) {
         List<Write.ToTable> writes = Statements.split(SqlText.of(sql), dialect).stream()
-                .flatMap((Statement statement) -> WriteFinder.writesIn(statement, dialect).stream())
+                .flatMap((Statement statement) -> WriteFinder.parse(statement, dialect).writes().stream())
                 .filter(Write.ToTable.class::isInstance)
                 .map(Write.ToTable.class::cast)
                 .filter(write -> declarations.fenced(table(write)).isPresent()

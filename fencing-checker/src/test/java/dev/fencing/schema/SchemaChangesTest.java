@@ -148,7 +148,7 @@ final class SchemaChangesTest {
     }
 
     static Schema schema(String dialect, String sql) {
-        SchemaBuilder builder = SchemaBuilder.empty();
+        SchemaBuilder builder = SchemaBuilder.from(Schema.unknown());
         Dialect named = Dialects.named(dialect);
         for (Statement statement : Statements.split(SqlText.of(sql), named)) {
             SchemaChanges.in(statement, named).forEach(builder::apply);

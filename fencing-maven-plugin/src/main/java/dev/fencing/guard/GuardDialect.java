@@ -29,12 +29,7 @@ public sealed interface GuardDialect permits PostgreSqlGuards, MySqlGuards, H2Gu
         };
     }
 
-    /** Returns the script that installs the guards of these tables, and the script that removes them. */
-    default GuardScript scripts(List<GuardedTable> tables) {
-        return scripts(tables, GuardMode.ENFORCE);
-    }
-
-    /** Returns the same for guards in the given mode. */
+    /** Returns the script that installs the guards of these tables in a mode, and the script that removes them. */
     default GuardScript scripts(List<GuardedTable> tables, GuardMode mode) {
         LockWait wait = lockWait(tables, true, delimiter());
         String install = createTables(tables)

@@ -79,11 +79,6 @@ public final class InputReader {
         this.dialects = dialects;
     }
 
-    /** Reads only the given files and folders, without the resources and settings of a Maven project. */
-    public static Inputs read(List<Location> locations, Path root, Charset encoding, DialectChoice dialects) {
-        return read(locations, Project.none(root), root, encoding, dialects);
-    }
-
     /**
      * Reads the given files and folders, the project's resources, and the files that its configuration refers to. A
      * file that cannot be read is listed in {@link Inputs#unread()} and causes no exception.

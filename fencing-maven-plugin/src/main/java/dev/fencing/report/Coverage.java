@@ -86,11 +86,6 @@ public record Coverage(
         this(tables, withoutEpochColumn, counts, unreadable, opaque, notes, inputs, overrides, GuardStatus.NONE, false);
     }
 
-    /** Returns the coverage of a check that read all of its input. */
-    public static Coverage of(List<String> tables, Map<Kind, Integer> counts) {
-        return new Coverage(tables, Set.of(), counts, 0, List.of(), List.of(), List.of(), Overrides.NONE);
-    }
-
     public int count(Kind kind) {
         return counts.getOrDefault(kind, 0);
     }

@@ -8,6 +8,7 @@ import dev.fencing.guard.run.Dependencies;
 import dev.fencing.guard.run.Dependencies.Library;
 import dev.fencing.input.file.ReportPath;
 import dev.fencing.migration.LeaseTable;
+import dev.fencing.migration.run.MigrationOptions;
 import dev.fencing.migration.run.MigrationRun;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -152,7 +153,8 @@ class FlywayMigrationTest extends MigratedProject {
                 List.of(new Library("org.flywaydb", "flyway-core", false)),
                 List.of(new Library("org.postgresql", "postgresql", false)));
 
-        MigrationRun.Result result = MigrationRun.of(List.of(new BuildModule(project(), () -> flyway)), NOW);
+        MigrationRun.Result result =
+                MigrationRun.of(List.of(new BuildModule(project(), () -> flyway)), MigrationOptions.NONE, NOW);
 
         assertThat(written(result)).containsExactly("db/migration/V2__fencing.sql");
         assertThat(result.steps()).singleElement().asString().startsWith("No migration creates account.");
@@ -169,6 +171,7 @@ class FlywayMigrationTest extends MigratedProject {
                         Stream.of("", "bank", "shop", "mail")
                                 .map(name -> new BuildModule(module(name), () -> drivers("h2")))
                                 .toList(),
+                        MigrationOptions.NONE,
                         NOW)
                 .written();
 

@@ -8,6 +8,7 @@ import dev.fencing.guard.run.Dependencies.Library;
 import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ReportPath;
 import dev.fencing.input.file.ResourceDirectory;
+import dev.fencing.migration.run.MigrationOptions;
 import dev.fencing.migration.run.MigrationRun;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,7 +63,7 @@ abstract class MigratedProject extends CheckedFolder {
     }
 
     MigrationRun.Result migrate(String... drivers) {
-        return MigrationRun.of(List.of(new BuildModule(project(), () -> drivers(drivers))), NOW);
+        return MigrationRun.of(List.of(new BuildModule(project(), () -> drivers(drivers))), MigrationOptions.NONE, NOW);
     }
 
     /** Returns the new files, relative to the resources. */

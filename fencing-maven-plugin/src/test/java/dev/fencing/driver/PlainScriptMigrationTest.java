@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.PATH;
 
 import dev.fencing.guard.run.BuildModule;
+import dev.fencing.migration.run.MigrationOptions;
 import dev.fencing.migration.run.MigrationRun;
 import java.io.IOException;
 import java.util.List;
@@ -34,7 +35,7 @@ final class PlainScriptMigrationTest extends MigratedProject {
                 new BuildModule(module("bank"), () -> drivers("postgresql")),
                 new BuildModule(module("shop").withTables("stock:-:TRANSACTION", ""), () -> drivers("postgresql")));
 
-        assertThat(MigrationRun.of(modules, NOW).written())
+        assertThat(MigrationRun.of(modules, MigrationOptions.NONE, NOW).written())
                 .singleElement(PATH)
                 .content()
                 .contains("fencing_lease (", "ON \"billing\".\"account\" FOR", "ON \"Stock\" FOR");

@@ -148,7 +148,7 @@ final class RemovalMigrationTest extends MigratedProject {
                 .map(module -> new BuildModule(module, () -> drivers("postgresql")))
                 .toList();
 
-        assertThat(MigrationRun.of(build, NOW).warnings())
+        assertThat(MigrationRun.of(build, MigrationOptions.NONE, NOW).warnings())
                 .singleElement()
                 .asString()
                 .contains("are kept", "module app");

@@ -3,6 +3,7 @@ package dev.fencing.input;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.input.file.Location;
+import dev.fencing.input.file.Project;
 import dev.fencing.input.file.Step;
 import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlSource;
@@ -260,6 +261,7 @@ class InputReaderTest {
 
         Inputs inputs = InputReader.read(
                 List.of(new Location(root.resolve("db"), true), new Location(root, false)),
+                Project.none(root),
                 root,
                 StandardCharsets.UTF_8,
                 (path, text) -> () -> "auto");
@@ -276,6 +278,7 @@ class InputReaderTest {
     private Inputs read(String location) {
         return InputReader.read(
                 List.of(new Location(root.resolve(location), true)),
+                Project.none(root),
                 root,
                 StandardCharsets.UTF_8,
                 (path, text) -> () -> "auto");

@@ -3,6 +3,7 @@ package dev.fencing.input;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.input.file.Location;
+import dev.fencing.input.file.Project;
 import dev.fencing.input.file.Step;
 import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlSource;
@@ -274,7 +275,11 @@ class LiquibaseTest {
 
     private Inputs read() {
         return InputReader.read(
-                List.of(new Location(root, true)), root, StandardCharsets.UTF_8, (path, text) -> () -> "auto");
+                List.of(new Location(root, true)),
+                Project.none(root),
+                root,
+                StandardCharsets.UTF_8,
+                (path, text) -> () -> "auto");
     }
 
     private void write(String path, String text) throws IOException {

@@ -236,7 +236,11 @@ class MapperTest {
 
     private Inputs read() {
         return InputReader.read(
-                List.of(new Location(root, true)), root, StandardCharsets.UTF_8, (path, text) -> () -> "auto");
+                List.of(new Location(root, true)),
+                Project.none(root),
+                root,
+                StandardCharsets.UTF_8,
+                (path, text) -> () -> "auto");
     }
 
     private void write(String path, String text) throws IOException {

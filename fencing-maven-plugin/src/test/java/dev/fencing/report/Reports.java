@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Builds reports for tests: each {@code UPDATE} in a text is a finding and a write. */
@@ -19,7 +20,15 @@ final class Reports {
     private Reports() {}
 
     static Coverage coverage() {
-        return Coverage.of(List.of("inventory"), Map.of(Coverage.Kind.SCRIPT, 1));
+        return new Coverage(
+                List.of("inventory"),
+                Set.of(),
+                Map.of(Coverage.Kind.SCRIPT, 1),
+                0,
+                List.of(),
+                List.of(),
+                List.of(),
+                Overrides.NONE);
     }
 
     static Report of(String path, String text) {

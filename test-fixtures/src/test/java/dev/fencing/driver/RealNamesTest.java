@@ -11,6 +11,7 @@ import dev.fencing.fixtures.projects.RealTools;
 import dev.fencing.guard.run.BuildModule;
 import dev.fencing.guard.run.Dependencies;
 import dev.fencing.input.names.Resolution;
+import dev.fencing.migration.run.MigrationOptions;
 import dev.fencing.migration.run.MigrationRun;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -212,6 +213,7 @@ final class RealNamesTest {
         MigrationRun.of(
                 List.of(new BuildModule(
                         project.config().withDialect("h2"), () -> new Dependencies(List.of(), List.of()))),
+                MigrationOptions.NONE,
                 LocalDateTime.of(2030, 2, 3, 4, 5));
         DataSource database = new DriverManagerDataSource("jdbc:h2:" + folder.resolve("shop") + options);
         Flyway.configure()

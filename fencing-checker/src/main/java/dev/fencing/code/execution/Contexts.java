@@ -161,7 +161,7 @@ public final class Contexts {
 
     private Set<Context> inherited(Member member, Expression code, Placement place) {
         Optional<Start> inferred =
-                JobCode.of(graph.module()).at(graph.body(member), code).map(entry -> Start.of(entry.kind()));
+                JobCode.of(graph.module()).at(graph.body(member), code).map(Start::of);
         Map<TableName, String> declared = roles.nonJobTables(member);
         boolean leaves = placements.leavesThread(member, place);
         return reaching.get(member).stream()

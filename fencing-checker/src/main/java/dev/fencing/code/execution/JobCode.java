@@ -15,7 +15,6 @@ import dev.fencing.code.state.Permissions;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.rule.JavaPlace.Permission;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -45,15 +44,12 @@ public final class JobCode {
         LOOP
     }
 
-    /** The method in which the job code begins. */
-    public record Entry(Kind kind, Member member) {}
-
     private final CallGraph graph;
     private final ProgramIndex module;
     private final Roles roles;
     private final boolean mayHoldClaims;
-    private final Map<Member, Optional<Entry>> entries = new HashMap<>();
-    private final IdentityHashMap<Expression, Optional<Entry>> parts = new IdentityHashMap<>();
+    private final Map<Member, Optional<Kind>> entries = new HashMap<>();
+    private final IdentityHashMap<Expression, Optional<Kind>> parts = new IdentityHashMap<>();
     private final Map<Member, List<Statement.Loop>> loops = new HashMap<>();
     private final Map<Member, Boolean> withClaim = new HashMap<>();
     private final Map<Member, Integer> firstClaims = new HashMap<>();
@@ -77,13 +73,13 @@ public final class JobCode {
     }
 
     /** Returns why all of a member is job code, if it is. */
-    public Optional<Entry> of(Member member) {
-        return entries.computeIfAbsent(member, key -> kind(member).map(kind -> new Entry(kind, member)));
+    public Optional<Kind> of(Member member) {
+        return entries.computeIfAbsent(member, this::kind);
     }
 
     /** Returns why a part of a member is job code, whatever the rest is. */
-    public Optional<Entry> at(TypedBody body, Expression code) {
-        Optional<Entry> known = parts.get(code);
+    public Optional<Kind> at(TypedBody body, Expression code) {
+        Optional<Kind> known = parts.get(code);
         if (known == null) {
             known = find(body, code);
             parts.put(code, known);
@@ -91,29 +87,28 @@ public final class JobCode {
         return known;
     }
 
-    private Optional<Entry> find(TypedBody body, Expression code) {
+    private Optional<Kind> find(TypedBody body, Expression code) {
         Member member = body.member();
         if (roles.isInExecution(body, code)) {
-            return Optional.of(new Entry(Kind.DECLARED, member));
+            return Optional.of(Kind.DECLARED);
         } else if (optsOut(member)) {
             return Optional.empty();
         } else if (mayHoldClaims
                 && !member.isCompiled()
                 && code.span().end() > firstClaims.computeIfAbsent(member, this::firstClaim)) {
-            return Optional.of(new Entry(Kind.CLAIM_HOLDER, member));
+            return Optional.of(Kind.CLAIM_HOLDER);
         } else if ((code instanceof Expression.Call call && schedules(body, call))
                 || closures(body, code).anyMatch(closure -> isPassedTo(body, closure, call -> schedules(body, call)))) {
-            return Optional.of(new Entry(Kind.SCHEDULED, member));
+            return Optional.of(Kind.SCHEDULED);
         } else if (closures(body, code).anyMatch(closure -> isListener(body, closure))) {
-            return Optional.of(new Entry(Kind.LISTENER, member));
+            return Optional.of(Kind.LISTENER);
         }
         // Bytecode is converted without its loops.
         return loops.computeIfAbsent(member, key -> new EndlessLoops(body).all()).stream()
                 .filter(loop -> loop.span().contains(code.span()))
                 .flatMap(loop -> threadsThatRun(body, code, loop))
-                .min(Comparator.comparing(Member::className)
-                        .thenComparing(each -> each.method().name()))
-                .map(start -> new Entry(Kind.LOOP, start));
+                .findAny()
+                .map(thread -> Kind.LOOP);
     }
 
     /** Returns the calls that hand some code of a member to a scheduler or a broker. */

@@ -253,7 +253,7 @@ public final class Paths {
         if (fixed.isPresent()) {
             return new Step(member, at, below, fixed, next);
         }
-        Optional<JobCode.Entry> inferred = JobCode.of(graph.module()).at(graph.body(member), at);
+        Optional<JobCode.Kind> inferred = JobCode.of(graph.module()).at(graph.body(member), at);
         // A private helper that only jobs call is a part of them, whatever its class is.
         boolean ofJob = below.managed() && member.method().isPrivate() && contexts.isFenced(member, at);
         Reach reach = inferred.isEmpty() && !ofJob ? writers.cover(member, below) : below;
@@ -266,7 +266,7 @@ public final class Paths {
             reach = reach.beyondWriters();
         }
         if (inferred.isPresent() && !contexts.isFenced(member, at)) {
-            return new Step(member, at, reach, inferred.map(entry -> Start.of(entry.kind())), next);
+            return new Step(member, at, reach, inferred.map(Start::of), next);
         }
         return inJobCode(new Step(member, at, reach, Optional.empty(), next));
     }
@@ -275,7 +275,7 @@ public final class Paths {
     private Step inJobCode(Step step) {
         Member member = step.member();
         JobCode code = JobCode.of(graph.module());
-        Optional<JobCode.Kind> kind = code.of(member).map(JobCode.Entry::kind);
+        Optional<JobCode.Kind> kind = code.of(member);
         Reach reach = step.reach();
         boolean hasClaim = code.hasClaim(member);
         if (EntryPoints.of(graph).isJob(member) || kind.isEmpty()) {

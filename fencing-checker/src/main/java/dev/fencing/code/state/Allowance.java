@@ -18,7 +18,7 @@ import java.util.Optional;
  *
  * @param problem why it is invalid, and the fix
  */
-public record Allowance(Span at, String path, AllowanceTerms terms, Optional<String> problem) {
+public record Allowance(Span at, AllowanceTerms terms, Optional<String> problem) {
 
     /** Returns the allowances among the annotations of a class, method or field. */
     public static List<Allowance> in(
@@ -38,7 +38,7 @@ public record Allowance(Span at, String path, AllowanceTerms terms, Optional<Str
                         module.string(each, "reason", in),
                         Optional.of(module.string(each, "until", in)).filter(date -> !date.isEmpty()));
                 Optional<String> problem = terms.defect(declared, today).map(AllowanceMessages::forAnnotation);
-                found.add(new Allowance(each.span(), in.file().path(), terms, problem));
+                found.add(new Allowance(each.span(), terms, problem));
             }
         }
         return found;

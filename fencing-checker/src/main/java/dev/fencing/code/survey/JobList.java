@@ -138,9 +138,9 @@ final class JobList {
                         || !BackgroundWork.maySchedule(call.name()))
                 .flatMap(call -> jobCode.at(body, call).stream())
                 .findFirst()
-                .map(entry -> new Job(
+                .map(kind -> new Job(
                         member,
-                        entry.kind() == JobCode.Kind.SCHEDULED ? CALLBACK : PathMessages.kind(Start.of(entry.kind())),
+                        kind == JobCode.Kind.SCHEDULED ? CALLBACK : PathMessages.kind(Start.of(kind)),
                         protection(member, Protection.NONE),
                         code -> jobCode.at(body, code).isPresent()))
                 .filter(job -> !isScheduler || !job.schedulesParameter());

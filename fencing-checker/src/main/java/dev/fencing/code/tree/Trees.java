@@ -36,11 +36,6 @@ public final class Trees {
         }
     }
 
-    /** Visits every expression and statement in the types of a file. */
-    public static void forEach(SourceFile file, Consumer<Expression> expressions, Consumer<Statement> statements) {
-        walk(new ArrayDeque<>(file.types()), expressions, statements);
-    }
-
     /** Visits every expression and statement in some fields, initializers or methods. */
     public static void forEach(List<?> members, Consumer<Expression> expressions, Consumer<Statement> statements) {
         walk(new ArrayDeque<>(members), expressions, statements);

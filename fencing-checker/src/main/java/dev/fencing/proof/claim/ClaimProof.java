@@ -42,15 +42,6 @@ public final class ClaimProof {
         this.rules = rules;
     }
 
-    /**
-     * Checks one write, knowing nothing about the code around it.
-     *
-     * @param table the claim table that the statement writes
-     */
-    public static ClaimVerdict check(Write.ToTable write, ClaimTable table, ProofRules rules) {
-        return check(write, table, rules, ClaimSetting.NONE);
-    }
-
     /** Checks one write, given what is known about the code around it, such as the values bound to its parameters. */
     public static ClaimVerdict check(Write.ToTable write, ClaimTable table, ProofRules rules, ClaimSetting setting) {
         return new ClaimProof(write, table, rules, setting).verdict();

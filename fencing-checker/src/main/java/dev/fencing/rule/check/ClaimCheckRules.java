@@ -71,7 +71,7 @@ final class ClaimCheckRules {
      * Reports {@code UnfencedInsert} for a write that passed the other checks but can insert rows. A new row has no
      * stored epoch to compare, so the write must run in a fenced transaction or check the claim table itself.
      */
-    Optional<Diagnostic> insert(DeclaredWrite declared, FencedTable table, Verdict verdict) {
+    Optional<Diagnostic> insert(DeclaredWrite declared, Verdict verdict) {
         Write.ToTable write = declared.write();
         boolean inserts = write instanceof Write.Insert
                 || (write instanceof Write.Merge merge

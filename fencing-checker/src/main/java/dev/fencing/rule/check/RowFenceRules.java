@@ -63,7 +63,7 @@ final class RowFenceRules {
                                     .withFurtherStep(diagnostic.get().advice()));
         }
         if (diagnostic.isEmpty()) {
-            return WriteOutcome.of(claimCheckRules.insert(write, table, verdict));
+            return WriteOutcome.of(claimCheckRules.insert(write, verdict));
         }
         return new WriteOutcome(diagnostic, !write.isIndirect() && EpochResetRules.isReset(write, origin));
     }

@@ -13,11 +13,6 @@ public final class AllowanceSyntax {
 
     private AllowanceSyntax() {}
 
-    /** Returns the comment that allows writes to these tables. */
-    public static String forTables(String tables) {
-        return "-- " + allow(tables);
-    }
-
     /**
      * Returns the end of a sentence that says where an allowance comment belongs and shows its full syntax: "directly
      * before the statement: -- fencing:allow …".

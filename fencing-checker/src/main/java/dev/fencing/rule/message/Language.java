@@ -1,7 +1,5 @@
 package dev.fencing.rule.message;
 
-import dev.fencing.rule.Rule;
-
 /** Spells the pieces of code in a fix for the language of the file that has the finding. */
 public enum Language {
     JAVA,
@@ -9,10 +7,6 @@ public enum Language {
 
     public static Language of(String path) {
         return path.endsWith(".kt") ? KOTLIN : JAVA;
-    }
-
-    public String suppression(Rule rule) {
-        return (this == JAVA ? "@SuppressWarnings" : "@Suppress") + "(\"" + rule.id() + "\")";
     }
 
     public String nonJobWriter(String table, boolean background) {

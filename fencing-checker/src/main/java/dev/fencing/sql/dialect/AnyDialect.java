@@ -12,11 +12,6 @@ final class AnyDialect implements Dialect {
     }
 
     @Override
-    public boolean nestsComments() {
-        return false;
-    }
-
-    @Override
     public boolean runsExecutableComments() {
         return true;
     }
@@ -49,11 +44,6 @@ final class AnyDialect implements Dialect {
     @Override
     public Brackets brackets() {
         return Brackets.EITHER;
-    }
-
-    @Override
-    public boolean hashInNames() {
-        return false;
     }
 
     @Override

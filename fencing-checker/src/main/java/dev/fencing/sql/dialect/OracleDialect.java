@@ -59,9 +59,4 @@ final class OracleDialect implements Dialect {
     public boolean mergeConditionsStandBehind() {
         return true;
     }
-
-    @Override
-    public boolean updatesThroughSubqueriesOfViews() {
-        return true;
-    }
 }

@@ -5,13 +5,11 @@ import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Limit;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Token;
-import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.TokenList;
 import dev.fencing.sql.Tokens;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
 /** Splits SQL text into tokens. */
@@ -29,16 +27,6 @@ public final class Lexer {
     /** Returns all tokens of a text. Only white space and comments are left out. */
     public static Tokens tokens(SqlText text, Dialect dialect) {
         return new Tokens(text, list(text.chars(), 0, text.length(), dialect));
-    }
-
-    /** Passes the start offset of each token of the given kind to {@code start}. Uses constant memory. */
-    public static void forEach(SqlText text, Dialect dialect, TokenKind kind, IntConsumer start) {
-        Scanner scanner = new Scanner(text.chars(), 0, text.length(), dialect);
-        while (scanner.next()) {
-            if (scanner.kind == kind) {
-                start.accept(scanner.start);
-            }
-        }
     }
 
     /** Returns whether a character occurs outside comments. Uses constant memory. */

@@ -27,11 +27,6 @@ public final class WriteFinder {
         return context.result().writes();
     }
 
-    /** Returns the writes of a statement. Takes linear time and never throws. */
-    public static List<Write> writesIn(Statement statement, Dialect dialect) {
-        return parse(statement, dialect).writes();
-    }
-
     /** Returns the writes of a statement together with the SQL that it executes. */
     public static ParsedStatement parse(Statement statement, Dialect dialect) {
         Tokens tokens = statement.tokens();

@@ -316,8 +316,9 @@ class FenceProofTest {
                 .hole(before.length())
                 .append(after, before.length() + 1)
                 .build();
-        Write write = WriteFinder.writesIn(
+        Write write = WriteFinder.parse(
                         Statements.split(text, ProofFixture.STRICT.dialect()).get(0), ProofFixture.STRICT.dialect())
+                .writes()
                 .get(0);
         Verdict verdict = FenceProof.prove(
                 (Write.ToTable) write,

@@ -56,7 +56,7 @@ class WriteFinderTest {
     private static List<Write> writes(String dialectName, String sql) {
         Dialect dialect = Dialects.named(dialectName);
         return Statements.split(SqlText.of(sql), dialect).stream()
-                .flatMap(statement -> WriteFinder.writesIn(statement, dialect).stream())
+                .flatMap(statement -> WriteFinder.parse(statement, dialect).writes().stream())
                 .toList();
     }
 

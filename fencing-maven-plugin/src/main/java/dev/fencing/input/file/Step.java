@@ -27,17 +27,6 @@ public record Step(
         Optional<String> databases,
         boolean transactional) {
 
-    /** Creates a migration that runs in a transaction. */
-    public Step(
-            String name,
-            List<SqlSource> texts,
-            List<SqlSource> undoing,
-            Migration.Timing timing,
-            List<String> javaFiles,
-            Optional<String> databases) {
-        this(name, texts, undoing, timing, javaFiles, databases, true);
-    }
-
     public Step {
         texts = List.copyOf(texts);
         undoing = List.copyOf(undoing);

@@ -117,11 +117,6 @@ public final class MigrationRun {
      *     the database is unknown, the location is ambiguous, or a declared table is not exactly one of those that the
      *     migrations create
      */
-    public static Result of(List<BuildModule> modules, LocalDateTime now) {
-        return of(modules, MigrationOptions.NONE, now);
-    }
-
-    /** The same, with options. */
     public static Result of(List<BuildModule> modules, MigrationOptions options, LocalDateTime now) {
         MigrationRun run;
         List<String> effects;

@@ -72,7 +72,7 @@ public final class JobEffects {
     private boolean isUnderLease(Member member, Expression.Call call) {
         JobCode jobs = JobCode.of(graph.module());
         return Stream.concat(jobs.of(member).stream(), jobs.at(graph.body(member), call).stream())
-                .anyMatch(entry -> entry.kind() == JobCode.Kind.DECLARED || entry.kind() == JobCode.Kind.CLAIM_HOLDER);
+                .anyMatch(kind -> kind == JobCode.Kind.DECLARED || kind == JobCode.Kind.CLAIM_HOLDER);
     }
 
     private Stream<Effect> effectsIn(Part part) {

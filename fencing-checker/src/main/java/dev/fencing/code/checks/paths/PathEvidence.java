@@ -203,7 +203,7 @@ final class PathEvidence {
                         Stream.concat(Stream.of(link), callee.calls().stream()).toList();
                 Optional<Start> start = JobCode.of(graph.module())
                         .at(graph.body(caller), link.call())
-                        .map(entry -> Start.of(entry.kind()))
+                        .map(Start::of)
                         .or(() -> EntryPoints.of(graph).of(caller));
                 start.ifPresent(each -> found.add(
                         mayBeJob(caller, each)

@@ -34,7 +34,7 @@ record BuilderTargets(MethodState body, Evaluator evaluator) {
             return List.of();
         }
         Expression table = call.arguments().get(0);
-        if (new QueryPaths(body, evaluator).root(table).isPresent()) {
+        if (new QueryPaths(body).root(table).isPresent()) {
             return QueryDsl.onFactory(call.name());
         }
         return new BuilderNames(body, evaluator).looksGenerated(table) ? Jooq.onContext(call.name()) : List.of();
@@ -44,7 +44,7 @@ record BuilderTargets(MethodState body, Evaluator evaluator) {
     Optional<Value> byHelper(Expression.Call call, Optional<String> result) {
         Optional<Verb> verb = result.flatMap(QueryDsl::begins);
         for (int i = 0; i < call.arguments().size() && verb.isPresent(); i++) {
-            if (new QueryPaths(body, evaluator).isPath(call.arguments().get(i))) {
+            if (new QueryPaths(body).isPath(call.arguments().get(i))) {
                 return by(call, Optional.empty(), new Operation.Builds(verb.get(), i));
             }
         }
@@ -66,7 +66,7 @@ record BuilderTargets(MethodState body, Evaluator evaluator) {
     /** Returns the statement that a call starts. */
     Optional<Value> by(Expression.Call call, Optional<String> owner, Operation.Builds builds) {
         Expression table = call.arguments().get(builds.table());
-        Optional<QueryPaths.Root> root = new QueryPaths(body, evaluator).root(table);
+        Optional<QueryPaths.Root> root = new QueryPaths(body).root(table);
         if (root.isPresent()) {
             Fragment name = Fragment.of(root.get().name(), table.span());
             return Optional.of(new Value.Building(

@@ -29,7 +29,7 @@ public record BuilderNames(MethodState body, Evaluator evaluator) {
 
     /** Resolves a generated table, an alias, or a table that is named by a string. */
     public Optional<Fragment> table(Expression expression) {
-        Optional<QueryPaths.Root> root = new QueryPaths(body, evaluator).root(expression);
+        Optional<QueryPaths.Root> root = new QueryPaths(body).root(expression);
         if (root.isPresent()) {
             return Optional.of(ofTable(root.get().name(), expression.span()));
         }
@@ -103,7 +103,7 @@ public record BuilderNames(MethodState body, Evaluator evaluator) {
 
     /** A column of a table: {@code INVENTORY.WRITER_EPOCH}. */
     public Optional<Fragment> column(Expression expression) {
-        Optional<Fragment> path = new QueryPaths(body, evaluator).column(expression);
+        Optional<Fragment> path = new QueryPaths(body).column(expression);
         if (path.isPresent()) {
             return path;
         }
@@ -152,7 +152,7 @@ public record BuilderNames(MethodState body, Evaluator evaluator) {
 
     /** Whether an expression is a whole entity or table, whose attributes need no qualifier. */
     public boolean isPath(Expression expression) {
-        return new QueryPaths(body, evaluator).root(expression).isPresent();
+        return new QueryPaths(body).root(expression).isPresent();
     }
 
     /** Whether an expression is a constant, or a variable whose value is a table. */

@@ -6,7 +6,6 @@ import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
@@ -20,7 +19,7 @@ import java.util.stream.Stream;
  * Maps QueryDSL's generated classes, such as {@code QInventory}, to entities or tables. They often have no source, and
  * are then recognised by name.
  */
-public record QueryPaths(MethodState body, Evaluator evaluator) {
+public record QueryPaths(MethodState body) {
 
     /** An entity or a table that a statement is of. */
     public record Root(String name, Language language) {}
