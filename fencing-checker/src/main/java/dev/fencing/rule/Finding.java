@@ -3,6 +3,8 @@ package dev.fencing.rule;
 import dev.fencing.sql.StatementDigest;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -145,62 +147,25 @@ public record Finding(
 
     /** Returns a copy with another range in the same file. */
     public Finding at(int newStart, int newEnd) {
-        return new Finding(
-                rule,
-                path,
-                newStart,
-                newEnd,
-                table,
-                message,
-                remedy,
-                edits,
-                statement,
-                paths,
-                indirection,
-                fixKind,
-                code);
+        return with(copy -> {
+            copy.start = newStart;
+            copy.end = newEnd;
+        });
     }
 
     /** Returns a copy with another rule. */
     public Finding as(Rule other) {
-        return new Finding(
-                other, path, start, end, table, message, remedy, edits, statement, paths, indirection, fixKind, code);
+        return with(copy -> copy.rule = other);
     }
 
     /** Returns a copy for another table. The message and the fix are unchanged. */
     public Finding withTable(String declared) {
-        return new Finding(
-                rule,
-                path,
-                start,
-                end,
-                Optional.of(declared),
-                message,
-                remedy,
-                edits,
-                statement,
-                paths,
-                indirection,
-                fixKind,
-                code);
+        return with(copy -> copy.table = Optional.of(declared));
     }
 
     /** Returns a copy whose fix is only shown, and cannot be applied automatically. */
     public Finding withoutEdits() {
-        return new Finding(
-                rule,
-                path,
-                start,
-                end,
-                table,
-                message,
-                remedy,
-                List.of(),
-                statement,
-                paths,
-                indirection,
-                fixKind,
-                code);
+        return with(copy -> copy.edits = List.of());
     }
 
     /**
@@ -212,20 +177,12 @@ public record Finding(
     @Deprecated
     public Finding of(String declared) {
         String named = table.orElse(declared);
-        return new Finding(
-                rule,
-                path,
-                start,
-                end,
-                Optional.of(declared),
-                message.replace(" " + named + " ", " " + declared + " "),
-                remedy.map(text -> text.replace("FencedWrite(\"" + named + "\")", "FencedWrite(\"" + declared + "\")")),
-                edits,
-                statement,
-                paths,
-                indirection,
-                fixKind,
-                code);
+        return with(copy -> {
+            copy.table = Optional.of(declared);
+            copy.message = message.replace(" " + named + " ", " " + declared + " ");
+            copy.remedy = remedy.map(
+                    text -> text.replace("FencedWrite(\"" + named + "\")", "FencedWrite(\"" + declared + "\")"));
+        });
     }
 
     /**
@@ -237,128 +194,54 @@ public record Finding(
     @Deprecated
     public Finding calling(String word, String other) {
         Pattern whole = Pattern.compile("\\b" + Pattern.quote(word) + "\\b");
-        String with = Matcher.quoteReplacement(other);
-        return new Finding(
-                rule,
-                path,
-                start,
-                end,
-                table,
-                whole.matcher(message).replaceAll(with),
-                remedy.map(text -> whole.matcher(text).replaceAll(with)),
-                edits.stream()
-                        .map(edit -> new Edit(
-                                edit.start(),
-                                edit.end(),
-                                whole.matcher(edit.text()).replaceAll(with)))
-                        .toList(),
-                statement,
-                paths,
-                indirection,
-                fixKind,
-                code);
+        UnaryOperator<String> renamed = text -> whole.matcher(text).replaceAll(Matcher.quoteReplacement(other));
+        return with(copy -> {
+            copy.message = renamed.apply(message);
+            copy.remedy = remedy.map(renamed);
+            copy.edits = edits.stream()
+                    .map(edit -> new Edit(edit.start(), edit.end(), renamed.apply(edit.text())))
+                    .toList();
+        });
     }
 
     /** Returns a copy with another message and fix, and no edits. */
     public Finding saying(String newMessage, String advice) {
-        return new Finding(
-                rule,
-                path,
-                start,
-                end,
-                table,
-                newMessage,
-                Optional.of(advice),
-                List.of(),
-                statement,
-                paths,
-                indirection,
-                FixKind.OTHER,
-                code);
+        return with(copy -> {
+            copy.message = newMessage;
+            copy.remedy = Optional.of(advice);
+            copy.edits = List.of();
+            copy.fixKind = FixKind.OTHER;
+        });
     }
 
     /** Returns a copy whose fix is of this kind. For internal use. */
     public Finding fixedBy(FixKind kind) {
-        return new Finding(
-                rule, path, start, end, table, message, remedy, edits, statement, paths, indirection, kind, code);
+        return with(copy -> copy.fixKind = kind);
     }
 
     /** Returns a copy that concerns these foreign keys and triggers. For internal use. */
     public Finding through(Optional<Indirection> other) {
-        return new Finding(
-                rule, path, start, end, table, message, remedy, edits, statement, paths, other, fixKind, code);
+        return with(copy -> copy.indirection = other);
     }
 
     /** Returns a copy with a summary of its code. For internal use. */
     public Finding in(CodeSummary summary) {
-        return new Finding(
-                rule,
-                path,
-                start,
-                end,
-                table,
-                message,
-                remedy,
-                edits,
-                statement,
-                paths,
-                indirection,
-                fixKind,
-                Optional.of(summary));
+        return with(copy -> copy.code = Optional.of(summary));
     }
 
     /** Returns a copy with one more sentence in its message. For internal use. */
     public Finding adding(String sentence) {
-        return new Finding(
-                rule,
-                path,
-                start,
-                end,
-                table,
-                message + " " + sentence,
-                remedy,
-                edits,
-                statement,
-                paths,
-                indirection,
-                fixKind,
-                code);
+        return with(copy -> copy.message = message + " " + sentence);
     }
 
     /** Returns a copy with the call paths that it is about. */
     public Finding along(CallPaths found) {
-        return new Finding(
-                rule,
-                path,
-                start,
-                end,
-                table,
-                message,
-                remedy,
-                edits,
-                statement,
-                Optional.of(found),
-                indirection,
-                fixKind,
-                code);
+        return with(copy -> copy.paths = Optional.of(found));
     }
 
     /** Returns a copy with another statement digest, the hash by which a baseline recognises the finding. */
     public Finding about(StatementDigest other) {
-        return new Finding(
-                rule,
-                path,
-                start,
-                end,
-                table,
-                message,
-                remedy,
-                edits,
-                Optional.of(other),
-                paths,
-                indirection,
-                fixKind,
-                code);
+        return with(copy -> copy.statement = Optional.of(other));
     }
 
     /**
@@ -385,5 +268,40 @@ public record Finding(
 
     private List<Object> reported() {
         return List.of(rule, path, start, end, table, message, remedy, edits);
+    }
+
+    private Finding with(Consumer<Copy> change) {
+        Copy copy = new Copy();
+        change.accept(copy);
+        return new Finding(
+                copy.rule,
+                path,
+                copy.start,
+                copy.end,
+                copy.table,
+                copy.message,
+                copy.remedy,
+                copy.edits,
+                copy.statement,
+                copy.paths,
+                copy.indirection,
+                copy.fixKind,
+                copy.code);
+    }
+
+    /** A mutable copy, so that each method names only the components that it changes. */
+    private final class Copy {
+        private Rule rule = Finding.this.rule;
+        private int start = Finding.this.start;
+        private int end = Finding.this.end;
+        private Optional<String> table = Finding.this.table;
+        private String message = Finding.this.message;
+        private Optional<String> remedy = Finding.this.remedy;
+        private List<Edit> edits = Finding.this.edits;
+        private Optional<StatementDigest> statement = Finding.this.statement;
+        private Optional<CallPaths> paths = Finding.this.paths;
+        private Optional<Indirection> indirection = Finding.this.indirection;
+        private FixKind fixKind = Finding.this.fixKind;
+        private Optional<CodeSummary> code = Finding.this.code;
     }
 }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 
 /**
  * The configuration of a {@link CheckRun}, independent of any build tool.
@@ -57,134 +58,105 @@ public record CheckConfig(
 
     /** Returns the configuration for a folder without a project, in which only named paths are read. */
     public static CheckConfig in(Path folder) {
-        return new Builder(folder).build();
+        return new CheckConfig(
+                folder,
+                folder,
+                "",
+                "",
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Project.none(folder),
+                TableIndexes.none(),
+                "auto",
+                OptionalInt.empty(),
+                "UTF-8",
+                Optional.empty(),
+                true,
+                false,
+                Controls.NONE,
+                FrontEnd.MAVEN);
     }
 
     public CheckConfig withTables(String fenced, String claims) {
-        Builder builder = new Builder(this);
-        builder.tables = fenced;
-        builder.claimTables = claims;
-        return builder.build();
+        return with(copy -> {
+            copy.tables = fenced;
+            copy.claimTables = claims;
+        });
     }
 
     public CheckConfig withMigrations(String... named) {
-        Builder builder = new Builder(this);
-        builder.migrations = List.of(named);
-        return builder.build();
+        return with(copy -> copy.migrations = List.of(named));
     }
 
     public CheckConfig withMappers(String... named) {
-        Builder builder = new Builder(this);
-        builder.mappers = List.of(named);
-        return builder.build();
+        return with(copy -> copy.mappers = List.of(named));
     }
 
     public CheckConfig withSources(String... named) {
-        Builder builder = new Builder(this);
-        builder.sources = List.of(named);
-        return builder.build();
+        return with(copy -> copy.sources = List.of(named));
     }
 
     public CheckConfig withProject(Project described, List<Path> locations) {
-        Builder builder = new Builder(this);
-        builder.project = described;
-        builder.usual = locations;
-        return builder.build();
+        return with(copy -> {
+            copy.project = described;
+            copy.usual = locations;
+        });
     }
 
     public CheckConfig withDeclaring(TableIndexes declaring) {
-        Builder builder = new Builder(this);
-        builder.declaring = declaring;
-        return builder.build();
+        return with(copy -> copy.declaring = declaring);
     }
 
     public CheckConfig withDialect(String named) {
-        Builder builder = new Builder(this);
-        builder.dialect = named;
-        return builder.build();
+        return with(copy -> copy.dialect = named);
     }
 
     public CheckConfig withBaseline(String named) {
-        Builder builder = new Builder(this);
-        builder.baseline = Optional.of(named);
-        return builder.build();
+        return with(copy -> copy.baseline = Optional.of(named));
     }
 
     public CheckConfig withControls(Controls controls) {
-        Builder builder = new Builder(this);
-        builder.controls = controls;
-        return builder.build();
+        return with(copy -> copy.controls = controls);
     }
 
-    /** A mutable copy, so that each {@code with} method sets only its own fields. */
-    private static final class Builder {
+    private CheckConfig with(Consumer<Copy> change) {
+        Copy copy = new Copy();
+        change.accept(copy);
+        return new CheckConfig(
+                root,
+                folder,
+                copy.tables,
+                copy.claimTables,
+                copy.migrations,
+                copy.mappers,
+                copy.sources,
+                copy.usual,
+                copy.project,
+                copy.declaring,
+                copy.dialect,
+                release,
+                encoding,
+                copy.baseline,
+                complete,
+                allowEmpty,
+                copy.controls,
+                frontEnd);
+    }
 
-        private Path root;
-        private Path folder;
-        private String tables = "";
-        private String claimTables = "";
-        private List<String> migrations = List.of();
-        private List<String> mappers = List.of();
-        private List<String> sources = List.of();
-        private List<Path> usual = List.of();
-        private Project project;
-        private TableIndexes declaring = TableIndexes.none();
-        private String dialect = "auto";
-        private OptionalInt release = OptionalInt.empty();
-        private String encoding = "UTF-8";
-        private Optional<String> baseline = Optional.empty();
-        private boolean complete = true;
-        private boolean allowEmpty;
-        private Controls controls = Controls.NONE;
-        private FrontEnd frontEnd = FrontEnd.MAVEN;
-
-        Builder(Path folder) {
-            this.root = folder;
-            this.folder = folder;
-            this.project = Project.none(folder);
-        }
-
-        Builder(CheckConfig from) {
-            root = from.root;
-            folder = from.folder;
-            tables = from.tables;
-            claimTables = from.claimTables;
-            migrations = from.migrations;
-            mappers = from.mappers;
-            sources = from.sources;
-            usual = from.usual;
-            project = from.project;
-            declaring = from.declaring;
-            dialect = from.dialect;
-            release = from.release;
-            encoding = from.encoding;
-            baseline = from.baseline;
-            complete = from.complete;
-            allowEmpty = from.allowEmpty;
-            controls = from.controls;
-            frontEnd = from.frontEnd;
-        }
-
-        CheckConfig build() {
-            return new CheckConfig(
-                    root,
-                    folder,
-                    tables,
-                    claimTables,
-                    migrations,
-                    mappers,
-                    sources,
-                    usual,
-                    project,
-                    declaring,
-                    dialect,
-                    release,
-                    encoding,
-                    baseline,
-                    complete,
-                    allowEmpty,
-                    controls,
-                    frontEnd);
-        }
+    /** A mutable copy, so that each method names only the components that it changes. */
+    private final class Copy {
+        private String tables = CheckConfig.this.tables;
+        private String claimTables = CheckConfig.this.claimTables;
+        private List<String> migrations = CheckConfig.this.migrations;
+        private List<String> mappers = CheckConfig.this.mappers;
+        private List<String> sources = CheckConfig.this.sources;
+        private List<Path> usual = CheckConfig.this.usual;
+        private Project project = CheckConfig.this.project;
+        private TableIndexes declaring = CheckConfig.this.declaring;
+        private String dialect = CheckConfig.this.dialect;
+        private Optional<String> baseline = CheckConfig.this.baseline;
+        private Controls controls = CheckConfig.this.controls;
     }
 }
