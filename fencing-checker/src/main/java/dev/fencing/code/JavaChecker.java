@@ -48,6 +48,7 @@ import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.check.UpdateCountRules;
+import dev.fencing.rule.result.Results;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
@@ -207,11 +208,7 @@ public final class JavaChecker {
         if (!file.text().contains("FencedHandler")) {
             return CheckResult.empty();
         }
-        return new CheckResult(
-                checkEveryMember(file).findings().stream()
-                        .filter(each -> each.rule() == Rule.UnmediatedEffect)
-                        .toList(),
-                List.of());
+        return Results.filter(checkEveryMember(file), each -> each.rule() == Rule.UnmediatedEffect, site -> false);
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.fencing.input.format.TextFile;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.result.Results;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -90,13 +91,7 @@ record FindingStages(
 
     /** The unseen callers of a test kit are tests. */
     private CheckResult dropUnknownCallersOfTestKits(LoadedModule module, CheckResult result) {
-        return program.servesTests()
-                ? new CheckResult(
-                        result.findings().stream()
-                                .filter(each -> each.rule() != Rule.UnknownEntryPoint)
-                                .toList(),
-                        result.sites())
-                : result;
+        return program.servesTests() ? Results.filter(result, each -> each.rule() != Rule.UnknownEntryPoint) : result;
     }
 
     private CheckResult applyKotlinComments(LoadedModule module, CheckResult result) {
@@ -155,13 +150,7 @@ record FindingStages(
 
     private static CheckResult in(LoadedModule module, CheckResult result) {
         Set<String> paths = sourcePaths(module);
-        return new CheckResult(
-                result.findings().stream()
-                        .filter(each -> paths.contains(each.path()))
-                        .toList(),
-                result.sites().stream()
-                        .filter(each -> paths.contains(each.path()))
-                        .toList());
+        return Results.filter(result, each -> paths.contains(each.path()), each -> paths.contains(each.path()));
     }
 
     static Set<String> sourcePaths(LoadedModule module) {

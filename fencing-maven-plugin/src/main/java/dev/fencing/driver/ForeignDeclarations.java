@@ -5,6 +5,7 @@ import dev.fencing.input.format.TextFile;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.result.Results;
 import dev.fencing.sql.Chars;
 import dev.fencing.table.Declarations;
 import java.util.List;
@@ -56,11 +57,7 @@ public final class ForeignDeclarations {
                 .map(Finding::path)
                 .filter(KotlinFiles::isKotlin)
                 .collect(Collectors.toSet());
-        return new CheckResult(
-                result.findings().stream()
-                        .filter(each -> each.rule() != Rule.UnreadInput || !reported.contains(each.path()))
-                        .toList(),
-                result.sites());
+        return Results.filter(result, each -> each.rule() != Rule.UnreadInput || !reported.contains(each.path()));
     }
 
     private static Stream<Finding> in(String path, Chars text, Set<String> declared, FrontEnd frontEnd) {

@@ -18,6 +18,7 @@ import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.check.UpdateCountRules;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.result.ResultMerger;
+import dev.fencing.rule.result.Results;
 import dev.fencing.rule.result.UnprovedWrites;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
@@ -149,13 +150,11 @@ final class MapperCheck {
                     .map(each -> new CallPaths.Place(method.type(), method.member(), texts.apply(each.path()), each))
                     .toList();
         };
-        return new CheckResult(
-                java.findings().stream()
-                        .map(each -> each.paths()
-                                .map(paths -> each.along(paths.continuing(statements)))
-                                .orElse(each))
-                        .toList(),
-                java.sites());
+        return Results.map(
+                java,
+                each -> each.paths()
+                        .map(paths -> each.along(paths.continuing(statements)))
+                        .orElse(each));
     }
 
     /** Moves the writes that only lack a fenced job from a statement's result to {@code leftToCallers}. */
@@ -212,13 +211,11 @@ final class MapperCheck {
     private CheckResult withoutMethod(MapperStatement statement, CheckResult found) {
         String fix = "The interface does not declare " + statement.method() + ". Declare that method, so that its"
                 + " callers are checked, or delete the statement if nothing runs it.";
-        return new CheckResult(
-                found.findings().stream()
-                        .map(each -> jobStatements.needsJob(new CheckResult(List.of(each), List.of()))
-                                ? each.saying(each.message(), fix)
-                                : each)
-                        .toList(),
-                found.sites());
+        return Results.map(
+                found,
+                each -> jobStatements.needsJob(new CheckResult(List.of(each), List.of()))
+                        ? each.saying(each.message(), fix)
+                        : each);
     }
 
     private static String namespace(MapperStatement statement) {
@@ -270,10 +267,6 @@ final class MapperCheck {
      * findings that ask for an epoch therefore become {@code UnfencedWrite}.
      */
     private static CheckResult asUnfencedWrites(CheckResult found) {
-        return new CheckResult(
-                found.findings().stream()
-                        .map(each -> NEED_EPOCH.contains(each.rule()) ? each.as(Rule.UnfencedWrite) : each)
-                        .toList(),
-                found.sites());
+        return Results.map(found, each -> NEED_EPOCH.contains(each.rule()) ? each.as(Rule.UnfencedWrite) : each);
     }
 }

@@ -10,6 +10,7 @@ import dev.fencing.rule.NamedWrite.Name;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.parse.ParsedScript;
+import dev.fencing.rule.result.Results;
 import dev.fencing.schema.Definition;
 import dev.fencing.schema.SchemaChange;
 import dev.fencing.sql.Chars;
@@ -117,13 +118,10 @@ final class NamedWrites {
                 .collect(Collectors.toSet());
         return gone.isEmpty()
                 ? result
-                : new CheckResult(
-                        result.findings().stream()
-                                .filter(each -> !gone.contains(each))
-                                .toList(),
-                        result.sites().stream()
-                                .filter(each -> !places.contains(key(each.path(), each.start(), each.table())))
-                                .toList());
+                : Results.filter(
+                        result,
+                        each -> !gone.contains(each),
+                        each -> !places.contains(key(each.path(), each.start(), each.table())));
     }
 
     private static String key(String path, int start, String table) {

@@ -16,6 +16,7 @@ import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.result.Results;
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
@@ -119,8 +120,7 @@ public record RefusedWrites(
 
     /** Adds the guards' statements to each fix that asks for an allowance, which alone would fail at deployment. */
     CheckResult completeFixes(CheckResult checked) {
-        return new CheckResult(
-                checked.findings().stream().map(this::completeFix).toList(), checked.sites());
+        return Results.map(checked, this::completeFix);
     }
 
     private Finding completeFix(Finding finding) {

@@ -5,6 +5,7 @@ import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.result.Results;
 import dev.fencing.sql.Chars;
 import java.util.Map;
 import java.util.Set;
@@ -33,13 +34,11 @@ final class TemplateStatements {
                         result.findings().stream().map(Finding::path),
                         result.sites().stream().map(WriteSite::path))
                 .collect(Collectors.toSet());
-        return new CheckResult(
-                result.findings().stream()
-                        .filter(finding -> finding.rule() != Rule.UnverifiableSql
-                                || concerned.contains(group(finding, texts))
-                                || !hasTemplate(finding, texts))
-                        .toList(),
-                result.sites());
+        return Results.filter(
+                result,
+                finding -> finding.rule() != Rule.UnverifiableSql
+                        || concerned.contains(group(finding, texts))
+                        || !hasTemplate(finding, texts));
     }
 
     /** Returns the path of the group, which Maven and Gradle keep among the resources. */

@@ -10,6 +10,7 @@ import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.check.SqlChecker;
+import dev.fencing.rule.result.Results;
 import dev.fencing.sql.SqlText;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
@@ -72,9 +73,7 @@ public final class MappedRelations {
                 .appendAt("TRUNCATE TABLE " + table.name(), relation.start())
                 .build();
         CheckResult found = checker.mapper(relation.path(), module.sql().parse(text), Optional.empty(), Notation.SQL);
-        return new CheckResult(
-                found.findings().stream().map(each -> inWords(each, table)).toList(),
-                found.sites().stream().map(MappedRelations::inWords).toList());
+        return Results.map(found, each -> inWords(each, table), MappedRelations::inWords);
     }
 
     private static Finding inWords(Finding finding, FencedTable table) {

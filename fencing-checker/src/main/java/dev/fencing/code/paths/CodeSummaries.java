@@ -14,6 +14,7 @@ import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.result.Results;
 import dev.fencing.sql.StatementDigest;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
@@ -46,11 +47,7 @@ public final class CodeSummaries {
 
     /** Adds a summary to each finding in a member. A finding about paths has those of its writes instead. */
     public CheckResult addTo(CheckResult result, SourceFile file) {
-        return new CheckResult(
-                result.findings().stream()
-                        .map(each -> each.paths().isPresent() ? each : summarised(each, file))
-                        .toList(),
-                result.sites());
+        return Results.map(result, each -> each.paths().isPresent() ? each : summarised(each, file));
     }
 
     /** Summarises a write. The calls that lead to it may pass parts of its statement. */

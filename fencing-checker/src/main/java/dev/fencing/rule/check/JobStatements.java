@@ -7,6 +7,7 @@ import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.message.Messages;
+import dev.fencing.rule.result.Results;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
@@ -62,9 +63,7 @@ public record JobStatements(Declarations declarations) {
 
     /** Removes those writes from a result, because they are not proved to be fenced yet. */
     public CheckResult without(CheckResult inJob, List<WriteSite> fenced) {
-        return new CheckResult(
-                inJob.findings(),
-                inJob.sites().stream().filter(site -> !fenced.contains(site)).toList());
+        return Results.filter(inJob, finding -> true, site -> !fenced.contains(site));
     }
 
     public boolean hasNoEpoch(String table) {

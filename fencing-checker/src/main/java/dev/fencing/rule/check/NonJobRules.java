@@ -8,6 +8,7 @@ import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.context.InsertColumns;
 import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.message.WriteKindNames;
+import dev.fencing.rule.result.Results;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import dev.fencing.table.Wording;
@@ -50,11 +51,7 @@ final class NonJobRules {
     static CheckResult markAllowed(CheckResult result, WriteContext context) {
         return context.nonJobTables().isEmpty()
                 ? result
-                : new CheckResult(
-                        result.findings(),
-                        result.sites().stream()
-                                .map(site -> markAllowed(site, context))
-                                .toList());
+                : Results.map(result, finding -> finding, site -> markAllowed(site, context));
     }
 
     private static WriteSite markAllowed(WriteSite site, WriteContext context) {

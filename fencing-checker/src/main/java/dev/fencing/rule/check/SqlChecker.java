@@ -25,6 +25,7 @@ import dev.fencing.rule.parse.TableNamePrefilter;
 import dev.fencing.rule.result.Exemptions;
 import dev.fencing.rule.result.PendingResult;
 import dev.fencing.rule.result.ResultMerger;
+import dev.fencing.rule.result.Results;
 import dev.fencing.rule.result.ScriptFindings;
 import dev.fencing.schema.Schema;
 import dev.fencing.schema.SchemaBuilder;
@@ -237,11 +238,7 @@ public final class SqlChecker {
         ProtectionTimeline timeline = ProtectionTimeline.forUndoScript(tables, script, schema, protectedAtStart);
         CheckResult result =
                 check(script, timeline, new SqlOrigin.Script(CommentStyle.SQL), EpochBindings.unknown(), true);
-        return new CheckResult(
-                result.findings().stream()
-                        .filter(finding -> !SCHEMA_RULES.contains(finding.rule()))
-                        .toList(),
-                result.sites());
+        return Results.filter(result, finding -> !SCHEMA_RULES.contains(finding.rule()));
     }
 
     private CheckResult standalone(String path, ParsedSql original, SqlOrigin origin, boolean commentsApply) {

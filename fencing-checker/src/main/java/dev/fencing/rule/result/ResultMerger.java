@@ -65,14 +65,10 @@ public final class ResultMerger {
         ofAllVariants.stream()
                 .filter(each -> each.rule() == Rule.UnparsableSql && !Messages.isIncomplete(each))
                 .forEach(each -> incomplete.remove(each.start()));
-        return new CheckResult(
-                result.findings().stream()
-                        .filter(each -> !Messages.isIncomplete(each))
-                        .toList(),
-                result.sites().stream()
-                        .filter(site ->
-                                !site.note().equals(Rule.UnparsableSql.id()) || !incomplete.contains(site.start()))
-                        .toList());
+        return Results.filter(
+                result,
+                each -> !Messages.isIncomplete(each),
+                site -> !site.note().equals(Rule.UnparsableSql.id()) || !incomplete.contains(site.start()));
     }
 
     /**

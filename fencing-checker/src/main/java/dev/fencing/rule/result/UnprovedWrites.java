@@ -26,11 +26,7 @@ public final class UnprovedWrites {
      * SQL is accepted, or would be without its {@code UnverifiableEpoch} findings.
      */
     public static boolean countMatters(CheckResult found) {
-        return new CheckResult(
-                        found.findings().stream()
-                                .filter(each -> each.rule() != Rule.UnverifiableEpoch)
-                                .toList(),
-                        List.of())
+        return Results.filter(found, each -> each.rule() != Rule.UnverifiableEpoch)
                 .isAccepted();
     }
 

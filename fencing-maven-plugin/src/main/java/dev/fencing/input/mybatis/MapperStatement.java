@@ -3,6 +3,7 @@ package dev.fencing.input.mybatis;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.check.UnreadPart;
+import dev.fencing.rule.result.Results;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.StatementDigest;
 import java.util.List;
@@ -35,13 +36,11 @@ public record MapperStatement(
      * tag changes the finding's fingerprint.
      */
     public CheckResult withTags(CheckResult found) {
-        return new CheckResult(
-                found.findings().stream()
-                        .map(finding -> finding.statement()
-                                .flatMap(sql -> tags.map(sql::and))
-                                .map(finding::about)
-                                .orElse(finding))
-                        .toList(),
-                found.sites());
+        return Results.map(
+                found,
+                finding -> finding.statement()
+                        .flatMap(sql -> tags.map(sql::and))
+                        .map(finding::about)
+                        .orElse(finding));
     }
 }

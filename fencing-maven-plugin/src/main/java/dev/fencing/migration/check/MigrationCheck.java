@@ -9,6 +9,7 @@ import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Migration;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.result.Results;
 import dev.fencing.schema.Schema;
 import dev.fencing.sql.Chars;
 import dev.fencing.table.TableName;
@@ -112,21 +113,17 @@ public final class MigrationCheck {
                 .keySet()
                 .removeIf(path -> LASTING.matcher(inputs.texts().getOrDefault(path, Chars.of("")))
                         .find());
-        return new CheckResult(
-                java.findings().stream()
-                        .filter(finding -> !(OF_WRITES.contains(finding.rule())
-                                        || finding.indirection()
-                                                .filter(Indirection::isWrite)
-                                                .isPresent())
-                                || counts(
-                                        protectedIn.get(finding.path()),
-                                        finding.table().filter(table -> finding.rule() != Rule.UnverifiableWrite)))
-                        .toList(),
-                java.sites().stream()
-                        .filter(site -> counts(
-                                protectedIn.get(site.path()),
-                                Optional.of(site.table()).filter(table -> !table.equals("*"))))
-                        .toList());
+        return Results.filter(
+                java,
+                finding -> !(OF_WRITES.contains(finding.rule())
+                                || finding.indirection()
+                                        .filter(Indirection::isWrite)
+                                        .isPresent())
+                        || counts(
+                                protectedIn.get(finding.path()),
+                                finding.table().filter(table -> finding.rule() != Rule.UnverifiableWrite)),
+                site -> counts(
+                        protectedIn.get(site.path()), Optional.of(site.table()).filter(table -> !table.equals("*"))));
     }
 
     /** The epoch column is added only for the configured database, so the folders of the others need not have it. */
@@ -137,11 +134,7 @@ public final class MigrationCheck {
                 && !folders.contains(dialect)
                 && inputs.histories().stream()
                         .anyMatch(each -> vendorFolders(each).contains(dialect));
-        return new CheckResult(
-                result.findings().stream()
-                        .filter(finding -> !ofAnother || finding.rule() != Rule.EpochColumnMissing)
-                        .toList(),
-                result.sites());
+        return Results.filter(result, finding -> !ofAnother || finding.rule() != Rule.EpochColumnMissing);
     }
 
     private static Set<String> vendorFolders(List<Step> history) {

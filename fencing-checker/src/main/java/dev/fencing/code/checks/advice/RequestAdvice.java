@@ -11,6 +11,7 @@ import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.result.Results;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import java.util.ArrayDeque;
@@ -39,11 +40,7 @@ public final class RequestAdvice {
     }
 
     public CheckResult apply(SourceFile file, CheckResult result) {
-        return new CheckResult(
-                result.findings().stream()
-                        .map(finding -> advised(file, finding).orElse(finding))
-                        .toList(),
-                result.sites());
+        return Results.map(result, finding -> advised(file, finding).orElse(finding));
     }
 
     private Optional<Finding> advised(SourceFile file, Finding finding) {

@@ -12,6 +12,7 @@ import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.rule.result.Results;
 import dev.fencing.sql.SqlText;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
@@ -194,13 +195,7 @@ public final class EntityQueries {
                 inEntities(place.context()));
         ParsedSql plain = query.rewrittenAs(plain(query.text(), mapping));
         CheckResult found = mapping.checker().java(path, plain, inEntities, Notation.ENTITIES, mapping::wording);
-        return new CheckResult(
-                        found.findings().stream()
-                                .map(each -> withTableName(each, mapping))
-                                .toList(),
-                        found.sites().stream()
-                                .map(each -> withTableName(each, mapping))
-                                .toList())
+        return Results.map(found, each -> withTableName(each, mapping), each -> withTableName(each, mapping))
                 .and(indirect(path, plain, place));
     }
 
@@ -208,13 +203,10 @@ public final class EntityQueries {
         CheckResult all = ofParents
                 .map(checker -> checker.java(path, query, place, Notation.ENTITIES))
                 .orElse(CheckResult.empty());
-        return new CheckResult(
-                all.findings().stream()
-                        .filter(each -> each.indirection().isPresent())
-                        .toList(),
-                all.sites().stream()
-                        .filter(each -> each.indirection().isPresent())
-                        .toList());
+        return Results.filter(
+                all,
+                each -> each.indirection().isPresent(),
+                each -> each.indirection().isPresent());
     }
 
     /**
