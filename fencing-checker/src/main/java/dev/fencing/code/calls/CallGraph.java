@@ -6,6 +6,7 @@ import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.resolve.CallIndex;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
@@ -225,6 +226,27 @@ public final class CallGraph {
         }
 
         return callers.getOrDefault(member, List.of());
+    }
+
+    /** Returns what the callers of a member pass for one of its parameters. */
+    public Stream<Mention> arguments(Member member, int position) {
+        return callers(member).stream()
+                .flatMap(site -> body(site.caller()).operands(site.call(), position, false).stream()
+                        .map(argument -> new Mention(site.caller(), argument)));
+    }
+
+    /** Returns the position of the parameter of its member that an expression names, or -1. */
+    public int parameter(Mention use) {
+        return body(use.member())
+                .syntax()
+                .variable(use.at())
+                .map(variable -> BodySyntax.position(use.member().method().parameters(), variable.declaration()))
+                .orElse(-1);
+    }
+
+    /** Returns the expressions that a member returns. */
+    public Stream<Mention> results(Member member) {
+        return body(member).syntax().results(member.method()).stream().map(result -> new Mention(member, result));
     }
 
     /** Returns the annotations of a member and of the classes around it, innermost first. */

@@ -319,7 +319,8 @@ public final class JobCode {
                                 && BackgroundWork.schedules(body.owner(step), step.name()));
     }
 
-    private static Stream<Expression> closures(TypedBody body, Expression code) {
+    /** Returns the callbacks around some code, innermost first. */
+    static Stream<Expression> closures(TypedBody body, Expression code) {
         return body.syntax().enclosingClosure(code).stream()
                 .flatMap(closure -> Stream.concat(Stream.of(closure), closures(body, closure)));
     }

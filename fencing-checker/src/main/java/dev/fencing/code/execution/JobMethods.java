@@ -89,18 +89,10 @@ public record JobMethods(CallGraph graph) {
             return body.targets(call).stream()
                     .filter(callee -> callee.method().annotations().stream()
                             .noneMatch(each -> ThreadTransactions.declaresBean(Names.simple(each.type()))))
-                    .flatMap(callee -> graph.body(callee).syntax().results(callee.method()).stream()
-                            .map(result -> new Mention(callee, result)));
+                    .flatMap(graph::results);
         }
-        int position = body.syntax()
-                .variable(use.at())
-                .map(variable -> BodySyntax.position(member.method().parameters(), variable.declaration()))
-                .orElse(-1);
-        Stream<Mention> arguments = position < 0
-                ? Stream.empty()
-                : graph.callers(member).stream()
-                        .flatMap(site -> graph.body(site.caller()).operands(site.call(), position, false).stream()
-                                .map(argument -> new Mention(site.caller(), argument)));
+        int position = graph.parameter(use);
+        Stream<Mention> arguments = position < 0 ? Stream.empty() : graph.arguments(member, position);
         return Stream.concat(new Usages(graph.module()).definitions(use), arguments);
     }
 

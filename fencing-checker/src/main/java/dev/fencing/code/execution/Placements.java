@@ -326,19 +326,10 @@ public final class Placements {
         if (stream instanceof Expression.Call call) {
             return Stream.concat(
                     Stream.of(new Mention(body.member(), body.receiver(call))),
-                    body.targets(call).stream()
-                            .flatMap(callee -> graph.body(callee).syntax().results(callee.method()).stream()
-                                    .map(each -> new Mention(callee, each))));
+                    body.targets(call).stream().flatMap(graph::results));
         }
-        int position = body.syntax()
-                .variable(stream)
-                .map(each -> BodySyntax.position(body.member().method().parameters(), each.declaration()))
-                .orElse(-1);
-        return position < 0
-                ? Stream.empty()
-                : graph.callers(body.member()).stream()
-                        .flatMap(site -> graph.body(site.caller()).operands(site.call(), position, false).stream()
-                                .map(each -> new Mention(site.caller(), each)));
+        int position = graph.parameter(new Mention(body.member(), stream));
+        return position < 0 ? Stream.empty() : graph.arguments(body.member(), position);
     }
 
     /** Returns the last call of a pipeline. */

@@ -7,7 +7,6 @@ import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.library.TransactionSettings;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
@@ -73,18 +72,12 @@ final class TemplateSettings {
         } else if (use.at() instanceof Expression.Assignment assignment) {
             return Stream.of(new Mention(member, assignment.value()));
         } else if (use.at() instanceof Expression.Call call) {
-            return body.targets(call).stream().flatMap(this::results);
+            return body.targets(call).stream().flatMap(graph::results);
         }
-        int position = body.syntax()
-                .variable(use.at())
-                .map(variable -> BodySyntax.position(member.method().parameters(), variable.declaration()))
-                .orElse(-1);
+        int position = graph.parameter(use);
         List<Mention> known = position < 0
                 ? usages.definitions(use).toList()
-                : graph.callers(member).stream()
-                        .flatMap(site -> graph.body(site.caller()).operands(site.call(), position, false).stream()
-                                .map(argument -> new Mention(site.caller(), argument)))
-                        .toList();
+                : graph.arguments(member, position).toList();
         return known.isEmpty() ? injected(Trees.nameOf(use.at())) : known.stream();
     }
 
@@ -92,10 +85,6 @@ final class TemplateSettings {
     private Stream<Mention> injected(String name) {
         List<Member> named =
                 beans.stream().filter(each -> each.method().name().equals(name)).toList();
-        return (named.isEmpty() ? beans : named).stream().flatMap(this::results);
-    }
-
-    private Stream<Mention> results(Member method) {
-        return graph.body(method).syntax().results(method.method()).stream().map(each -> new Mention(method, each));
+        return (named.isEmpty() ? beans : named).stream().flatMap(graph::results);
     }
 }

@@ -105,7 +105,7 @@ public final class TransactionLoops {
 
     /** Whether code is in the callback of a template, or of a method that runs the callback in a transaction. */
     private boolean isInTransaction(TypedBody body, Expression code) {
-        return closures(body, code)
+        return JobCode.closures(body, code)
                 .anyMatch(closure -> body.syntax()
                         .consumer(closure)
                         .filter(call -> Transactions.bindsToThread(body.owner(call), call.name())
@@ -119,7 +119,7 @@ public final class TransactionLoops {
 
     private boolean isTemplated(Member member, Expression use) {
         TypedBody body = graph.body(member);
-        return Stream.concat(Stream.of(use), closures(body, use))
+        return Stream.concat(Stream.of(use), JobCode.closures(body, use))
                 .flatMap(each -> body.syntax().consumer(each).stream())
                 .anyMatch(call -> Transactions.bindsToThread(body.owner(call), call.name()));
     }
@@ -127,7 +127,7 @@ public final class TransactionLoops {
     /** Whether code is in a loop, or in a callback that a method of the application calls in one. */
     private boolean isRepeated(TypedBody body, Expression code) {
         return isInLoop(body, code)
-                || closures(body, code)
+                || JobCode.closures(body, code)
                         .anyMatch(closure -> body.syntax().consumer(closure).stream()
                                 .anyMatch(call -> body.targets(call).stream()
                                         .anyMatch(callee -> uses(callee, call, closure)
@@ -152,7 +152,7 @@ public final class TransactionLoops {
             }
             inner = outer.get();
         }
-        return closures(body, code).anyMatch(closure -> isIterated(body, closure));
+        return JobCode.closures(body, code).anyMatch(closure -> isIterated(body, closure));
     }
 
     private static boolean isIterated(TypedBody body, Expression callback) {
@@ -171,10 +171,5 @@ public final class TransactionLoops {
         return position < parameters.size()
                 ? graph.body(callee).syntax().uses(parameters.get(position)).stream()
                 : Stream.empty();
-    }
-
-    private static Stream<Expression> closures(TypedBody body, Expression code) {
-        return body.syntax().enclosingClosure(code).stream()
-                .flatMap(closure -> Stream.concat(Stream.of(closure), closures(body, closure)));
     }
 }

@@ -91,10 +91,8 @@ final class Beans {
                 .anyMatch(pool -> hasRival(pool, pools) && !isPrimary(pool) && !hasDefaultName(pool));
         return other
                 ? Optional.empty()
-                : Optional.of(methods.stream()
-                        .filter(each -> !pools.contains(each))
-                        .flatMap(each -> graph.body(each).syntax().results(each.method()).stream()
-                                .map(result -> new Mention(each, result))));
+                : Optional.of(
+                        methods.stream().filter(each -> !pools.contains(each)).flatMap(graph::results));
     }
 
     private boolean hasRival(Member pool, List<Member> pools) {

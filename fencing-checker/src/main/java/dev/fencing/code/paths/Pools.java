@@ -251,19 +251,14 @@ public final class Pools {
             return in(member, syntax.consumer(callback.get()).flatMap(Expression.Call::receiver).stream());
         }
         Stream<Mention> assigned = Stream.concat(new Usages(graph.module()).definitions(use), added(use));
-        int position = syntax.variable(use.at())
-                .map(variable -> BodySyntax.position(member.method().parameters(), variable.declaration()))
-                .orElse(-1);
+        int position = graph.parameter(use);
         if (position < 0) {
             return Optional.of(assigned);
         }
         Parameter parameter = member.method().parameters().get(position);
-        List<CallGraph.Site> callers = graph.callers(member);
-        Optional<Stream<Mention>> given = callers.isEmpty()
+        Optional<Stream<Mention>> given = graph.callers(member).isEmpty()
                 ? beans.injected(member.in(), parameter.type(), parameter.name(), parameter.annotations())
-                : Optional.of(callers.stream()
-                        .flatMap(site -> graph.body(site.caller()).operands(site.call(), position, false).stream()
-                                .map(argument -> new Mention(site.caller(), argument))));
+                : Optional.of(graph.arguments(member, position));
         return given.map(each -> Stream.concat(each, assigned));
     }
 

@@ -24,6 +24,7 @@ import dev.fencing.rule.Rule;
 import dev.fencing.text.TextExpression;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -204,6 +205,13 @@ public final class MethodState {
 
     public IdentityHashMap<Expression, CallSite> calls() {
         return calls;
+    }
+
+    /** Returns the calls in the order of their execution, apart from loops. */
+    public List<Expression> callsInOrder() {
+        return calls.keySet().stream()
+                .sorted(Comparator.comparingInt(call -> call.span().end()))
+                .toList();
     }
 
     /** Returns the bodies of the callees that were evaluated with this method's arguments. */

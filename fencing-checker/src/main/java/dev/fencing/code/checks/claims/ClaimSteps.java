@@ -28,7 +28,6 @@ import dev.fencing.sql.BoundValue;
 import dev.fencing.table.Declarations;
 import dev.fencing.text.Expansion;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -211,10 +210,9 @@ final class ClaimSteps {
 
     /** Returns the calls in the order of their execution, apart from loops. */
     private static List<Expression.Call> calls(MethodState body) {
-        return body.calls().keySet().stream()
+        return body.callsInOrder().stream()
                 .filter(Expression.Call.class::isInstance)
                 .map(Expression.Call.class::cast)
-                .sorted(Comparator.comparingInt(call -> call.span().end()))
                 .toList();
     }
 }

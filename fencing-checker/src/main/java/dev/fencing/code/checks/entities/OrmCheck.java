@@ -137,11 +137,13 @@ public final class OrmCheck {
 
     /** The same, even if nothing else in the program needs the callers of its writes. */
     public boolean runsOnlyInJobs(SqlUse use) {
-        return use.isRun()
-                && orm.hasEpochFence()
-                && writes.at(use.at())
-                        .filter(at -> new JobConnections(orm.graph(), orm.scopes()).cover(at.member(), at.at()))
-                        .isPresent();
+        return use.isRun() && orm.hasEpochFence() && isOnJobConnection(use);
+    }
+
+    private boolean isOnJobConnection(SqlUse use) {
+        return writes.at(use.at())
+                .filter(at -> new JobConnections(orm.graph(), orm.scopes()).cover(at.member(), at.at()))
+                .isPresent();
     }
 
     /** Whether a job fences a statement whichever table it writes, so that a computed name does not matter. */
@@ -152,9 +154,7 @@ public final class OrmCheck {
                         .allMatch(table ->
                                 !table.hasEpochColumn() && table.repository().isEmpty())
                 && ROW_WRITE.matcher(sql).matches()
-                && writes.at(use.at())
-                        .filter(at -> new JobConnections(orm.graph(), orm.scopes()).cover(at.member(), at.at()))
-                        .isPresent();
+                && isOnJobConnection(use);
     }
 
     /** Whether a callee has no epoch to compare, so that its result says nothing about the claim. */

@@ -23,7 +23,6 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Rule;
 import dev.fencing.table.Declarations;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -70,7 +69,7 @@ public final class StaleInputCheck {
                 || (leased.isEmpty() && MethodSummaries.callees(body).noneMatch(this::takesLease))) {
             return;
         }
-        for (Expression read : calls(body)) {
+        for (Expression read : body.callsInOrder()) {
             if (leased.stream().noneMatch(code -> code.contains(read.span())) && reads.isOne(body, read)) {
                 Taint taint = taint(body, Set.of(), Set.of(read.span()), leased);
                 Optional<String> versioned = Optional.of(
@@ -91,12 +90,6 @@ public final class StaleInputCheck {
                             + " A worker that pauses in between gets the newest epoch and stores the old value.",
                     "Read the value inside the job, after the lease is taken.");
         }
-    }
-
-    private static List<Expression> calls(MethodState body) {
-        return body.calls().keySet().stream()
-                .sorted(Comparator.comparingInt(call -> call.span().end()))
-                .toList();
     }
 
     private static Stream<Expression.Call> leaseCalls(MethodState body) {
@@ -134,7 +127,7 @@ public final class StaleInputCheck {
                 .map(call -> call.arguments().get(0))
                 .flatMap(name -> name instanceof Expression.Concatenation sum ? sum.parts().stream() : Stream.of(name))
                 .forEach(part -> identifiers.add(SourceText.compact(body.file(), part.span())));
-        for (Expression each : calls(body)) {
+        for (Expression each : body.callsInOrder()) {
             if (each instanceof Expression.Call call
                     && leased.stream().anyMatch(code -> code.contains(call.span()))
                     && reads.isOne(body, call)
@@ -153,7 +146,7 @@ public final class StaleInputCheck {
 
     private Stream<Expression> stores(MethodState body, Stale stale, List<Span> leased) {
         Predicate<Expression> inside = each -> leased.stream().anyMatch(code -> code.contains(each.span()));
-        Stream<Expression> calls = calls(body).stream()
+        Stream<Expression> calls = body.callsInOrder().stream()
                 .filter(call -> (inside.test(call) && storesItself(body, call, stale))
                         || passesOn(body, call, stale, inside.test(call)));
         Stream<Expression.Assignment> assignments = Trees.find(body.code().get(0), Expression.Assignment.class)

@@ -25,7 +25,6 @@ import dev.fencing.rule.Rule;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -73,14 +72,14 @@ public final class UnlockedReadCheck {
         }
         List<Problem> problems = new ArrayList<>();
         Set<TableName> locked = new HashSet<>();
-        Map<TableName, Set<String>> written = callsInOrder(body).stream()
+        Map<TableName, Set<String>> written = body.callsInOrder().stream()
                 .flatMap(call -> accesses(body, call).stream())
                 .filter(access ->
                         !access.columns().isEmpty() || !access.stored().isEmpty())
                 .collect(Collectors.groupingBy(
                         RowAccess::table,
                         Collectors.flatMapping(access -> access.columns().stream(), Collectors.toSet())));
-        for (Expression call : callsInOrder(body)) {
+        for (Expression call : body.callsInOrder()) {
             Set<TableName> seen = new HashSet<>();
             for (RowAccess access : accesses(body, call)) {
                 if (access.locks()) {
@@ -106,7 +105,7 @@ public final class UnlockedReadCheck {
         if (!entities.isEntity(body, read, table)) {
             List<MethodState> loaders = site(body, read).callee().map(summaries::bodies).orElse(List.of()).stream()
                     .filter(callee ->
-                            callsInOrder(callee).stream().anyMatch(call -> entities.isEntity(callee, call, table)))
+                            callee.callsInOrder().stream().anyMatch(call -> entities.isEntity(callee, call, table)))
                     .toList();
             boolean matters = loaders.isEmpty()
                     || loaders.stream()
@@ -132,12 +131,6 @@ public final class UnlockedReadCheck {
         String fix =
                 "Read with SELECT ... FOR UPDATE or a pessimistic lock mode in the same transaction, use FencedRead, or compute the value in the UPDATE.";
         return new Problem(Rule.UnlockedRead, write, Optional.of(table.toString()), message, Optional.of(fix));
-    }
-
-    private static List<Expression> callsInOrder(MethodState body) {
-        return body.calls().keySet().stream()
-                .sorted(Comparator.comparingInt(call -> call.span().end()))
-                .toList();
     }
 
     private List<RowAccess> direct(MethodState body, Expression call) {
@@ -166,13 +159,13 @@ public final class UnlockedReadCheck {
 
     private Set<RowAccess> accessesIn(Callee callee) {
         return summaries.bodies(callee).stream()
-                .flatMap(body -> callsInOrder(body).stream().flatMap(call -> accesses(body, call).stream()))
+                .flatMap(body -> body.callsInOrder().stream().flatMap(call -> accesses(body, call).stream()))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /** Returns the calls that store a tainted value in the table. */
     private List<Span> stores(MethodState body, Taint taint, TableName table) {
-        return callsInOrder(body).stream()
+        return body.callsInOrder().stream()
                 .filter(call -> storesInCallee(body, call, taint, table)
                         || direct(body, call).stream().anyMatch(access -> access.overwrites(table, taint::reaches)))
                 .map(Expression::span)
