@@ -27,8 +27,8 @@ public final class Formats {
     public static TextExpression format(TextExpression format, List<TextExpression> arguments, int source) {
 
         return replaceAll(format, PERCENT, source, (match, next) -> switch (match.group(2)) {
-            case "%" -> at("%", source);
-            case "n" -> at("\n", source);
+            case "%" -> TextExpression.literal("%", source);
+            case "n" -> TextExpression.literal("\n", source);
             default -> {
                 int index = match.group(1) == null ? next[0]++ : Integer.parseInt(match.group(1)) - 1;
                 // A precision truncates a string and "<" repeats the previous argument; neither is modelled.
@@ -48,7 +48,8 @@ public final class Formats {
                 return argument(arguments, Integer.parseInt(match.group(1)), source);
             }
             String quoted = match.group();
-            return at(quoted.length() == 2 ? "'" : quoted.substring(1, quoted.length() - 1), source);
+            return TextExpression.literal(
+                    quoted.length() == 2 ? "'" : quoted.substring(1, quoted.length() - 1), source);
         });
     }
 
@@ -59,7 +60,7 @@ public final class Formats {
 
         return replaceAll(text, PLACEHOLDERS, source, (match, next) -> {
             if (match.group().startsWith("'")) {
-                return at(match.group(), source);
+                return TextExpression.literal(match.group(), source);
             }
             int index = match.group(1) == null ? next[0]++ : Integer.parseInt(match.group(1));
             return argument(arguments, index, source);
@@ -80,10 +81,6 @@ public final class Formats {
 
     private static TextExpression argument(List<TextExpression> arguments, int index, int source) {
         return index >= 0 && index < arguments.size() ? arguments.get(index) : TextExpression.hole(source);
-    }
-
-    private static TextExpression at(String text, int source) {
-        return new Literal(SqlText.builder().appendAt(text, source).build());
     }
 
     private interface Replacement {

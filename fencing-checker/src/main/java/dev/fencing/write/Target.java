@@ -33,4 +33,11 @@ public record Target(Name name, Optional<String> alias, Tokens written) {
          */
         record Partial(String prefix, String middle, String suffix) implements Name {}
     }
+
+    /** Returns the table of a write, if it has one whose name is fully known. */
+    public static Optional<TableName> tableOf(Write write) {
+        return write instanceof Write.ToTable toTable && toTable.target().name() instanceof Name.Known known
+                ? Optional.of(known.table())
+                : Optional.empty();
+    }
 }

@@ -35,6 +35,13 @@ public sealed interface XmlNode {
                     .toList();
         }
 
+        /** Returns the first child element with this name. */
+        public Optional<Element> child(String wanted) {
+            return elements().stream()
+                    .filter(each -> each.name().equals(wanted))
+                    .findFirst();
+        }
+
         /** Returns the element's own text, without that of child elements. */
         public SqlText text() {
             SqlText.Builder text = SqlText.builder();

@@ -74,32 +74,28 @@ final class InstalledGuards {
         if (installed.isEmpty()) {
             note(table, "has no guards, so any session can write it unfenced. " + REMEDY);
         } else {
-            findings.add(new Finding(
-                    Rule.BrokenGuard,
-                    table.definition().path(),
-                    0,
-                    0,
-                    Optional.of(declared.name().toString()),
-                    "The guards of " + table.tableName() + " do not match its declaration: "
-                            + String.join(", ", differences) + ".",
-                    Optional.of(REMEDY + ".")));
+            add(declared, table, "do not match its declaration: " + String.join(", ", differences), REMEDY + ".");
         }
         return Optional.empty();
     }
 
     void report(GuardedTable declared, LiveTable table, Definers.Problem problem) {
-        if (!problem.isCertain()) {
+        if (problem.isCertain()) {
+            add(declared, table, "run as " + problem.description(), problem.remedy());
+        } else {
             note(table, "has guards that run as " + problem.description() + ". " + problem.remedy());
-            return;
         }
+    }
+
+    private void add(GuardedTable declared, LiveTable table, String defect, String remedy) {
         findings.add(new Finding(
                 Rule.BrokenGuard,
                 table.definition().path(),
                 0,
                 0,
                 Optional.of(declared.name().toString()),
-                "The guards of " + table.tableName() + " run as " + problem.description() + ".",
-                Optional.of(problem.remedy())));
+                "The guards of " + table.tableName() + " " + defect + ".",
+                Optional.of(remedy)));
     }
 
     void note(LiveTable table, String text) {

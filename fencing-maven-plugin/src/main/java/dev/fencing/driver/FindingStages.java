@@ -1,6 +1,5 @@
 package dev.fencing.driver;
 
-import dev.fencing.input.format.TextFile;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
@@ -13,7 +12,6 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -149,11 +147,7 @@ record FindingStages(
     }
 
     private static CheckResult in(LoadedModule module, CheckResult result) {
-        Set<String> paths = sourcePaths(module);
+        Set<String> paths = module.sourcePaths();
         return Results.filter(result, each -> paths.contains(each.path()), each -> paths.contains(each.path()));
-    }
-
-    static Set<String> sourcePaths(LoadedModule module) {
-        return module.inputs().sources().stream().map(TextFile::path).collect(Collectors.toSet());
     }
 }

@@ -12,8 +12,10 @@ import dev.fencing.table.TableOptions;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A module whose files have been read. Two instances are never equal. */
@@ -73,6 +75,10 @@ public final class LoadedModule {
     /** Returns the text of a source as its author sees it, which for Kotlin is not the one that is analysed. */
     Chars text(TextFile source) {
         return inputs.texts().getOrDefault(source.path(), source.chars());
+    }
+
+    Set<String> sourcePaths() {
+        return inputs.sources().stream().map(TextFile::path).collect(Collectors.toSet());
     }
 
     public Overrides overrides() {

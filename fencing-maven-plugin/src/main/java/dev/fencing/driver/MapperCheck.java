@@ -194,15 +194,7 @@ final class MapperCheck {
                 "The allowance on its statement in " + statement.path() + " is no longer needed: remove it.");
         return found.sites().stream()
                 .filter(site -> site.status() == WriteSite.Status.ALLOWED && jobStatements.hasNoEpoch(site.table()))
-                .map(site -> new Finding(
-                                Rule.UnfencedWrite,
-                                site.path(),
-                                site.start(),
-                                site.start(),
-                                Optional.of(site.table()),
-                                "",
-                                Optional.empty())
-                        .through(Optional.of(how)))
+                .map(site -> JobStatements.standingFor(site).through(Optional.of(how)))
                 .distinct()
                 .toList();
     }

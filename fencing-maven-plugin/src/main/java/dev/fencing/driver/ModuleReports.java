@@ -3,7 +3,6 @@ package dev.fencing.driver;
 import dev.fencing.driver.FrontEnd.Option;
 import dev.fencing.guard.check.BrokenGuards;
 import dev.fencing.input.Inputs;
-import dev.fencing.input.format.TextFile;
 import dev.fencing.report.Coverage;
 import dev.fencing.report.OtherLanguages;
 import dev.fencing.report.Report;
@@ -21,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Completes what the check of a program has found in a module: what was not read, and what the guards will refuse. */
 final class ModuleReports {
@@ -66,7 +64,7 @@ final class ModuleReports {
                 .and(refused.result())
                 .and(foreign)
                 .and(guards.result());
-        Set<String> own = inputs.sources().stream().map(TextFile::path).collect(Collectors.toSet());
+        Set<String> own = module.sourcePaths();
         Coverage coverage = account.coverage(
                         result,
                         DeclaredNames.sorted(declarations),
@@ -143,7 +141,7 @@ final class ModuleReports {
         if (declarations.fenced().stream().allMatch(FencedTable::hasEpochColumn)) {
             return Optional.empty();
         }
-        Set<String> own = module.inputs().sources().stream().map(TextFile::path).collect(Collectors.toSet());
+        Set<String> own = module.sourcePaths();
         return sources.namesakes().stream()
                 .filter(own::containsAll)
                 .findFirst()

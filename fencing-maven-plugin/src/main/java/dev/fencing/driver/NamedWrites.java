@@ -9,6 +9,7 @@ import dev.fencing.rule.NamedWrite.Kind;
 import dev.fencing.rule.NamedWrite.Name;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.check.JobStatements;
 import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.rule.result.Results;
 import dev.fencing.schema.Definition;
@@ -84,16 +85,7 @@ final class NamedWrites {
                     if (names.size() > 1 || names.stream().anyMatch(each -> !mapperMethods.contains(each.text()))) {
                         all.add(new NamedWrite(
                                 names,
-                                finding != null
-                                        ? finding
-                                        : new Finding(
-                                                Rule.UnfencedWrite,
-                                                site.path(),
-                                                site.start(),
-                                                site.start(),
-                                                Optional.of(site.table()),
-                                                "",
-                                                Optional.empty()),
+                                finding != null ? finding : JobStatements.standingFor(site),
                                 source,
                                 allowed || module.overrides().excludedPaths().contains(site.path())));
                     }

@@ -104,10 +104,7 @@ final class ProgramCheck {
     }
 
     private Map<LoadedModule, Found> check(FenceChecker checker, Schema shared, IndirectCheck indirect) {
-        Map<String, JavaPlace> methods =
-                group.stream().allMatch(each -> each.inputs().statements().isEmpty())
-                        ? Map.of()
-                        : sources.mapperMethods();
+        Map<String, JavaPlace> methods = statements().findAny().isEmpty() ? Map.of() : sources.mapperMethods();
         Map<LoadedModule, List<CheckResult>> results = new LinkedHashMap<>();
         List<MapperCheck.Result> mappers = new ArrayList<>();
         for (LoadedModule module : program.checked()) {
@@ -140,7 +137,7 @@ final class ProgramCheck {
         Map<LoadedModule, Found> found = new LinkedHashMap<>();
         stages.apply(java.result().and(incomparableEpochs(java.result(), mappers)))
                 .forEach((module, result) -> {
-                    Set<String> paths = FindingStages.sourcePaths(module);
+                    Set<String> paths = module.sourcePaths();
                     List<EntryPoint> entryPoints = java.entryPoints().stream()
                             .filter(each -> paths.contains(each.path()))
                             .map(kotlin::moved)
@@ -179,18 +176,15 @@ final class ProgramCheck {
                             .computeIfAbsent(method, key -> new ArrayList<>())
                             .addAll(tables));
         }
-        CheckResult unseen = sources.checkMappers(group.stream()
-                .flatMap(each -> each.inputs().statements().stream())
-                .map(MapperStatement::method)
-                .collect(Collectors.toSet()));
+        CheckResult unseen =
+                sources.checkMappers(statements().map(MapperStatement::method).collect(Collectors.toSet()));
         JavaSources.Checked java = sources.check(
                 declarations,
                 checker,
                 today,
                 withUpdateCount,
                 leftToCallers,
-                group.stream()
-                        .flatMap(each -> each.inputs().statements().stream())
+                statements()
                         .collect(Collectors.toMap(
                                 MapperStatement::method, MapperStatement::variants, (one, other) -> one)),
                 named,
@@ -208,12 +202,16 @@ final class ProgramCheck {
                         .map(Setting::withDefaults)
                         .filter(name -> !name.isEmpty())
                         .findFirst(),
-                () -> group.stream()
-                        .flatMap(each -> each.inputs().statements().stream())
+                () -> statements()
                         .collect(Collectors.toMap(
                                 MapperStatement::method,
                                 each -> each.variants().get(0).text().text(),
                                 (one, other) -> one)));
+    }
+
+    /** Returns the mapper statements of all modules that use the database. */
+    private Stream<MapperStatement> statements() {
+        return group.stream().flatMap(each -> each.inputs().statements().stream());
     }
 
     /** Only for a table without an epoch column does it matter who calls the mapper of an unchecked module. */

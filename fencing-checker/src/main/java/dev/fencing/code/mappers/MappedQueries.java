@@ -13,7 +13,6 @@ import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
 import dev.fencing.write.Target;
-import dev.fencing.write.Write;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Set;
@@ -48,8 +47,7 @@ public final class MappedQueries {
     /** Whether every entity that a query writes is known. */
     public boolean isKnown(SqlSource query) {
         return ParsedSql.ofString(query).writes().stream()
-                .noneMatch(write -> write instanceof Write.ToTable toTable
-                        && toTable.target().name() instanceof Target.Name.Known named
-                        && !known.contains(named.table().name()));
+                .flatMap(write -> Target.tableOf(write).stream())
+                .allMatch(table -> known.contains(table.name()));
     }
 }

@@ -1,6 +1,7 @@
 package dev.fencing.rule.check;
 
 import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.Finding;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.rule.Rule;
@@ -12,6 +13,7 @@ import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -71,5 +73,17 @@ public record JobStatements(Declarations declarations) {
                 .flatMap(declarations::fenced)
                 .filter(each -> !each.hasEpochColumn())
                 .isPresent();
+    }
+
+    /** Returns a finding without a message, by which an allowed write is followed to its callers. */
+    public static Finding standingFor(WriteSite site) {
+        return new Finding(
+                Rule.UnfencedWrite,
+                site.path(),
+                site.start(),
+                site.start(),
+                Optional.of(site.table()),
+                "",
+                Optional.empty());
     }
 }

@@ -82,9 +82,7 @@ final class LimitRules {
     /** Reports a write through a chain of views or synonyms that is too long to follow. */
     Optional<PendingResult> checkTarget(
             ParsedScript.Step step, Write write, Schema schema, Predicate<DeclaredTable> isProtected) {
-        boolean exceeds = write instanceof Write.ToTable toTable
-                && toTable.target().name() instanceof Target.Name.Known known
-                && schema.exceedsLimit(known.table());
+        boolean exceeds = Target.tableOf(write).filter(schema::exceedsLimit).isPresent();
         return exceeds && declaredTables.all().stream().anyMatch(isProtected)
                 ? Optional.of(result(step, write, Limit.ALIAS_DEPTH, List.of()))
                 : Optional.empty();

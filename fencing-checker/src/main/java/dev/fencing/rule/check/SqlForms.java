@@ -27,9 +27,8 @@ public final class SqlForms {
         List<Write> all = sql.writes();
         // An entity query names no table, and a cascade begins at another one.
         List<Write> own = all.stream()
-                .filter(each -> each instanceof Write.ToTable write
-                        && write.target().name() instanceof Target.Name.Known known
-                        && known.table().matches(table))
+                .filter(each ->
+                        Target.tableOf(each).filter(name -> name.matches(table)).isPresent())
                 .toList();
         return riskiest((own.isEmpty() ? all : own).stream().map(SqlForms::of));
     }

@@ -172,9 +172,8 @@ final class WriteChecker {
 
     private static boolean writesDirectly(Step step, DeclaredTable table) {
         return step.writes().stream()
-                .anyMatch(write -> write instanceof Write.ToTable toTable
-                        && toTable.target().name() instanceof Target.Name.Known known
-                        && table.name().matches(known.table()));
+                .flatMap(write -> Target.tableOf(write).stream())
+                .anyMatch(table.name()::matches);
     }
 
     IndirectWriteRules indirect() {

@@ -26,12 +26,10 @@ public final class KeyLists {
     /** Whether the text updates or deletes such a list of rows in a table with an epoch column. */
     public static boolean in(ParsedSql sql, Declarations declarations) {
         return sql.writes().stream()
-                .anyMatch(write -> write instanceof Write.ToTable toTable
-                        && toTable.target().name() instanceof Target.Name.Known known
-                        && declarations
-                                .fenced(known.table())
-                                .filter(table -> table.hasEpochColumn() && hasList(write, table))
-                                .isPresent());
+                .anyMatch(write -> Target.tableOf(write)
+                        .flatMap(declarations::fenced)
+                        .filter(table -> table.hasEpochColumn() && hasList(write, table))
+                        .isPresent());
     }
 
     private static boolean hasList(Write write, FencedTable table) {

@@ -82,18 +82,7 @@ public final class ResultMerger {
     }
 
     private static Finding forSomeVariants(Finding finding, Notation notation) {
-        return new Finding(
-                        finding.rule(),
-                        finding.path(),
-                        finding.start(),
-                        finding.end(),
-                        finding.table(),
-                        finding.message() + " " + Messages.onlySomeVariants(notation),
-                        finding.remedy(),
-                        List.of(),
-                        finding.statement())
-                .fixedBy(finding.fixKind())
-                .through(finding.indirection());
+        return finding.adding(Messages.onlySomeVariants(notation));
     }
 
     /**

@@ -77,10 +77,10 @@ public final class GuardedSession {
             boolean setsMarks = !script.statements().get(step.index()).dataOnly();
             int read = statement.start();
             for (Write write : step.writes().stream()
-                    .sorted(Comparator.comparingInt(each -> source(each.at())))
+                    .sorted(Comparator.comparingInt(each -> ParsedScript.start(each.at())))
                     .toList()) {
                 // A block can set a mark before its own writes.
-                int before = Math.max(read, offsetIn(statement, source(write.at())));
+                int before = Math.max(read, offsetIn(statement, ParsedScript.start(write.at())));
                 marks.read(statement, read, before);
                 read = before;
                 check(write, script.path());
@@ -140,8 +140,8 @@ public final class GuardedSession {
                 Refusal.of(write, table, postgreSql, marks)
                         .ifPresent(refusal -> refused.add(new Refused(
                                 path,
-                                source(at),
-                                Math.max(source(at), at.text().sourceOffset(at.end() - 1) + 1),
+                                ParsedScript.start(at),
+                                Math.max(ParsedScript.start(at), at.text().sourceOffset(at.end() - 1) + 1),
                                 WriteKindNames.of(write),
                                 table.name(),
                                 Optional.of(
@@ -166,10 +166,6 @@ public final class GuardedSession {
 
     private boolean observes(GuardedTable table) {
         return guards.mode(table.name()).equals(Optional.of(GuardMode.OBSERVE));
-    }
-
-    private static int source(Tokens at) {
-        return at.text().sourceOffset(at.start());
     }
 
     /** Returns the offset in a statement's text that stands at a position of the file. */

@@ -36,19 +36,13 @@ public final class MappedClasses {
     /** Returns the mapped classes in file order. */
     public static List<MappedClass> in(TextFile file, Element root) {
         String packageName = root.attribute("package")
-                .or(() -> child(root, "package").map(MappedClasses::text))
+                .or(() -> root.child("package").map(MappedClasses::text))
                 .orElse("");
         Optional<String> schema =
-                root.attribute("schema").or(() -> child(root, "schema").map(MappedClasses::text));
+                root.attribute("schema").or(() -> root.child("schema").map(MappedClasses::text));
         MappedClasses reader = new MappedClasses(file, root, packageName, schema);
         reader.addClassesIn(root);
         return reader.found;
-    }
-
-    private static Optional<Element> child(Element element, String name) {
-        return element.elements().stream()
-                .filter(each -> each.name().equals(name))
-                .findFirst();
     }
 
     private static String text(Element element) {
@@ -81,7 +75,7 @@ public final class MappedClasses {
                     tables(element),
                     attributes(element),
                     isReadOnly(element),
-                    child(element, "sql-update").map(Element::text),
+                    element.child("sql-update").map(Element::text),
                     relations.of(element),
                     entity
                             ? Optional.empty()
@@ -95,7 +89,7 @@ public final class MappedClasses {
      */
     private static boolean isReadOnly(Element element) {
         return element.attribute("mutable")
-                .or(() -> child(element, "mutable").map(MappedClasses::text))
+                .or(() -> element.child("mutable").map(MappedClasses::text))
                 .filter("false"::equals)
                 .isPresent();
     }
@@ -140,8 +134,8 @@ public final class MappedClasses {
                 .toList();
         Map<String, String> attributes = new HashMap<>();
         for (Element each : all) {
-            Optional<String> column = each.attribute("column")
-                    .or(() -> child(each, "column").flatMap(inside -> inside.attribute("name")));
+            Optional<String> column =
+                    each.attribute("column").or(() -> each.child("column").flatMap(inside -> inside.attribute("name")));
             each.attribute("name")
                     .ifPresent(name -> attributes.put(column.orElse(name).toLowerCase(Locale.ROOT), name));
         }

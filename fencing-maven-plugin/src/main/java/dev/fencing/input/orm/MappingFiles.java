@@ -78,17 +78,11 @@ public final class MappingFiles {
 
     private static Optional<Element> query(Element element) {
         return switch (element.name()) {
-            case NATIVE -> first(element, QUERY);
-            case "database-object" -> first(element, "create");
+            case NATIVE -> element.child(QUERY);
+            case "database-object" -> element.child("create");
             case "sql-query" -> Optional.of(element);
             default -> CUSTOM_SQL_ELEMENTS.contains(element.name()) ? Optional.of(element) : Optional.empty();
         };
-    }
-
-    private static Optional<Element> first(Element element, String name) {
-        return element.elements().stream()
-                .filter(child -> child.name().equals(name))
-                .findFirst();
     }
 
     /**

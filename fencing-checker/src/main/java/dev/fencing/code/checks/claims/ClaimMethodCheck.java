@@ -21,7 +21,6 @@ import dev.fencing.sql.SqlText;
 import dev.fencing.table.Declarations;
 import dev.fencing.text.Expansion;
 import dev.fencing.write.Target;
-import dev.fencing.write.Write;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -114,8 +113,8 @@ public final class ClaimMethodCheck {
         return MapperSql.isScript(sql)
                 || module.sql().parse(sql).writesExcept("DELETE").stream()
                         .anyMatch(write -> anyTable
-                                || !(write instanceof Write.ToTable toTable
-                                        && toTable.target().name() instanceof Target.Name.Known known)
-                                || declarations.claim(known.table()).isPresent());
+                                || Target.tableOf(write)
+                                        .map(table -> declarations.claim(table).isPresent())
+                                        .orElse(true));
     }
 }

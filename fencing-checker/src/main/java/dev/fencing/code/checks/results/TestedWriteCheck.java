@@ -24,7 +24,6 @@ import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
 import dev.fencing.write.Target;
-import dev.fencing.write.Write;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -185,12 +184,7 @@ public final class TestedWriteCheck {
     }
 
     private static Stream<TableName> targets(List<ParsedSql> texts) {
-        return texts.stream()
-                .flatMap(sql -> sql.writes().stream())
-                .flatMap(write -> write instanceof Write.ToTable toTable
-                                && toTable.target().name() instanceof Target.Name.Known known
-                        ? Stream.of(known.table())
-                        : Stream.empty());
+        return texts.stream().flatMap(sql -> sql.writes().stream()).flatMap(write -> Target.tableOf(write).stream());
     }
 
     private List<ParsedSql> executed(MethodState body, Expression call) {
