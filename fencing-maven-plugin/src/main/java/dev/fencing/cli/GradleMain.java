@@ -22,6 +22,7 @@ import dev.fencing.report.ConsoleReport;
 import dev.fencing.report.Coverage;
 import dev.fencing.report.ModuleReport;
 import dev.fencing.report.Report;
+import dev.fencing.report.SarifReport;
 import dev.fencing.table.DeclarationException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -242,7 +243,8 @@ final class GradleMain {
         return new Outputs(
                 folder.resolve(sarif),
                 folder.resolve(html),
-                build.option("junit").map(build.root()::resolve));
+                build.option("junit").map(build.root()::resolve),
+                SarifReport.Options.DEFAULT);
     }
 
     private void print(Report report, String prefix) {

@@ -3,10 +3,12 @@ package dev.fencing.cli;
 import dev.fencing.database.run.DatabaseRun;
 import dev.fencing.driver.CheckConfig;
 import dev.fencing.driver.FailOn;
+import dev.fencing.driver.ModuleConfig;
 import dev.fencing.report.Report;
 import java.io.IOException;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,7 +44,11 @@ final class VerifyDatabaseCommand implements Callable<Integer> {
         Report report;
         try (URLClassLoader drivers = DatabaseOptions.drivers(input.libraries(folder))) {
             report = DatabaseRun.of(
-                    config, drivers, database.url, database.user, DatabaseOptions.orFromEnvironment(database.password));
+                    List.of(ModuleConfig.alone(config)),
+                    drivers,
+                    database.url,
+                    database.user,
+                    DatabaseOptions.orFromEnvironment(database.password));
         }
         reports.publish(report, folder, terminal);
         return threshold.fails(report) ? Main.FINDINGS : Main.CLEAN;

@@ -6,6 +6,7 @@ import dev.fencing.report.Coverage;
 import dev.fencing.report.Coverage.Input;
 import dev.fencing.report.Coverage.Kind;
 import dev.fencing.report.Coverage.Status;
+import dev.fencing.report.GuardStatus;
 import dev.fencing.report.Overrides;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
@@ -71,7 +72,9 @@ final class InputAccount {
             Set<String> withoutEpochColumn,
             List<String> unparsedSources,
             List<String> notes,
-            Overrides overrides) {
+            Overrides overrides,
+            GuardStatus guards,
+            boolean lacksClassPath) {
         Set<String> excluded = overrides.excludedPaths();
         Set<String> positions =
                 unread.stream().map(part -> part.start() + " " + part.path()).collect(Collectors.toSet());
@@ -107,7 +110,9 @@ final class InputAccount {
                 List.of(),
                 notes,
                 statuses,
-                overrides);
+                overrides,
+                guards,
+                lacksClassPath);
     }
 
     private Map<Kind, Integer> counts(List<String> unparsedSources, Set<String> excluded) {

@@ -66,18 +66,15 @@ final class ModuleReports {
                 .and(guards.result());
         Set<String> own = module.sourcePaths();
         Coverage coverage = account.coverage(
-                        result,
-                        DeclaredNames.sorted(declarations),
-                        MissingEpochColumns.in(
-                                result,
-                                declarations,
-                                found.schema(),
-                                module.inputs().scripts()),
-                        sources.unreadable().stream().filter(own::contains).toList(),
-                        notes(module, found),
-                        module.overrides())
-                .withGuards(guards.status())
-                .lackingClassPath(!own.isEmpty() && sources.lacksClassPath());
+                result,
+                DeclaredNames.sorted(declarations),
+                MissingEpochColumns.in(
+                        result, declarations, found.schema(), module.inputs().scripts()),
+                sources.unreadable().stream().filter(own::contains).toList(),
+                notes(module, found),
+                module.overrides(),
+                guards.status(),
+                !own.isEmpty() && sources.lacksClassPath());
         if (!config.allowEmpty()) {
             requireSomething(module, coverage, foreign);
         }

@@ -20,10 +20,6 @@ import java.util.stream.Collectors;
  */
 public record Outputs(Path sarif, Path html, Optional<Path> junit, SarifReport.Options sarifOptions) {
 
-    public Outputs(Path sarif, Path html, Optional<Path> junit) {
-        this(sarif, html, junit, SarifReport.Options.DEFAULT);
-    }
-
     /**
      * Writes a report to each file.
      *

@@ -73,19 +73,6 @@ public record Coverage(
         inputs = List.copyOf(inputs);
     }
 
-    /** Creates a coverage that says nothing about guards. */
-    public Coverage(
-            List<String> tables,
-            Set<String> withoutEpochColumn,
-            Map<Kind, Integer> counts,
-            int unreadable,
-            List<String> opaque,
-            List<String> notes,
-            List<Input> inputs,
-            Overrides overrides) {
-        this(tables, withoutEpochColumn, counts, unreadable, opaque, notes, inputs, overrides, GuardStatus.NONE, false);
-    }
-
     public int count(Kind kind) {
         return counts.getOrDefault(kind, 0);
     }
@@ -113,24 +100,5 @@ public record Coverage(
     /** Whether at least one input was analysed, rather than excluded or unreadable. */
     public boolean analysedAny() {
         return counts.values().stream().anyMatch(count -> count > 0);
-    }
-
-    public Coverage withGuards(GuardStatus status) {
-        return new Coverage(
-                tables,
-                withoutEpochColumn,
-                counts,
-                unreadable,
-                opaque,
-                notes,
-                inputs,
-                overrides,
-                status,
-                lacksClassPath);
-    }
-
-    public Coverage lackingClassPath(boolean lacks) {
-        return new Coverage(
-                tables, withoutEpochColumn, counts, unreadable, opaque, notes, inputs, overrides, guards, lacks);
     }
 }

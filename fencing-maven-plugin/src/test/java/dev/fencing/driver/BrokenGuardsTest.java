@@ -2,7 +2,6 @@ package dev.fencing.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.guard.run.GuardRun;
 import dev.fencing.report.ReportedFinding;
 import dev.fencing.rule.Rule;
 import java.io.IOException;
@@ -71,9 +70,7 @@ class BrokenGuardsTest extends MigratedProject {
     @Test
     void undoScriptsAreNotReported() throws IOException {
         guarded("postgresql");
-        resource(
-                "db/migration/U2__fencing.sql",
-                GuardRun.of(project(), drivers("postgresql")).undo());
+        resource("db/migration/U2__fencing.sql", guards(project(), "postgresql").undo());
 
         assertThat(findings(project())).isEmpty();
     }
@@ -88,8 +85,7 @@ class BrokenGuardsTest extends MigratedProject {
         resource("db/migration/V5__drop.sql", "DROP FUNCTION fencing_guard_account CASCADE;");
         assertThat(broken()).hasSize(1);
         resource(
-                "db/migration/afterMigrate.sql",
-                GuardRun.of(project(), drivers("postgresql")).install());
+                "db/migration/afterMigrate.sql", guards(project(), "postgresql").install());
         assertThat(broken()).isEmpty();
     }
 

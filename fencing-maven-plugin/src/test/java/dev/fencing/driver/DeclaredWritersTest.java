@@ -3,7 +3,6 @@ package dev.fencing.driver;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fencing.guard.run.GuardRun;
 import dev.fencing.report.Report;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -89,7 +88,7 @@ class DeclaredWritersTest {
                 "java/Item.java",
                 "@dev.fencing.annotations.FencedTable(value = \"Shop.`Item`\", epochColumn = \"`Epoch`\") class Item {}");
 
-        assertThat(GuardRun.of(config().withDialect("postgresql")).install())
+        assertThat(MigratedProject.guards(config().withDialect("postgresql")).install())
                 .contains("ON \"shop\".\"Item\"", "NEW.\"Epoch\"");
     }
 

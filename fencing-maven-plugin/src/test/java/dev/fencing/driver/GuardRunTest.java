@@ -18,8 +18,8 @@ class GuardRunTest {
     @ParameterizedTest
     @ValueSource(strings = {"postgresql", "mysql", "MariaDB", "h2"})
     void everyDeclaredTableIsGuarded(String dialect) {
-        GuardScript script =
-                GuardRun.of(HERE.withTables("inventory,app.report_line", "jobs").withDialect(dialect));
+        GuardScript script = MigratedProject.guards(
+                HERE.withTables("inventory,app.report_line", "jobs").withDialect(dialect));
 
         assertThat(script.install())
                 .contains("inventory must store a newer writer_epoch")
@@ -31,7 +31,8 @@ class GuardRunTest {
     @ParameterizedTest
     @ValueSource(strings = {"oracle", "sqlserver", "sqlite", "postgres"})
     void aDialectWithoutGuardsIsRefusedInOneSentence(String dialect) {
-        assertThatThrownBy(() -> GuardRun.of(HERE.withTables("inventory", "").withDialect(dialect)))
+        assertThatThrownBy(() ->
+                        MigratedProject.guards(HERE.withTables("inventory", "").withDialect(dialect)))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("'" + dialect + "'. Set -Dfencing.dialect");
     }
@@ -40,17 +41,15 @@ class GuardRunTest {
     void theDialectIsThatOfTheProductionDriver() {
         CheckConfig config = HERE.withTables("inventory", "");
 
-        assertThat(GuardRun.of(config, MigratedProject.drivers("h2", "postgresql"))
-                        .install())
-                .contains("on PostgreSQL");
-        assertThatThrownBy(() -> GuardRun.of(config, MigratedProject.drivers("mysql-connector-j", "postgresql")))
+        assertThat(MigratedProject.guards(config, "h2", "postgresql").install()).contains("on PostgreSQL");
+        assertThatThrownBy(() -> MigratedProject.guards(config, "mysql-connector-j", "postgresql"))
                 .hasMessageContaining("mysql, postgresql. Choose one with -Dfencing.dialect");
-        assertThatThrownBy(() -> GuardRun.of(config)).hasMessageContaining("Set -Dfencing.dialect");
+        assertThatThrownBy(() -> MigratedProject.guards(config)).hasMessageContaining("Set -Dfencing.dialect");
     }
 
     @Test
     void withoutATableThereIsNothingToGuard() {
-        assertThatThrownBy(() -> GuardRun.of(HERE.withDialect("h2")))
+        assertThatThrownBy(() -> MigratedProject.guards(HERE.withDialect("h2")))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageStartingWith("No table is declared");
     }
@@ -58,8 +57,8 @@ class GuardRunTest {
     @Test
     void tablesWithLongNamesKeepGuardsOfTheirOwn() {
         String stem = "a".repeat(60);
-        GuardScript script =
-                GuardRun.of(HERE.withTables(stem + "b," + stem + "c", "").withDialect("mysql"));
+        GuardScript script = MigratedProject.guards(
+                HERE.withTables(stem + "b," + stem + "c", "").withDialect("mysql"));
 
         assertThat(script.undo().lines().filter(line -> line.startsWith("DROP")))
                 .hasSize(4)

@@ -2,9 +2,12 @@ package dev.fencing.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.guard.GuardMode;
+import dev.fencing.guard.GuardScript;
 import dev.fencing.guard.run.BuildModule;
 import dev.fencing.guard.run.Dependencies;
 import dev.fencing.guard.run.Dependencies.Library;
+import dev.fencing.guard.run.GuardRun;
 import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ReportPath;
 import dev.fencing.input.file.ResourceDirectory;
@@ -35,6 +38,12 @@ abstract class MigratedProject extends CheckedFolder {
                         .map(id -> new Library("example", id, false))
                         .toList(),
                 List.of());
+    }
+
+    /** Returns the guards of a build with one module. */
+    static GuardScript guards(CheckConfig config, String... drivers) {
+        return GuardRun.of(List.of(new BuildModule(config, () -> drivers(drivers))), GuardMode.ENFORCE)
+                .get(0);
     }
 
     CheckConfig project() {

@@ -67,7 +67,9 @@ class ConsoleReportTest {
                 List.of("B.kt: not read"),
                 List.of("A note."),
                 List.of(),
-                Overrides.NONE);
+                Overrides.NONE,
+                GuardStatus.NONE,
+                false);
         Report report = new Report(List.of(), List.of(), List.of(), List.of(), coverage);
 
         assertThat(ConsoleReport.of(nothing))

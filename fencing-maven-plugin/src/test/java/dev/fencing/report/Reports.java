@@ -28,7 +28,9 @@ final class Reports {
                 List.of(),
                 List.of(),
                 List.of(),
-                Overrides.NONE);
+                Overrides.NONE,
+                GuardStatus.NONE,
+                false);
     }
 
     static Report of(String path, String text) {

@@ -21,18 +21,8 @@ public record Problem(
         Optional<TextExpression> query,
         FixKind fixKind) {
 
-    public Problem(
-            Rule rule,
-            Span at,
-            Optional<String> table,
-            String message,
-            Optional<String> remedy,
-            Optional<TextExpression> query) {
-        this(rule, at, table, message, remedy, query, FixKind.OTHER);
-    }
-
     public Problem(Rule rule, Span at, Optional<String> table, String message, Optional<String> remedy) {
-        this(rule, at, table, message, remedy, Optional.empty());
+        this(rule, at, table, message, remedy, Optional.empty(), FixKind.OTHER);
     }
 
     public Problem(Rule rule, Span at, String message, String fix) {

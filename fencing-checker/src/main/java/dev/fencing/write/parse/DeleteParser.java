@@ -121,7 +121,8 @@ final class DeleteParser {
                     written);
         } else {
             Target target = context.target(name, Optional.empty());
-            written.add(new WriteTarget(target, List.of(), joined.references(), Set.of(), true, Set.of()));
+            written.add(new WriteTarget(
+                    target, List.of(), joined.references(), Set.of(), true, Set.of(), Optional.empty()));
         }
         written.forEach(w -> addWrite(w, where));
     }

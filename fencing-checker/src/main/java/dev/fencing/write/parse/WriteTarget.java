@@ -38,17 +38,6 @@ record WriteTarget(
         Set<String> qualifiers,
         Optional<String> queryAlias) {
 
-    /** Creates a target that is written directly, not through a query. */
-    WriteTarget(
-            Target target,
-            List<Tokens> conditions,
-            List<TableReference> others,
-            Set<String> hidden,
-            boolean whereApplies,
-            Set<String> qualifiers) {
-        this(target, conditions, others, hidden, whereApplies, qualifiers, Optional.empty());
-    }
-
     WriteTarget {
         conditions = List.copyOf(conditions);
         others = List.copyOf(others);
@@ -249,6 +238,7 @@ record WriteTarget(
                 return;
             }
         }
-        into.add(new WriteTarget(context.target(table, item.alias()), conditions, others, Set.of(), true, qualifiers));
+        into.add(new WriteTarget(
+                context.target(table, item.alias()), conditions, others, Set.of(), true, qualifiers, Optional.empty()));
     }
 }

@@ -40,17 +40,12 @@ public final class DatabaseRun {
     private DatabaseRun() {}
 
     /**
-     * Connects to a database and checks it. No message contains the password.
+     * Connects to the database of a build's checked modules and checks it once, with the options of the first. No
+     * message contains the password.
      *
      * @param drivers the class loader that has the JDBC driver
      * @throws ConfigurationException if no table is declared, or the database cannot be read
      */
-    public static Report of(
-            CheckConfig config, ClassLoader drivers, String url, Optional<String> user, Optional<String> password) {
-        return of(List.of(ModuleConfig.alone(config)), drivers, url, user, password);
-    }
-
-    /** The same for the database of a build's checked modules. It is asked once, with the options of the first. */
     public static Report of(
             List<ModuleConfig> modules,
             ClassLoader drivers,

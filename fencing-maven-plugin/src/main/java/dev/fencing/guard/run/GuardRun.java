@@ -26,27 +26,11 @@ public final class GuardRun {
     private GuardRun() {}
 
     /**
-     * Returns the guards of all declared tables in the configured dialect.
+     * Returns a script for each checked module of a build, in their order. Without a configured dialect, it is for the
+     * database of the JDBC driver.
      *
      * @throws ConfigurationException if the dialect has no guards, or no table is declared
      */
-    public static GuardScript of(CheckConfig config) {
-        return of(config, Dependencies.NONE);
-    }
-
-    /** Returns the same, for the database of the JDBC driver if no dialect is configured. */
-    public static GuardScript of(CheckConfig config, Dependencies dependencies) {
-        return of(config, dependencies, GuardMode.ENFORCE);
-    }
-
-    /** Returns the same for guards in the given mode. */
-    public static GuardScript of(CheckConfig config, Dependencies dependencies, GuardMode mode) {
-        // A dialect without guards is refused before anything is read in it.
-        dependencies.dialects(config.dialect());
-        return of(List.of(new BuildModule(config, () -> dependencies)), mode).get(0);
-    }
-
-    /** Returns a script for each checked module of a build, in their order. */
     public static List<GuardScript> of(List<BuildModule> modules, GuardMode mode) {
         try (Build build =
                 Build.complete(modules.stream().map(BuildModule::module).toList())) {

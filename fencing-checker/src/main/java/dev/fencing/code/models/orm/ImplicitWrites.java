@@ -21,6 +21,7 @@ import dev.fencing.code.types.LambdaParameters;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
+import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Rule;
 import dev.fencing.table.TableName;
 import dev.fencing.text.Expansion;
@@ -162,7 +163,8 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
                         call.name()
                                 + "() writes the queried table without an epoch predicate, and that table may be fenced.",
                         Optional.of("Use an explicit statement with the epoch predicate in a @FencedWrite method."),
-                        query));
+                        query,
+                        FixKind.OTHER));
     }
 
     /**
