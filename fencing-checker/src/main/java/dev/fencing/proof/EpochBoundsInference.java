@@ -45,12 +45,7 @@ public final class EpochBoundsInference {
     }
 
     public EpochBounds where(Tokens condition) {
-        return condition.isEmpty()
-                ? EpochBounds.nothing()
-                : known(
-                        BooleanExpression.of(
-                                condition, scope.epochNames().rules().pipesMayBeOr()),
-                        true);
+        return condition.isEmpty() ? EpochBounds.nothing() : known(scope.condition(condition), true);
     }
 
     /**
@@ -59,8 +54,7 @@ public final class EpochBoundsInference {
      * row's epoch must be NULL.
      */
     public EpochBounds whereNot(Tokens condition) {
-        BooleanExpression expression =
-                BooleanExpression.of(condition, scope.epochNames().rules().pipesMayBeOr());
+        BooleanExpression expression = scope.condition(condition);
         return expression instanceof BooleanExpression.Comparison
                 ? known(expression, false).orUnknown()
                 : EpochBounds.nothing();

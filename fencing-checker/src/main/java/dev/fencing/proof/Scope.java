@@ -1,6 +1,7 @@
 package dev.fencing.proof;
 
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.BooleanExpression;
 import dev.fencing.table.TableName;
 import dev.fencing.table.Wording;
 import dev.fencing.write.CompositeValues;
@@ -95,6 +96,11 @@ public record Scope(
     /** Whether the term is the named column of the written row. */
     public boolean isColumn(Term term, String name) {
         return term instanceof Term.Column column && column.name().equals(name) && isTarget(column.qualifiers());
+    }
+
+    /** Parses a condition by the rules of the database. */
+    public BooleanExpression condition(Tokens written) {
+        return BooleanExpression.of(written, epochNames().rules().pipesMayBeOr());
     }
 
     /**

@@ -20,8 +20,7 @@ record Equality(String column, Tokens value) {
 
     static List<Equality> in(List<Tokens> condition, Scope scope) {
         return condition.stream()
-                .flatMap(part ->
-                        in(BooleanExpression.of(part, scope.epochNames().rules().pipesMayBeOr()), scope))
+                .flatMap(part -> in(scope.condition(part), scope))
                 .toList();
     }
 
@@ -65,9 +64,7 @@ record Equality(String column, Tokens value) {
      * accepts each of them.
      */
     static boolean consistsOf(List<Tokens> condition, Scope scope, Predicate<Equality> test) {
-        return condition.stream()
-                .allMatch(part -> consistsOf(
-                        BooleanExpression.of(part, scope.epochNames().rules().pipesMayBeOr()), scope, test));
+        return condition.stream().allMatch(part -> consistsOf(scope.condition(part), scope, test));
     }
 
     private static boolean consistsOf(BooleanExpression expression, Scope scope, Predicate<Equality> test) {

@@ -65,16 +65,12 @@ final class RowCondition {
     }
 
     Predicate<RowState> where(Tokens condition) {
-        return admitted(parse(condition), true, false);
+        return admitted(scope.condition(condition), true, false);
     }
 
     /** Returns the states of a job's row in which the condition can be false or NULL. */
     Predicate<RowState> whereNot(Tokens condition) {
-        return admitted(parse(condition), false, true);
-    }
-
-    private BooleanExpression parse(Tokens condition) {
-        return BooleanExpression.of(condition, scope.epochNames().rules().pipesMayBeOr());
+        return admitted(scope.condition(condition), false, true);
     }
 
     /**

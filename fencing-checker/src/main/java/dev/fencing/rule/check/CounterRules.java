@@ -4,7 +4,6 @@ import dev.fencing.rule.Rule;
 import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.message.Diagnostic;
-import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.rule.parse.ParsedScript.Step;
 import dev.fencing.rule.result.PendingResult;
 import dev.fencing.schema.SchemaChange;
@@ -176,9 +175,6 @@ final class CounterRules {
     }
 
     private static PendingResult result(Step step, TableName table, Diagnostic diagnostic) {
-        Tokens at = step.statement().tokens();
-        int end = ParsedScript.end(at.part(0, Math.min(3, at.size())));
-        return new PendingResult(
-                step, ParsedScript.start(at), end, at, List.of(table), Optional.empty(), Optional.of(diagnostic));
+        return PendingResult.ofChange(step, step.statement().tokens(), table, Optional.of(diagnostic));
     }
 }

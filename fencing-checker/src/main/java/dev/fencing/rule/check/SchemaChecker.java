@@ -132,7 +132,7 @@ final class SchemaChecker {
     Map<DeclaredTable, PendingResult> resetEpochs(SchemaChange.ReplaceValues values, Step step, Schema schema) {
         Map<DeclaredTable, PendingResult> resets = new LinkedHashMap<>();
         for (DeclaredTable declared : withEpochColumn(values.table(), values.column(), step, schema)) {
-            resets.put(declared, result(step, values.at(), declared, Optional.empty()));
+            resets.put(declared, PendingResult.ofChange(step, values.at(), declared.name(), Optional.empty()));
         }
         return resets;
     }
@@ -327,12 +327,6 @@ final class SchemaChecker {
     }
 
     private static PendingResult result(Step step, Tokens at, DeclaredTable declared, Diagnostic diagnostic) {
-        return result(step, at, declared, Optional.of(diagnostic));
-    }
-
-    private static PendingResult result(Step step, Tokens at, DeclaredTable declared, Optional<Diagnostic> diagnostic) {
-        int start = ParsedScript.start(at);
-        int end = ParsedScript.end(at.part(0, Math.min(3, at.size())));
-        return new PendingResult(step, start, end, at, List.of(declared.name()), Optional.empty(), diagnostic);
+        return PendingResult.ofChange(step, at, declared.name(), Optional.of(diagnostic));
     }
 }

@@ -3,6 +3,7 @@ package dev.fencing.rule.classify;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Keywords;
 import dev.fencing.sql.syntax.TokenCursor;
 import java.util.Locale;
 import java.util.Set;
@@ -14,7 +15,7 @@ import java.util.Set;
 final class EnglishPhrases {
 
     /** The keywords that can appear next to a value in an expression of some database. */
-    private static final Set<String> EXPRESSION_KEYWORDS = words("""
+    private static final Set<String> EXPRESSION_KEYWORDS = Keywords.words("""
             and or xor not is isnull notnull null true false unknown in any all some exists between like ilike rlike
             regexp glob match similar to escape sounds overlaps member of contains operator div mod binary collate
             uescape distinct default prior unique case when then else end cast as array row current next value
@@ -23,12 +24,12 @@ final class EnglishPhrases {
             precision varying over within filter ignore respect nulls keep json""");
 
     /** The keywords that can follow {@code IS} in some database. */
-    private static final Set<String> AFTER_IS = words("""
+    private static final Set<String> AFTER_IS = Keywords.words("""
             not null true false unknown distinct json document of empty a normalized nfc nfd nfkc nfkd infinite nan
             present dangling member""");
 
     /** The keywords that end an expression by starting the next clause or statement. */
-    private static final Set<String> CLAUSE_KEYWORDS = words("""
+    private static final Set<String> CLAUSE_KEYWORDS = Keywords.words("""
             from using on order group having limit offset fetch for window returning return output into log option
             plan union except intersect minus connect start inner left right full cross natural join
             select insert update delete merge replace truncate declare if while begin print exec execute call commit
@@ -36,10 +37,6 @@ final class EnglishPhrases {
             key identity_insert off""");
 
     private EnglishPhrases() {}
-
-    private static Set<String> words(String all) {
-        return Set.of(all.split("\\s+"));
-    }
 
     /** Whether the clauses of a statement contain an English phrase. */
     static boolean occurIn(Tokens clauses) {

@@ -76,6 +76,13 @@ public record PendingResult(
         return new PendingResult(step, start, end, step.statement().extentOf(write), tables, kind, diagnostic);
     }
 
+    /** Creates the result for a schema change. Its range covers the first three tokens. */
+    public static PendingResult ofChange(
+            ParsedScript.Step step, Tokens at, TableName table, Optional<Diagnostic> diagnostic) {
+        int end = ParsedScript.end(at.part(0, Math.min(3, at.size())));
+        return new PendingResult(step, ParsedScript.start(at), end, at, List.of(table), Optional.empty(), diagnostic);
+    }
+
     public PendingResult with(Optional<String> newKind, Optional<Diagnostic> newDiagnostic) {
         return new PendingResult(script, statement, start, end, extents, tables, newKind, newDiagnostic, indirection);
     }

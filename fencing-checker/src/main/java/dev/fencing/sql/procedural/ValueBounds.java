@@ -1,6 +1,7 @@
 package dev.fencing.sql.procedural;
 
 import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.syntax.Keywords;
 import dev.fencing.sql.syntax.TokenCursor;
 import java.util.Locale;
 import java.util.Set;
@@ -10,13 +11,13 @@ final class ValueBounds {
 
     /** Keywords that are followed by a statement in a routine body. */
     private static final Set<String> BEFORE_STATEMENT =
-            words("BEGIN DECLARE THEN ELSE LOOP REPEAT DO IS AS EXCEPTION ATOMIC");
+            Keywords.words("BEGIN DECLARE THEN ELSE LOOP REPEAT DO IS AS EXCEPTION ATOMIC");
 
     /**
      * Keywords that start a statement other than an assignment. In {@code IF x = 1}, for example, the equals sign is a
      * comparison.
      */
-    private static final Set<String> VERBS = words("""
+    private static final Set<String> VERBS = Keywords.words("""
             SELECT UPDATE DELETE INSERT MERGE WITH IF ELSIF ELSEIF WHILE UNTIL RETURN EXECUTE EXEC CASE WHEN FOR
             CREATE ALTER PERFORM RAISE CALL FETCH OPEN CLOSE END EXIT CONTINUE CURSOR TYPE PROCEDURE FUNCTION
             REPLACE TRUNCATE ASSERT LEAVE ITERATE""");
@@ -58,9 +59,5 @@ final class ValueBounds {
     private static boolean isOneOf(TokenCursor code, int i, Set<String> keywords) {
         return code.isKind(i, TokenKind.WORD)
                 && keywords.contains(code.get(i).value().toUpperCase(Locale.ROOT));
-    }
-
-    private static Set<String> words(String text) {
-        return Set.of(text.split("\\s+"));
     }
 }

@@ -138,7 +138,8 @@ public final class Keywords {
         return code.get(i).value().toUpperCase(Locale.ROOT);
     }
 
-    private static Set<String> words(String text) {
+    /** Returns the words of a list that white space separates. */
+    public static Set<String> words(String text) {
         return Set.of(text.split("\\s+"));
     }
 }
