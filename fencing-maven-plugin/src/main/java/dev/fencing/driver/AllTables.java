@@ -1,5 +1,6 @@
 package dev.fencing.driver;
 
+import dev.fencing.input.file.Step;
 import dev.fencing.migration.LeaseTable;
 import dev.fencing.sql.Chars;
 import dev.fencing.table.Declarations;
@@ -49,9 +50,7 @@ final class AllTables {
         Set<String> dropped = new HashSet<>();
         Set<String> inCode = new HashSet<>();
         for (LoadedModule module : build.inGroup(program.tableGroup())) {
-            module.inputs().histories().stream()
-                    .flatMap(List::stream)
-                    .flatMap(step -> step.texts().stream())
+            Step.textsOf(module.inputs().histories())
                     .flatMap(each -> found(each.text().chars()))
                     .forEach(found -> {
                         names.add(name(found));

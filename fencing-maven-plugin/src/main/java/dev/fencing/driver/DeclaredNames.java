@@ -48,9 +48,8 @@ public final class DeclaredNames {
 
     /** Returns the sorted names of the declared tables. */
     public static List<String> sorted(Declarations declarations) {
-        return Stream.concat(
-                        declarations.fenced().stream().map(t -> t.name().toString()),
-                        declarations.claims().stream().map(t -> t.name().toString()))
+        return declarations.names().stream()
+                .map(TableName::toString)
                 .distinct()
                 .sorted()
                 .toList();

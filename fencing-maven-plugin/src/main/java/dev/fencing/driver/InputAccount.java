@@ -1,6 +1,7 @@
 package dev.fencing.driver;
 
 import dev.fencing.input.Inputs;
+import dev.fencing.input.file.Step;
 import dev.fencing.input.format.LineComments;
 import dev.fencing.report.Coverage;
 import dev.fencing.report.Coverage.Input;
@@ -116,8 +117,7 @@ final class InputAccount {
     }
 
     private Map<Kind, Integer> counts(List<String> unparsedSources, Set<String> excluded) {
-        Stream<SqlSource> migrations =
-                inputs.histories().stream().flatMap(List::stream).flatMap(step -> step.texts().stream());
+        Stream<SqlSource> migrations = Step.textsOf(inputs.histories());
         Stream<SqlSource> scripts = Stream.concat(inputs.scripts().stream(), inputs.undoing().stream());
         return Map.of(
                 Kind.MIGRATION,

@@ -1,6 +1,7 @@
 package dev.fencing.driver;
 
 import dev.fencing.input.Inputs;
+import dev.fencing.input.file.Step;
 import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlSource;
@@ -25,8 +26,7 @@ record InputState(List<Object> options, Map<String, Integer> texts, List<Integer
         Map<String, Integer> texts = new HashMap<>();
         inputs.unread().stream().map(UnreadPart::path).forEach(path -> texts.put(path, 0));
         inputs.texts().forEach((path, text) -> texts.put(path, hash(text)));
-        Stream<SqlSource> migrations =
-                inputs.histories().stream().flatMap(List::stream).flatMap(step -> step.texts().stream());
+        Stream<SqlSource> migrations = Step.textsOf(inputs.histories());
         return new InputState(
                 List.of(
                         config.tables(),

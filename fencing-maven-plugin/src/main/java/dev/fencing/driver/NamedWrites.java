@@ -1,6 +1,7 @@
 package dev.fencing.driver;
 
 import dev.fencing.input.Inputs;
+import dev.fencing.input.file.Step;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
@@ -226,8 +227,6 @@ final class NamedWrites {
     }
 
     private static Stream<SqlSource> sql(Inputs inputs) {
-        return Stream.concat(
-                inputs.scripts().stream(),
-                inputs.histories().stream().flatMap(List::stream).flatMap(step -> step.texts().stream()));
+        return Stream.concat(inputs.scripts().stream(), Step.textsOf(inputs.histories()));
     }
 }

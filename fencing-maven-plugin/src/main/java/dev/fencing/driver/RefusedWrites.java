@@ -19,8 +19,6 @@ import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.result.Results;
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.sql.SqlText;
-import dev.fencing.sql.dialect.Dialects;
 import dev.fencing.table.Declarations;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -209,7 +207,7 @@ public record RefusedWrites(
         GuardedRuns runs = new GuardedRuns(inputs, declarations, List.of());
         List<Refused> refused = new ArrayList<>();
         for (String dialect : dialects) {
-            GuardState guards = generated(declarations, dialect);
+            GuardState guards = GuardState.generated(GuardedTable.of(declarations), dialect, GuardVersion.CURRENT);
             for (List<Step> history : inputs.histories()) {
                 List<Step> steps = Step.on(dialect, history);
                 steps.stream()
@@ -225,14 +223,6 @@ public record RefusedWrites(
             }
         }
         return refused;
-    }
-
-    private static GuardState generated(Declarations declarations, String dialect) {
-        GuardDialect generator = GuardDialect.named(dialect);
-        String script = generator.asScript(GuardedTable.of(declarations).stream()
-                .map(table -> generator.install(table, GuardVersion.CURRENT))
-                .collect(Collectors.joining()));
-        return GuardState.after(List.of(new SqlSource("", SqlText.of(script), Dialects.named(dialect))));
     }
 
     private static List<SqlSource> atStartup(Inputs inputs) {

@@ -62,7 +62,7 @@ final class UnseenTables {
             FrontEnd frontEnd) {
         UnseenTables unseen = new UnseenTables(texts);
         List<String> said = new ArrayList<>();
-        Collection<TableName> missing = unseen.unseen(names(declared));
+        Collection<TableName> missing = unseen.unseen(declared.names());
         Set<String> used = missing.isEmpty() ? Set.of() : unseen.tablesOfTexts();
         for (TableName table : missing) {
             said.add("No scanned file mentions the declared table " + table + ": "
@@ -71,7 +71,7 @@ final class UnseenTables {
                             .orElse("correct its name, or add the missing files with " + frontEnd.pathArguments()
                                     + "."));
         }
-        Set<TableName> known = names(all);
+        Collection<TableName> known = all.names();
         for (TableName table : fencedWrites) {
             if (known.stream().noneMatch(k -> k.matches(table) || table.matches(k))) {
                 said.add("A @FencedWrite names the table " + table + ", which is not declared: "
@@ -83,15 +83,8 @@ final class UnseenTables {
         return said;
     }
 
-    private static Set<TableName> names(Declarations declarations) {
-        Set<TableName> names = new HashSet<>();
-        declarations.fenced().forEach(table -> names.add(table.name()));
-        declarations.claims().forEach(table -> names.add(table.name()));
-        return names;
-    }
-
     /** Returns the tables that no input mentions, sorted by name. */
-    private Collection<TableName> unseen(Set<TableName> tables) {
+    private Collection<TableName> unseen(Collection<TableName> tables) {
         TreeSet<TableName> unseen = new TreeSet<>(Comparator.comparing(TableName::toString));
         // Only names that are a single word can be searched for.
         tables.stream().filter(table -> WORD.matcher(table.name()).matches()).forEach(unseen::add);
@@ -178,7 +171,7 @@ final class UnseenTables {
         return false;
     }
 
-    private static Set<String> tables(Set<TableName> names) {
+    private static Set<String> tables(Collection<TableName> names) {
         Set<String> tables = new TreeSet<>();
         names.forEach(name -> tables.add(name.name()));
         return tables;

@@ -21,6 +21,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Works out which guards a database has after a sequence of SQL scripts, by reading the scripts without running them.
@@ -64,10 +65,11 @@ public final class GuardState {
         return state;
     }
 
-    /** Returns the guards that a table should have: those that exist after running only its generated guard script. */
-    public static GuardState generated(GuardedTable table, String dialect, GuardVersion version) {
+    /** Returns the guards that some tables should have: those that exist after running only their generated script. */
+    public static GuardState generated(List<GuardedTable> tables, String dialect, GuardVersion version) {
         GuardDialect generator = GuardDialect.named(dialect);
-        SqlText script = SqlText.of(generator.asScript(generator.install(table, version)));
+        SqlText script = SqlText.of(generator.asScript(
+                tables.stream().map(table -> generator.install(table, version)).collect(Collectors.joining())));
         return after(List.of(new SqlSource("", script, Dialects.named(dialect))));
     }
 

@@ -65,9 +65,7 @@ public record CounterChanges(String sql, List<String> created) {
         Pattern create = Pattern.compile(
                 "(?im)^(?:(?!--).)*?\\bCREATE\\s+(?:SEQUENCE|TABLE)\\s+(?:IF\\s+NOT\\s+EXISTS\\s+)?(?:[^\\s.]++\\.)?[\"`]?"
                         + Pattern.quote(name) + "(?![\\w.])");
-        return histories.stream()
-                .flatMap(List::stream)
-                .flatMap(step -> step.texts().stream())
+        return Step.textsOf(histories)
                 .anyMatch(text -> create.matcher(text.text().chars()).find());
     }
 }

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The guards that one database lacks after the existing migrations, or has in the wrong mode or version, or no longer
@@ -65,10 +66,7 @@ public record GuardChanges(
             Predicate<TableName> isGone,
             List<List<Step>> histories) {
         GuardDialect generator = GuardDialect.named(dialect);
-        List<GuardState> states = histories.stream()
-                .map(history -> GuardState.after(
-                        history.stream().flatMap(step -> step.texts().stream()).toList()))
-                .toList();
+        List<GuardState> states = after(histories).toList();
         StringBuilder rows = new StringBuilder();
         StringBuilder triggers = new StringBuilder();
         List<Transition> transitions = new ArrayList<>();
@@ -166,6 +164,12 @@ public record GuardChanges(
                 .toList();
     }
 
+    /** Returns the guards that each history leaves. */
+    public static Stream<GuardState> after(List<List<Step>> histories) {
+        return histories.stream()
+                .map(history -> GuardState.after(Step.textsOf(List.of(history)).toList()));
+    }
+
     /** Guards that name no schema may be on a namesake of a table whose {@code CREATE TABLE} names one. */
     private static Optional<GuardMode> modeBefore(GuardedTable table, List<GuardState> states) {
         return states.stream()
@@ -205,14 +209,14 @@ public record GuardChanges(
     private static boolean has(
             List<GuardState> states, List<GuardedTable> spellings, String dialect, GuardVersion version) {
         return spellings.stream()
-                .map(table -> GuardState.generated(table, dialect, version))
+                .map(table -> GuardState.generated(List.of(table), dialect, version))
                 .anyMatch(expected -> states.stream().anyMatch(state -> state.includes(expected)));
     }
 
     /** Returns the guards that would go on refusing writes although no declaration needs them. */
     private static List<ScriptedGuard> obsolete(String dialect, List<GuardedTable> declared, List<GuardState> states) {
         List<ScriptedGuard> needed = declared.stream()
-                .flatMap(table -> GuardState.generated(table, dialect, GuardVersion.CURRENT).guards().stream())
+                .flatMap(table -> GuardState.generated(List.of(table), dialect, GuardVersion.CURRENT).guards().stream())
                 .toList();
         return states.stream()
                 .flatMap(state -> state.guards().stream())

@@ -26,9 +26,7 @@ public record LeaseChanges(String table, String index, List<String> summary) {
         }
         Pattern indexName = Pattern.compile(
                 LeaseTable.unquoted(LeaseTable.indexName(name)), Pattern.LITERAL | Pattern.CASE_INSENSITIVE);
-        boolean isIndexed = histories.stream()
-                .flatMap(List::stream)
-                .flatMap(step -> step.texts().stream())
+        boolean isIndexed = Step.textsOf(histories)
                 .anyMatch(text -> indexName.matcher(text.text().chars()).find());
         return isIndexed
                 ? new LeaseChanges("", "", List.of())

@@ -103,7 +103,7 @@ public record BrokenGuards(CheckResult result, GuardStatus status) {
             for (String dialect : GuardDialect.IDS) {
                 GuardedTable placed = table.at(schema, Optional.empty());
                 for (GuardVersion version : GuardVersion.values()) {
-                    generated.add(GuardState.generated(placed, dialect, version));
+                    generated.add(GuardState.generated(List.of(placed), dialect, version));
                 }
             }
         }

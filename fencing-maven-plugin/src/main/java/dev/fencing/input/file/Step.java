@@ -50,6 +50,11 @@ public record Step(
         return history.stream().filter(step -> step.runsOn(dialect)).toList();
     }
 
+    /** Returns the SQL of all migrations in some histories, in their order. */
+    public static Stream<SqlSource> textsOf(List<List<Step>> histories) {
+        return histories.stream().flatMap(List::stream).flatMap(step -> step.texts().stream());
+    }
+
     private boolean runsOn(String dialect) {
         List<String> names =
                 List.of(databases.orElse("all").toLowerCase(Locale.ROOT).split("\\s*,\\s*", -1));

@@ -9,7 +9,6 @@ import dev.fencing.driver.LoadedModule;
 import dev.fencing.driver.NamedCounters;
 import dev.fencing.driver.RefusedWrites;
 import dev.fencing.driver.Shown;
-import dev.fencing.guard.GuardState;
 import dev.fencing.guard.GuardedTable;
 import dev.fencing.guard.run.BuildModule;
 import dev.fencing.guard.run.RealTables;
@@ -18,6 +17,7 @@ import dev.fencing.input.file.FileTree;
 import dev.fencing.input.file.Step;
 import dev.fencing.input.names.RealNames;
 import dev.fencing.migration.Changes;
+import dev.fencing.migration.GuardChanges;
 import dev.fencing.migration.LeaseTable;
 import dev.fencing.migration.MigrationTarget;
 import dev.fencing.migration.PlainScriptTarget;
@@ -369,9 +369,7 @@ public final class MigrationRun {
             return;
         }
         List<List<Step>> histories = target.target().histories();
-        boolean isGuardedAlready = histories.stream()
-                .map(history -> GuardState.after(
-                        history.stream().flatMap(step -> step.texts().stream()).toList()))
+        boolean isGuardedAlready = GuardChanges.after(histories)
                 .anyMatch(state -> state.mode(table.name()).isPresent());
         if (isGuardedAlready) {
             return;

@@ -4,7 +4,6 @@ import dev.fencing.driver.CheckConfig;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.FrontEnd;
 import dev.fencing.driver.LoadedModule;
-import dev.fencing.guard.GuardState;
 import dev.fencing.guard.GuardedTable;
 import dev.fencing.guard.ScriptedGuard;
 import dev.fencing.guard.run.Dependencies;
@@ -15,6 +14,7 @@ import dev.fencing.input.file.Step;
 import dev.fencing.input.names.RealNames;
 import dev.fencing.migration.CreatedTables;
 import dev.fencing.migration.FlywayTarget;
+import dev.fencing.migration.GuardChanges;
 import dev.fencing.migration.LiquibaseTarget;
 import dev.fencing.migration.MigrationTarget;
 import dev.fencing.migration.PlainScriptTarget;
@@ -153,13 +153,8 @@ final class MigrationTargets {
     }
 
     static List<TableName> guarded(List<List<Step>> histories) {
-        return histories.stream()
-                .flatMap(history ->
-                        GuardState.after(history.stream()
-                                        .flatMap(step -> step.texts().stream())
-                                        .toList())
-                                .guards()
-                                .stream())
+        return GuardChanges.after(histories)
+                .flatMap(state -> state.guards().stream())
                 .filter(ScriptedGuard::exists)
                 .map(ScriptedGuard::table)
                 .distinct()
