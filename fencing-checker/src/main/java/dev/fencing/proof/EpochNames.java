@@ -137,8 +137,8 @@ public record EpochNames(WriteScope writeScope, ProofRules rules, String epoch) 
             if (writeScope.variables().others().contains(name)) {
                 return Optional.empty();
             }
-            String key = rules.placeholdersAreOneEpoch() ? "?" : name;
-            return Optional.of(new EpochRef(key, List.of(token)));
+            // In SET epoch = ? WHERE epoch < ?, both count as one value. The caller checks what is bound to them.
+            return Optional.of(new EpochRef("?", List.of(token)));
         }
         if (value.text().chars().charAt(token.start()) == '@') {
             String variable = value.nameOf(token);

@@ -9,8 +9,6 @@ import java.util.Set;
  *
  * @param newRowsStartAtZero whether an {@code INSERT … VALUES} may omit the epoch or set it to 0; true in scripts and
  *     migrations outside routines, never in Java
- * @param placeholdersAreOneEpoch whether the proof assumes that the {@code ?} parameters in {@code SET epoch = ? WHERE
- *     epoch < ?} hold the same value; if their bound values are known, the caller checks them
  * @param pipesMayBeOr whether {@code ||} may mean OR, as in MySQL, instead of concatenation
  * @param writesTakeTurns whether the database serialises writes, as SQLite does, so that a subquery's result still
  *     holds when the row is written
@@ -19,36 +17,32 @@ import java.util.Set;
  */
 public record ProofRules(
         boolean newRowsStartAtZero,
-        boolean placeholdersAreOneEpoch,
         boolean pipesMayBeOr,
         boolean writesTakeTurns,
         Set<String> claimTables,
         Wording wording) {
 
-    public static final ProofRules SCRIPT = new ProofRules(true, true);
-    public static final ProofRules ROUTINE = new ProofRules(false, true);
-    public static final ProofRules CODE = new ProofRules(false, true);
+    public static final ProofRules SCRIPT = new ProofRules(true);
+    public static final ProofRules ROUTINE = new ProofRules(false);
+    public static final ProofRules CODE = new ProofRules(false);
 
     /** Creates the rules for SQL whose database is unknown: {@code ||} may mean OR, and writes may run concurrently. */
-    public ProofRules(boolean newRowsStartAtZero, boolean placeholdersAreOneEpoch) {
-        this(newRowsStartAtZero, placeholdersAreOneEpoch, true, false, Set.of(), Wording.PLAIN);
+    public ProofRules(boolean newRowsStartAtZero) {
+        this(newRowsStartAtZero, true, false, Set.of(), Wording.PLAIN);
     }
 
     /** Returns a copy that records whether the database runs only one write at a time, as SQLite does. */
     public ProofRules withWritesTakingTurns(boolean writesTakeTurns) {
-        return new ProofRules(
-                newRowsStartAtZero, placeholdersAreOneEpoch, pipesMayBeOr, writesTakeTurns, claimTables, wording);
+        return new ProofRules(newRowsStartAtZero, pipesMayBeOr, writesTakeTurns, claimTables, wording);
     }
 
     /** Returns a copy with the given claim tables. */
     public ProofRules withClaimTables(Set<String> names) {
-        return new ProofRules(
-                newRowsStartAtZero, placeholdersAreOneEpoch, pipesMayBeOr, writesTakeTurns, names, wording);
+        return new ProofRules(newRowsStartAtZero, pipesMayBeOr, writesTakeTurns, names, wording);
     }
 
     /** Returns a copy whose verdicts write names and quote SQL as {@code other} does. */
     public ProofRules withWording(Wording other) {
-        return new ProofRules(
-                newRowsStartAtZero, placeholdersAreOneEpoch, pipesMayBeOr, writesTakeTurns, claimTables, other);
+        return new ProofRules(newRowsStartAtZero, pipesMayBeOr, writesTakeTurns, claimTables, other);
     }
 }

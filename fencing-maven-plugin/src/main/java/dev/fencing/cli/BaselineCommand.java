@@ -2,6 +2,7 @@ package dev.fencing.cli;
 
 import dev.fencing.baseline.run.BaselineRun;
 import dev.fencing.driver.CheckConfig;
+import dev.fencing.driver.ModuleConfig;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -33,7 +34,10 @@ final class BaselineCommand implements Callable<Integer> {
         CheckConfig config = input.config(folder);
         Consumer<String> progress = terminal.err()::println;
         terminal.out()
-                .println(prune ? BaselineRun.prune(List.of(config), progress) : BaselineRun.write(config, progress));
+                .println(
+                        prune
+                                ? BaselineRun.prune(List.of(ModuleConfig.alone(config)), progress)
+                                : BaselineRun.write(config, progress));
         return Main.CLEAN;
     }
 }

@@ -100,7 +100,7 @@ final class GradleMain {
                 print(
                         build.option("prune").orElse("false").equals("false")
                                 ? BaselineRun.write(build.modules(), this::print)
-                                : BaselineRun.pruneBuild(build.modules(), this::print));
+                                : BaselineRun.prune(build.modules(), this::print));
             case "migration" ->
                 MigrationRun.of(
                                 build.withDependencies(),

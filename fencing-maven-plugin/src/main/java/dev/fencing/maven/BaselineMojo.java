@@ -21,7 +21,7 @@ final class BaselineMojo extends AbstractFencingMojo {
     void run(List<AbstractFencingMojo> goals) {
         List<ModuleConfig> modules = build(goals);
         String outcome =
-                prune ? BaselineRun.pruneBuild(modules, getLog()::info) : BaselineRun.write(modules, getLog()::info);
+                prune ? BaselineRun.prune(modules, getLog()::info) : BaselineRun.write(modules, getLog()::info);
         outcome.lines().forEach(getLog()::info);
     }
 }

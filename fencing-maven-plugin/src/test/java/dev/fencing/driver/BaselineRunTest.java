@@ -9,6 +9,7 @@ import dev.fencing.report.ConsoleReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -97,7 +98,7 @@ class BaselineRunTest extends CheckedFolder {
     }
 
     private List<String> pruned(CheckConfig... modules) {
-        BaselineRun.prune(List.of(modules), line -> {});
+        BaselineRun.prune(Stream.of(modules).map(ModuleConfig::alone).toList(), line -> {});
         return entries();
     }
 

@@ -303,11 +303,9 @@ class FenceProofTest {
     }
 
     @Test
-    void positionalParametersHoldTheSameEpochOnlyIfTheRulesAssumeIt() {
+    void positionalParametersAreAssumedToHoldTheSameEpoch() {
         String update = "UPDATE inventory SET writer_epoch = ? WHERE writer_epoch < ?";
         fenced(ProofFixture.STRICT, update);
-        assertThat(ProofFixture.STRICT.under(new ProofRules(true, false)).verdict(update))
-                .isInstanceOf(Verdict.NotAdvanced.class);
     }
 
     private static void verdictWithHole(String expected, String before, String after) {

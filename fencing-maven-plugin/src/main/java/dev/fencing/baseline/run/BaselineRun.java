@@ -83,30 +83,17 @@ public final class BaselineRun {
      * Removes the entries whose findings are gone, records moves, converts old entries and resolves a merge conflict.
      * It accepts nothing new. Returns a sentence for each baseline file.
      *
-     * @param modules builds of one module each; an entry stays if any of them matches it
      * @throws ConfigurationException if there is no baseline
      */
-    public static String prune(List<CheckConfig> modules, Consumer<String> progress) {
-        requireBaseline(modules);
-        return pruneChecked(modules.stream()
-                .flatMap(each -> check(List.of(ModuleConfig.alone(each)), progress).stream())
-                .toList());
-    }
-
-    /** The same for the checked modules of a build. */
-    public static String pruneBuild(List<ModuleConfig> modules, Consumer<String> progress) {
-        requireBaseline(modules.stream()
+    public static String prune(List<ModuleConfig> modules, Consumer<String> progress) {
+        if (modules.stream()
                 .filter(ModuleConfig::checked)
-                .map(ModuleConfig::config)
-                .toList());
-        return pruneChecked(check(modules, progress));
-    }
-
-    private static void requireBaseline(List<CheckConfig> modules) {
-        if (modules.stream().map(Baselines::source).noneMatch(Files::exists)) {
+                .map(each -> Baselines.source(each.config()))
+                .noneMatch(Files::exists)) {
             throw new ConfigurationException(frontEnd -> "There is no " + BaselineFile.DEFAULT_NAME
                     + " to prune: create it first, or name the file with " + frontEnd.name(Option.BASELINE) + ".");
         }
+        return pruneChecked(check(modules, progress));
     }
 
     private static String pruneChecked(List<CheckedModule> all) {

@@ -98,7 +98,7 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
         List<Expression> arguments = call.arguments();
         for (Operation step : steps) {
             if (step instanceof Operation.Assigns && call.name().equals("setNull") && arguments.size() == 1) {
-                assign(building, fragment(arguments.get(0)), Fragment.of("NULL", call.span()), true);
+                assign(building, fragment(arguments.get(0)), Fragment.of("NULL", call.span()));
             } else if (step instanceof Operation.Assigns) {
                 assigned(arguments, building, call.span());
             } else if (step instanceof Operation.AddsColumns) {
@@ -144,13 +144,13 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
                         .filter(ValueListModel::isList)
                         .isPresent();
         if (arguments.size() == 2 && columns.isEmpty() && !many) {
-            assign(building, fragment(arguments.get(0)), value(arguments.get(1)), true);
+            assign(building, fragment(arguments.get(0)), value(arguments.get(1)));
             return;
         }
         List<Expression> values = arguments.size() == 2 ? row(arguments.get(1)) : List.of();
         if (!columns.isEmpty() && columns.size() == values.size()) {
             for (int i = 0; i < columns.size(); i++) {
-                assign(building, fragment(columns.get(i)), value(values.get(i)), true);
+                assign(building, fragment(columns.get(i)), value(values.get(i)));
             }
         } else if (arguments.size() == 1 && evaluator.read(arguments.get(0)) instanceof Value.Named named) {
             assigned(named.entries(), building, at);
@@ -163,7 +163,7 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
     private void assigned(Entries values, Value.Building building, Span at) {
         values.all().forEach((name, value) -> {
             if (values.isDefinite(name)) {
-                assign(building, Fragment.of(name, at), Fragment.parameter(parameter(name), value), true);
+                assign(building, Fragment.of(name, at), Fragment.parameter(parameter(name), value));
             }
         });
         if (values.isOpen() || values.all().isEmpty()) {
@@ -171,8 +171,8 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
         }
     }
 
-    private void assign(Value.Building building, Fragment column, Fragment value, boolean sure) {
-        building.statements().forEach(each -> each.assign(column, value, sure));
+    private void assign(Value.Building building, Fragment column, Fragment value) {
+        building.statements().forEach(each -> each.assign(column, value, true));
     }
 
     /** {@code row(A, B)}, {@code List.of(A, B)} */
