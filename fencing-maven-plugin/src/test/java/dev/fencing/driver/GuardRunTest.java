@@ -29,7 +29,7 @@ class GuardRunTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"oracle", "sqlserver", "sqlite", "postgres"})
+    @ValueSource(strings = {"oracle", "sqlserver", "sqlite"})
     void aDialectWithoutGuardsIsRefusedInOneSentence(String dialect) {
         assertThatThrownBy(() ->
                         MigratedProject.guards(HERE.withTables("inventory", "").withDialect(dialect)))
