@@ -25,9 +25,7 @@ import dev.fencing.report.Report;
 import dev.fencing.report.SarifReport;
 import dev.fencing.table.DeclarationException;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.net.URLClassLoader;
-import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -57,11 +55,7 @@ final class GradleMain {
     public static void main(String[] arguments) throws IOException {
         Properties request = new Properties();
         request.load(System.in);
-        System.exit(run(
-                request,
-                new Terminal(
-                        new PrintWriter(System.out, true, Charset.defaultCharset()),
-                        new PrintWriter(System.err, true, Charset.defaultCharset()))));
+        System.exit(run(request, Terminal.ofSystem()));
     }
 
     static int run(Properties request, Terminal terminal) {

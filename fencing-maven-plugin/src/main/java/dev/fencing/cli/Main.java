@@ -2,8 +2,6 @@ package dev.fencing.cli;
 
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.table.DeclarationException;
-import java.io.PrintWriter;
-import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -36,12 +34,7 @@ public final class Main implements Callable<Integer> {
     /** Runs a command and exits with 0 if it is clean, 1 if there are findings, and 2 if it could not be completed. */
     public static void main(String[] arguments) {
         System.exit(TunedJvm.run(arguments)
-                .orElseGet(() -> run(
-                        Path.of("").toAbsolutePath(),
-                        new Terminal(
-                                new PrintWriter(System.out, true, Charset.defaultCharset()),
-                                new PrintWriter(System.err, true, Charset.defaultCharset())),
-                        arguments)));
+                .orElseGet(() -> run(Path.of("").toAbsolutePath(), Terminal.ofSystem(), arguments)));
     }
 
     /** Runs a command with {@code folder} as the working directory, and returns the exit code. */

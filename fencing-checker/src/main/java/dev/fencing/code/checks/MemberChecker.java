@@ -63,6 +63,7 @@ import dev.fencing.rule.result.UnprovedWrites;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
+import dev.fencing.table.TableName;
 import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
@@ -272,10 +273,7 @@ public final class MemberChecker {
 
     private boolean mentionsTable(String text) {
         String lower = text.toLowerCase(Locale.ROOT);
-        return declarations.fenced().stream()
-                        .anyMatch(each -> lower.contains(each.name().name()))
-                || declarations.claims().stream()
-                        .anyMatch(each -> lower.contains(each.name().name()));
+        return declarations.names().stream().map(TableName::name).anyMatch(lower::contains);
     }
 
     /** Checks one use of SQL, and returns whether its update count must be tested. */

@@ -87,6 +87,11 @@ public final class JobCode {
         return known;
     }
 
+    /** Whether a part of a member is job code, whatever the rest is. */
+    public static boolean covers(CallGraph graph, Member member, Expression code) {
+        return of(graph.module()).at(graph.body(member), code).isPresent();
+    }
+
     private Optional<Kind> find(TypedBody body, Expression code) {
         Member member = body.member();
         if (roles.isInExecution(body, code)) {

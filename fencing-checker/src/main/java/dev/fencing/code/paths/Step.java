@@ -27,6 +27,11 @@ public record Step(Member member, Expression at, Reach reach, Optional<Start> st
                 next instanceof Own own ? own.write().subject() : next);
     }
 
+    /** Returns the name of the table that is written. */
+    public String table() {
+        return reach.table().name().toString();
+    }
+
     /** Returns the write, if the member makes it itself. */
     public Optional<Write> own() {
         return next instanceof Own own ? Optional.of(own.write()) : Optional.empty();

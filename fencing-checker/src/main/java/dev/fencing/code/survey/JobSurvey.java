@@ -119,7 +119,7 @@ public final class JobSurvey {
                 Math.max(NEAR, writes.stream().mapToLong(Trail::classes).min().orElse(0) + 1);
         Map<String, List<Trail>> tables = writes.stream()
                 .filter(each -> each.classes() <= near)
-                .collect(Collectors.groupingBy(each -> table(each.step()), TreeMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(each -> each.step().table(), TreeMap::new, Collectors.toList()));
         List<String> effects = run.callers().keySet().stream()
                 .map(graph::body)
                 .flatMap(body -> body.syntax().calls().stream()
@@ -139,7 +139,7 @@ public final class JobSurvey {
                         .map(each -> written(each.getValue(), visited.getOrDefault(each.getKey(), List.of())))
                         .toList(),
                 writes.stream()
-                        .map(each -> table(each.step()))
+                        .map(each -> each.step().table())
                         .filter(table -> !tables.containsKey(table))
                         .distinct()
                         .sorted()
@@ -149,14 +149,10 @@ public final class JobSurvey {
                 names(unclear));
     }
 
-    private static String table(Step step) {
-        return step.reach().table().name().toString();
-    }
-
     /** Sums up the writes of one table, given the steps that lead to them. */
     private Written written(List<Trail> writes, List<Step> visited) {
         Step first = writes.get(0).step();
-        boolean hasLoaded = stored.hasLoaded(table(first), visited);
+        boolean hasLoaded = stored.hasLoaded(first.table(), visited);
         TreeMap<Form, Trail> byForm = new TreeMap<>();
         Set<Guard> guards = EnumSet.noneOf(Guard.class);
         for (Trail write : writes) {
@@ -169,7 +165,7 @@ public final class JobSurvey {
             byForm.putIfAbsent(form == Form.INSERTS || write.reads().locks().isEmpty() ? form : Form.LOCKED, write);
         }
         return new Written(
-                table(first),
+                first.table(),
                 names(byForm.firstEntry().getValue().calls()),
                 byForm.firstKey(),
                 guards,
@@ -195,7 +191,7 @@ public final class JobSurvey {
                 continue;
             }
             Step step = trail.step();
-            String table = table(step);
+            String table = step.table();
             boolean isChange = StoredValues.isChange(step);
             if (isChange && stored.isOfGetter(step)) {
                 continue;
@@ -254,10 +250,7 @@ public final class JobSurvey {
             for (Step step : paths.steps(member)) {
                 if (member.equals(entry)
                         ? run.job().code().test(step.at())
-                        : paths.start(step).isPresent()
-                                && JobCode.of(graph.module())
-                                        .at(graph.body(member), step.at())
-                                        .isEmpty()) {
+                        : paths.start(step).isPresent() && !JobCode.covers(graph, member, step.at())) {
                     Deque<Member> calls = new ArrayDeque<>();
                     Stream.iterate(member, each -> !each.equals(entry), run.callers()::get)
                             .forEach(calls::push);

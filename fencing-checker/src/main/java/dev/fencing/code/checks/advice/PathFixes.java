@@ -321,10 +321,7 @@ public final class PathFixes {
     /** Whether the job is a loop or a callback within its method, or begins in a constructor. */
     private boolean isPart(Route route) {
         Step first = route.first();
-        boolean isCallback = first.start().isPresent()
-                && JobCode.of(graph.module())
-                        .at(graph.body(first.member()), first.at())
-                        .isPresent();
+        boolean isCallback = first.start().isPresent() && JobCode.covers(graph, first.member(), first.at());
         return !route.foreign() && (isCallback || first.member().method().name().equals(BodySyntax.CONSTRUCTOR));
     }
 

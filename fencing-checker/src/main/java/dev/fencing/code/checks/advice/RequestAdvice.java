@@ -91,9 +91,7 @@ public final class RequestAdvice {
             }
             hasHandler |= isHandler;
             for (CallGraph.Site site : callers) {
-                if (JobCode.of(graph.module())
-                        .at(graph.body(site.caller()), site.call())
-                        .isPresent()) {
+                if (JobCode.covers(graph, site.caller(), site.call())) {
                     return false;
                 } else if (seen.add(site.caller())) {
                     pending.push(site.caller());

@@ -69,9 +69,7 @@ public record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) im
                 && roles.nonJobTables(member).isEmpty()
                 && !roles.isJob(member)
                 && orm.graph().annotations(member).stream().noneMatch(each -> each.is("UnfencedWriteAllowed"))
-                && JobCode.of(orm.graph().module())
-                        .at(orm.graph().body(member), write.at())
-                        .isEmpty()
+                && !JobCode.covers(orm.graph(), member, write.at())
                 && Placements.of(orm.graph()).of(member, write.at()).equals(Set.of(Placements.Placement.INLINE));
     }
 
@@ -121,9 +119,7 @@ public record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) im
             }
         }
         return roles.nonJobTables(member).keySet().stream().anyMatch(each -> each.matches(table.name()))
-                && JobCode.of(orm.graph().module())
-                        .at(orm.graph().body(member), write.at())
-                        .isEmpty();
+                && !JobCode.covers(orm.graph(), member, write.at());
     }
 
     private boolean mayUseEpoch(Mention write) {

@@ -69,7 +69,7 @@ final class PathEvidence {
                         .flatMap(same -> paths.writes(same.get(0).step()).stream()
                                 .flatMap(write -> summarised(write, same)
                                         .map(place -> new CallPaths.Write(
-                                                table(write.step()),
+                                                write.step().table(),
                                                 place,
                                                 write.step().own().flatMap(Write::sql),
                                                 places(write.path()),
@@ -112,7 +112,7 @@ final class PathEvidence {
         return step.own()
                 .flatMap(Write::ofStatement)
                 .map(Finding::withoutEdits)
-                .orElseGet(() -> at(step.member(), step.at(), table(step)))
+                .orElseGet(() -> at(step.member(), step.at(), step.table()))
                 .as(step.rule());
     }
 
@@ -123,9 +123,7 @@ final class PathEvidence {
 
     private CallPaths.Entry entry(Route route) {
         Step first = route.first();
-        boolean inJobCode = JobCode.of(graph.module())
-                .at(graph.body(first.member()), first.at())
-                .isPresent();
+        boolean inJobCode = JobCode.covers(graph, first.member(), first.at());
         Origin origin = route.foreign()
                 ? Origin.UNSEEN
                 : inJobCode || mayBeJob(first.member(), route.start()) ? Origin.JOB : Origin.OTHER;
@@ -133,7 +131,7 @@ final class PathEvidence {
         List<Step> others = route.verdict() == Reach.Verdict.UNKNOWN ? paths.steps(first.member()) : List.of();
         return new CallPaths.Entry(
                 origin,
-                table(first),
+                first.table(),
                 places(route.steps()),
                 places(others),
                 origin == Origin.JOB ? jobs.at(first.member(), first.at()) : List.of());
@@ -162,7 +160,7 @@ final class PathEvidence {
 
     /** A path ends where it leaves its thread, so the entry points that lead there are searched for separately. */
     private List<CallPaths.Entry> above(Route route) {
-        String table = table(route.first());
+        String table = route.first().table();
         Member member = route.first().member();
         List<Place> below = places(route.steps());
         return beginnings.computeIfAbsent(member.method(), key -> above(member)).stream()
@@ -192,11 +190,7 @@ final class PathEvidence {
                 Member caller = link.caller();
                 boolean isNew = seen.add(caller);
                 // Each of a method's calls may belong to another task that it registers.
-                if (caller.isCompiled()
-                        || (!isNew
-                                && JobCode.of(graph.module())
-                                        .at(graph.body(caller), link.call())
-                                        .isEmpty())) {
+                if (caller.isCompiled() || (!isNew && !JobCode.covers(graph, caller, link.call()))) {
                     continue;
                 }
                 List<Links.Link> calls =
@@ -250,9 +244,5 @@ final class PathEvidence {
                 CodeSummaries.name(member),
                 member.in().file().text(),
                 at);
-    }
-
-    private static String table(Step step) {
-        return step.reach().table().name().toString();
     }
 }

@@ -4,6 +4,7 @@ import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.state.EnclosingMember;
 import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Problem;
 import dev.fencing.code.transaction.TransactionFlow;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
@@ -53,16 +54,12 @@ public final class FencedTransactions {
                         Expansion.of(use.text()).stream().anyMatch(each -> Commits.occurIn(parser.parse(each.atUse()))))
                 .map(SqlUse::at);
         return Stream.concat(flow.stream().flatMap(known -> known.commits().stream()), statements)
-                .map(
-                        at -> new Finding(
+                .map(at -> new Problem(
                                 Rule.UnfencedWrite,
-                                file.path(),
-                                at.start(),
-                                at.end(),
-                                Optional.empty(),
+                                at,
                                 "This may commit the fenced transaction before its claim is checked.",
-                                Optional.of(
-                                        "Move it out of inTransaction, which checks the claim and commits when the callback returns.")))
+                                "Move it out of inTransaction, which checks the claim and commits when the callback returns.")
+                        .in(file))
                 .toList();
     }
 }
