@@ -196,7 +196,8 @@ final class AlterParser {
         } else if (action.take("NOT", "NULL")) {
             into.add(nullable(at, table, column, false));
         } else if (action.take("TYPE") || action.take("SET", "DATA", "TYPE")) {
-            into.add(retype(at, table, column, action, Optional.empty()));
+            DataType type = DataType.of(ColumnParser.type(action));
+            into.add(new SchemaChange.RedefineColumn(at, table, column, Optional.of(type), Optional.empty()));
             if (computesValues(column, action.rest())) {
                 into.add(new SchemaChange.ReplaceValues(at, table, column, replacesValues(column, action.rest())));
             }
@@ -365,11 +366,5 @@ final class AlterParser {
 
     private static SchemaChange nullable(Tokens at, TableName table, String column, boolean nullable) {
         return new SchemaChange.RedefineColumn(at, table, column, Optional.empty(), Optional.of(nullable));
-    }
-
-    private static SchemaChange retype(
-            Tokens at, TableName table, String column, DdlCursor action, Optional<Boolean> nullable) {
-        DataType type = DataType.of(ColumnParser.type(action));
-        return new SchemaChange.RedefineColumn(at, table, column, Optional.of(type), nullable);
     }
 }

@@ -1,7 +1,6 @@
 package dev.fencing.cli;
 
 import dev.fencing.baseline.run.BaselineRun;
-import dev.fencing.driver.CheckConfig;
 import dev.fencing.driver.ModuleConfig;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,13 +30,9 @@ final class BaselineCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        CheckConfig config = input.config(folder);
+        List<ModuleConfig> modules = List.of(ModuleConfig.alone(input.config(folder)));
         Consumer<String> progress = terminal.err()::println;
-        terminal.out()
-                .println(
-                        prune
-                                ? BaselineRun.prune(List.of(ModuleConfig.alone(config)), progress)
-                                : BaselineRun.write(config, progress));
+        terminal.out().println(prune ? BaselineRun.prune(modules, progress) : BaselineRun.write(modules, progress));
         return Main.CLEAN;
     }
 }

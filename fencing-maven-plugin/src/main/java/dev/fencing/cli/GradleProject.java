@@ -1,8 +1,7 @@
 package dev.fencing.cli;
 
 import dev.fencing.driver.UsualPlaces;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.fencing.input.file.FileTree;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -99,21 +98,12 @@ record GradleProject(Properties request, String prefix) {
     }
 
     boolean hasJava() {
-        return sources().stream().anyMatch(GradleProject::containsJava);
+        // The check reports what it cannot read.
+        return sources().stream().anyMatch(folder -> FileTree.has(folder, false, ".java", ".kt"));
     }
 
     boolean hasAnyPlace() {
         return Stream.concat(places().stream(), resources().stream()).anyMatch(Files::exists);
-    }
-
-    private static boolean containsJava(Path folder) {
-        try (Stream<Path> files = Files.walk(folder)) {
-            return files.anyMatch(
-                    file -> file.toString().endsWith(".java") || file.toString().endsWith(".kt"));
-        } catch (IOException | UncheckedIOException missingOrUnreadable) {
-            // The check reports what it cannot read.
-            return false;
-        }
     }
 
     private List<Path> paths(String key) {

@@ -2,9 +2,8 @@ package dev.fencing.driver;
 
 import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
+import dev.fencing.input.file.FileTree;
 import dev.fencing.report.Report;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -20,7 +19,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Checks all modules of a build at once, and keeps a report for each. It needs no module to be compiled. */
 public final class BuildRun {
@@ -145,11 +143,7 @@ public final class BuildRun {
 
     /** A resource folder may hold an index too. */
     private static boolean hasClasses(Path folder) {
-        try (Stream<Path> files = Files.walk(folder)) {
-            return files.anyMatch(file -> file.toString().endsWith(".class"));
-        } catch (IOException | UncheckedIOException unreadable) {
-            return Files.exists(folder);
-        }
+        return FileTree.has(folder, Files.exists(folder), ".class");
     }
 
     /** Returns the entries of all baseline files, by the folder that their paths are relative to. */

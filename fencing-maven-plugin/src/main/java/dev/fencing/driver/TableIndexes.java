@@ -22,12 +22,8 @@ public record TableIndexes(List<Path> built, List<Path> others, Declarations con
         unresolved = List.copyOf(unresolved);
     }
 
-    public TableIndexes(List<Path> built, List<Path> others, Declarations configured) {
-        this(built, others, configured, List.of());
-    }
-
     public TableIndexes(List<Path> built, List<Path> others) {
-        this(built, others, Declarations.none());
+        this(built, others, Declarations.none(), List.of());
     }
 
     public static TableIndexes none() {
@@ -44,7 +40,8 @@ public record TableIndexes(List<Path> built, List<Path> others, Declarations con
                         .toList(),
                 modules.stream()
                         .map(TableIndexes::configured)
-                        .reduce(Declarations.none(), (all, next) -> all.and(next.without(all))));
+                        .reduce(Declarations.none(), (all, next) -> all.and(next.without(all))),
+                List.of());
     }
 
     /** Says what is less certain without the unresolved libraries. */

@@ -75,7 +75,11 @@ final class UnseenTables {
         for (TableName table : fencedWrites) {
             if (known.stream().noneMatch(k -> k.matches(table) || table.matches(k))) {
                 said.add("A @FencedWrite names the table " + table + ", which is not declared: "
-                        + Misspellings.nearest(table.name(), tables(known))
+                        + Misspellings.nearest(
+                                        table.name(),
+                                        known.stream()
+                                                .map(TableName::name)
+                                                .collect(Collectors.toCollection(TreeSet::new)))
                                 .map(near -> "the closest declared name is " + near + ".")
                                 .orElse("declare it, or correct the name."));
             }
@@ -169,11 +173,5 @@ final class UnseenTables {
             }
         }
         return false;
-    }
-
-    private static Set<String> tables(Collection<TableName> names) {
-        Set<String> tables = new TreeSet<>();
-        names.forEach(name -> tables.add(name.name()));
-        return tables;
     }
 }

@@ -1,10 +1,9 @@
 package dev.fencing.maven;
 
 import dev.fencing.driver.Encoding;
+import dev.fencing.input.file.FileTree;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableOptions;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -120,15 +119,7 @@ record ModulePom(MavenProject project) {
     /** Whether its build compiles Kotlin files in its main source folders. */
     boolean compilesKotlin() {
         return project.getPlugin("org.jetbrains.kotlin:kotlin-maven-plugin") != null
-                && sourceRoots().stream().anyMatch(ModulePom::hasKotlin);
-    }
-
-    private static boolean hasKotlin(Path folder) {
-        try (Stream<Path> files = Files.walk(folder)) {
-            return files.anyMatch(file -> file.toString().endsWith(".kt"));
-        } catch (IOException | UncheckedIOException unreadable) {
-            return true;
-        }
+                && sourceRoots().stream().anyMatch(folder -> FileTree.has(folder, true, ".kt"));
     }
 
     private static boolean hasEntries(Path folder) {

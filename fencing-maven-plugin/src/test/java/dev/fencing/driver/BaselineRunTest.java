@@ -20,7 +20,7 @@ class BaselineRunTest extends CheckedFolder {
         write("db/a.sql", STALE + STALE);
         write("db/b.sql", STALE);
         write("db/m.xml", "<mapper namespace='m'><delete id='d'>DELETE FROM inventory</delete></mapper>");
-        BaselineRun.write(config(), line -> {});
+        BaselineRun.write(List.of(ModuleConfig.alone(config())), line -> {});
     }
 
     @Test
@@ -43,7 +43,7 @@ class BaselineRunTest extends CheckedFolder {
                 config().withMigrations("db/a.sql"), excludes("db/b.sql"), severities("MissingEpochPredicate:off"))) {
             assertThat(CheckRun.of(partial).stale()).isEmpty();
             assertThat(pruned(partial)).isEqualTo(before);
-            BaselineRun.write(partial, line -> {});
+            BaselineRun.write(List.of(ModuleConfig.alone(partial)), line -> {});
             assertThat(entries()).isEqualTo(before);
         }
     }

@@ -85,7 +85,7 @@ class CheckRunTest extends CheckedFolder {
     @Test
     void aBaselineSuppressesItsFindings() throws IOException {
         write("db/repair.sql", STALE);
-        BaselineRun.write(config(), line -> {});
+        BaselineRun.write(List.of(ModuleConfig.alone(config())), line -> {});
         write("db/repair.sql", "\n\n" + STALE);
 
         assertThat(findings(config())).isEmpty();

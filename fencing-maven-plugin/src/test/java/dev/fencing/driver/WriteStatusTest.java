@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fencing.baseline.run.BaselineRun;
 import dev.fencing.report.WriteStatus;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,7 +44,7 @@ class WriteStatusTest extends CheckedFolder {
       @FencedWrite int clear(@FencingEpoch long epoch) { return jdbc.update(CLEAR); }
     """;
         write("src/Stock.java", source + "}");
-        BaselineRun.write(sources(), line -> {});
+        BaselineRun.write(List.of(ModuleConfig.alone(sources())), line -> {});
         write(
                 "src/Stock.java",
                 source

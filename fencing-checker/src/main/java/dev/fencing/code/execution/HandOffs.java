@@ -101,12 +101,7 @@ public record HandOffs(CallGraph graph) {
     }
 
     private Stream<Expression> leaving(Member member, Expression code) {
-        BodySyntax syntax = graph.body(member).syntax();
-        return Stream.iterate(
-                        syntax.enclosingClosure(code),
-                        Optional::isPresent,
-                        each -> each.flatMap(syntax::enclosingClosure))
-                .map(Optional::orElseThrow)
+        return JobCode.closures(graph.body(member), code)
                 .takeWhile(closure ->
                         Placements.of(graph).ofCallback(member, closure).contains(Placement.ELSEWHERE));
     }

@@ -48,7 +48,7 @@ public final class BatchSteps {
 
     /** Whether a bean of this type is a step or a part of one. */
     public static boolean isStepOrPart(String type) {
-        return isPart(type) || (isBatch(type) && simple(type).matches("(?:Tasklet)?Step|Job"));
+        return isPart(type) || (isBatch(type) && LibraryTypes.simple(type).matches("(?:Tasklet)?Step|Job"));
     }
 
     /** Whether this method of a builder makes its argument a part of the step. */
@@ -58,12 +58,12 @@ public final class BatchSteps {
 
     /** Whether a step calls an object of this interface in its transaction. */
     public static boolean isCallback(String type) {
-        return isBatch(type) && IN_TRANSACTION.containsKey(simple(type));
+        return isBatch(type) && IN_TRANSACTION.containsKey(LibraryTypes.simple(type));
     }
 
     /** Whether a step calls this method of the interface in its transaction. */
     public static boolean runsInStep(String type, String method) {
-        return isCallback(type) && method.equals(IN_TRANSACTION.get(simple(type)));
+        return isCallback(type) && method.equals(IN_TRANSACTION.get(LibraryTypes.simple(type)));
     }
 
     /** Whether a method of a step builder takes such a callback. */
@@ -73,7 +73,7 @@ public final class BatchSteps {
 
     /** Whether a type begins the chain of calls that builds a step. */
     public static boolean isStepBuilder(String type) {
-        return simple(type).endsWith("StepBuilder");
+        return LibraryTypes.simple(type).endsWith("StepBuilder");
     }
 
     /** Whether creating this type only configures a write, which happens when the step runs. */
@@ -89,15 +89,11 @@ public final class BatchSteps {
     }
 
     private static boolean isPart(String type) {
-        return isBatch(type) && PART.matcher(simple(type)).matches();
+        return isBatch(type) && PART.matcher(LibraryTypes.simple(type)).matches();
     }
 
     /** Behind a wildcard import, a name may be unqualified. */
     private static boolean isBatch(String type) {
         return type.startsWith(PACKAGE) || type.startsWith("org.mybatis.spring.batch.") || !type.contains(".");
-    }
-
-    private static String simple(String type) {
-        return type.substring(type.lastIndexOf('.') + 1);
     }
 }

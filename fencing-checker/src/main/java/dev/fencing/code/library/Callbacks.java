@@ -110,7 +110,7 @@ public final class Callbacks {
     }
 
     public static boolean returnsNothing(String functionalType) {
-        return VOID_FUNCTIONS.contains(functionalType.substring(functionalType.lastIndexOf('.') + 1));
+        return VOID_FUNCTIONS.contains(LibraryTypes.simple(functionalType));
     }
 
     public static boolean advancesCursor(String method) {

@@ -134,8 +134,7 @@ public final class Containers {
 
     /** Whether the type is a basic attribute type that has setters. */
     public static boolean isMutableValue(String type) {
-        return Stream.of("Date", "Calendar", "Timestamp", "ObjectNode")
-                .anyMatch(type.substring(type.lastIndexOf('.') + 1)::equals);
+        return Stream.of("Date", "Calendar", "Timestamp", "ObjectNode").anyMatch(LibraryTypes.simple(type)::equals);
     }
 
     /** Whether the callback of a mapping method returns another container. */

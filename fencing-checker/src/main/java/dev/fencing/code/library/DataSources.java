@@ -49,14 +49,14 @@ public final class DataSources {
     }
 
     public static boolean isPool(String type) {
-        return type.endsWith("DataSource") && !WRAPPERS.contains(simple(type));
+        return type.endsWith("DataSource") && !WRAPPERS.contains(LibraryTypes.simple(type));
     }
 
     /** Whether a method returns a pool or a connection that bypasses the application's {@code DataSource}. */
     public static boolean bypasses(String type, String method) {
-        return FACTORIES.contains(simple(type))
+        return FACTORIES.contains(LibraryTypes.simple(type))
                 || method.equals("getTargetDataSource")
-                || (simple(type).equals("Connection") && method.equals("unwrap"))
+                || (LibraryTypes.simple(type).equals("Connection") && method.equals("unwrap"))
                 || (isPool(type) && (method.equals("unwrap") || method.equals("pool")));
     }
 
@@ -86,9 +86,5 @@ public final class DataSources {
     /** Whether a type's transactions are not made of JDBC commits on the calling thread. */
     public static boolean isReactive(String type) {
         return type.contains(".reactive.") || type.contains(".r2dbc.") || type.startsWith("io.vertx.");
-    }
-
-    private static String simple(String type) {
-        return type.substring(type.lastIndexOf('.') + 1);
     }
 }

@@ -231,4 +231,8 @@ public final class LibraryTypes {
             default -> false;
         };
     }
+
+    static String simple(String type) {
+        return type.substring(type.lastIndexOf('.') + 1);
+    }
 }

@@ -53,6 +53,6 @@ public final class RequestHandlers {
     /** Whether a library's type is a callback or an event that belongs to a request. */
     public static boolean isPartOfRequest(String type) {
         return PACKAGES.stream().anyMatch(type::startsWith)
-                || TYPE.matcher(type.substring(type.lastIndexOf('.') + 1)).matches();
+                || TYPE.matcher(LibraryTypes.simple(type)).matches();
     }
 }

@@ -255,8 +255,8 @@ final class CallSubjects {
             return List.of();
         }
         return body.targets(body.syntax().asCall(call.at())).stream()
-                .flatMap(callee -> graph.body(callee).syntax().results(callee.method()).stream()
-                        .flatMap(result -> ofStatement(new Mention(callee, result), seen).stream()))
+                .flatMap(graph::results)
+                .flatMap(result -> ofStatement(result, seen).stream())
                 .toList();
     }
 

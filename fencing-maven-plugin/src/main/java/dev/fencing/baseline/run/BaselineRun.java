@@ -39,14 +39,9 @@ public final class BaselineRun {
     private BaselineRun() {}
 
     /**
-     * Replaces the entries of the checked files with their current findings. Returns a sentence for the log, and a line
-     * for each finding that was not accepted before.
+     * Replaces the entries of the checked files with their current findings. Returns a sentence for each baseline file,
+     * and a line for each finding that was not accepted before.
      */
-    public static String write(CheckConfig config, Consumer<String> progress) {
-        return write(List.of(ModuleConfig.alone(config)), progress);
-    }
-
-    /** The same for the checked modules of a build, with such a text for each baseline file. */
     public static String write(List<ModuleConfig> modules, Consumer<String> progress) {
         List<CheckedModule> checked = check(modules, progress);
         checked.forEach(CheckedModule::requireCompiled);

@@ -67,11 +67,7 @@ public final class DatabaseRun {
      * @throws ConfigurationException if no table is declared
      * @throws SQLException if a query fails
      */
-    public static Report of(CheckConfig config, Connection connection) throws SQLException {
-        return of(List.of(ModuleConfig.alone(config)), connection);
-    }
-
-    static Report of(List<ModuleConfig> modules, Connection connection) throws SQLException {
+    public static Report of(List<ModuleConfig> modules, Connection connection) throws SQLException {
         try (Build build = Build.complete(modules)) {
             return of(build.checked().get(0).config(), build, connection);
         }

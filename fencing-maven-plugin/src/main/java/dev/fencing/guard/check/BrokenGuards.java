@@ -14,6 +14,7 @@ import dev.fencing.report.GuardStatus;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.StatementDigest;
 import dev.fencing.sql.Token;
@@ -140,12 +141,12 @@ public record BrokenGuards(CheckResult result, GuardStatus status) {
 
     private static Finding finding(GuardedTable table, Cause cause, List<String> triggers) {
         Tokens at = cause.at();
-        int start = at.text().sourceOffset(at.start());
+
         return new Finding(
                         Rule.BrokenGuard,
                         cause.path(),
-                        start,
-                        Math.max(start, at.text().sourceOffset(at.end() - 1) + 1),
+                        ParsedScript.start(at),
+                        ParsedScript.end(at),
                         Optional.of(table.name().toString()),
                         "This statement " + cause.action() + (triggers.size() == 1 ? " the guard " : " the guards ")
                                 + String.join(", ", triggers) + ". No later migration restores the guards that the"

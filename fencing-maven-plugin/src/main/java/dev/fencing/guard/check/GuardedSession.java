@@ -141,7 +141,7 @@ public final class GuardedSession {
                         .ifPresent(refusal -> refused.add(new Refused(
                                 path,
                                 ParsedScript.start(at),
-                                Math.max(ParsedScript.start(at), at.text().sourceOffset(at.end() - 1) + 1),
+                                ParsedScript.end(at),
                                 WriteKindNames.of(write),
                                 table.name(),
                                 Optional.of(

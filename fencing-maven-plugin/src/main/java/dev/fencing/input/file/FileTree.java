@@ -1,6 +1,7 @@
 package dev.fencing.input.file;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemLoopException;
 import java.nio.file.FileVisitOption;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Lists the files below a folder, in an order that does not depend on the file system. Links are followed. */
 public final class FileTree extends SimpleFileVisitor<Path> {
@@ -107,5 +109,14 @@ public final class FileTree extends SimpleFileVisitor<Path> {
             return "it is missing, or is a link to a missing file";
         }
         return String.valueOf(why.getMessage()).replaceAll("\\s+", " ");
+    }
+
+    /** Whether a folder has a file with one of these endings, at any depth. */
+    public static boolean has(Path folder, boolean ifUnreadable, String... endings) {
+        try (Stream<Path> files = Files.walk(folder)) {
+            return files.anyMatch(file -> Stream.of(endings).anyMatch(file.toString()::endsWith));
+        } catch (IOException | UncheckedIOException unreadable) {
+            return ifUnreadable;
+        }
     }
 }

@@ -153,7 +153,7 @@ public final class FileFindings {
     public List<Allowance> ofField(String qualified) {
 
         return module.field(Names.parent(qualified), Names.simple(qualified))
-                .map(field -> Allowance.in(field.field().annotations(), field.in(), module, declarations, today))
+                .map(field -> allowances(field.field().annotations(), field.in()))
                 .orElse(List.of());
     }
 
