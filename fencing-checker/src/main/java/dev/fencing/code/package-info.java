@@ -1,4 +1,4 @@
-/** The entry points of the Java analysis. {@code docs/maintainers/architecture.md} describes the subpackages. */
+/** The entry points of the Java analysis. {@code docs/maintainers/architecture.md} describes its steps. */
 @NullMarked
 package dev.fencing.code;
 

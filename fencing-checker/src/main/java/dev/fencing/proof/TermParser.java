@@ -41,6 +41,10 @@ import org.jspecify.annotations.Nullable;
  * which only this class uses. JSqlParser's running time grows exponentially with nesting, so it receives only short,
  * shallow text without subqueries, prepared by {@link SimplifiedExpression}. JSqlParser also silently ignores some
  * words, such as {@code PRIOR}, so its result is used only if printing it reproduces the input.
+ *
+ * <p>It gets no whole statement. Versions 5.3 and 5.4 drop the text after a first statement or two blank lines, miss
+ * writes in routine bodies, {@code MERGE} branches and CTEs, and reject real SQL such as {@code UPDATE ONLY}, {@code DO
+ * $$} and the placeholders of Flyway and MyBatis. Their timeout did not stop a parse of nine seconds.
  */
 public final class TermParser {
 
