@@ -101,7 +101,7 @@ final class ExpressionTrees {
             return made(made, span);
         } else if (tree instanceof NewArrayTree array) {
             boolean complete = array.getInitializers() != null;
-            return new Expression.Array(span, expressions(complete ? array.getInitializers() : List.of()));
+            return new Expression.Array(span, expressions(complete ? array.getInitializers() : List.of()), complete);
         } else if (tree instanceof BinaryTree binary) {
             return binary.getKind() == Tree.Kind.PLUS ? concatenation(binary, span) : operation(binary, span);
         } else if (tree instanceof ConditionalExpressionTree conditional) {

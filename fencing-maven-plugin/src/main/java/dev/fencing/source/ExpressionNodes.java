@@ -114,9 +114,10 @@ final class ExpressionNodes {
                     span,
                     array.getInitializer()
                             .map(each -> expressions(each.getValues()))
-                            .orElse(List.of()));
+                            .orElse(List.of()),
+                    array.getInitializer().isPresent());
         } else if (node instanceof ArrayInitializerExpr array) {
-            return new Expression.Array(span, expressions(array.getValues()));
+            return new Expression.Array(span, expressions(array.getValues()), true);
         } else if (node instanceof BinaryExpr binary) {
             return binary(binary, span);
         } else if (node instanceof ConditionalExpr conditional) {

@@ -175,7 +175,8 @@ public final class ClassSignatures {
                     NOWHERE,
                     array.stream()
                             .map(each -> value(((AnnotationValue) each).getValue()))
-                            .toList());
+                            .toList(),
+                    true);
         } else if (value instanceof AnnotationMirror inner) {
             return new Expression.Annotated(NOWHERE, annotation(inner));
         } else if (value instanceof VariableElement constant) {
