@@ -183,7 +183,9 @@ public final class NewChildren {
         return ManagedEntities.isSession(body.owner(call))
                 || ManagedEntities.isLockedLoad(body.owner(call))
                 || body.stored(receiver).isPresent()
-                || new Repositories(graph.module()).found(receiver, call.name()).isPresent();
+                || new Repositories(graph.module())
+                        .found(body.types().callees().calledOn(call), call.name())
+                        .isPresent();
     }
 
     /** New objects in a container can be changed through other references. */

@@ -136,13 +136,15 @@ public final class Methods {
     public Optional<String> imported(SourceFile file, String name, int arguments, boolean guess) {
         List<String> owners = module.names(file).staticOwners(name);
         return owners.stream()
-                .filter(type ->
-                        !named(module.withSupertypes(type), name, arguments).isEmpty()
-                                || !Libraries.ALL.operations(type, name).isEmpty()
-                                || PlatformClasses.staticMethods(type)
-                                        .filter(each -> each.contains(name))
-                                        .isPresent()
-                                || file.imports().contains(new SourceFile.Import(type + "." + name, true, false)))
+                .filter(type -> !named(module.withSupertypes(type), name, arguments)
+                                .isEmpty()
+                        || module.withSupertypes(type).stream()
+                                .anyMatch(each ->
+                                        !Libraries.ALL.operations(each, name).isEmpty())
+                        || PlatformClasses.staticMethods(type)
+                                .filter(each -> each.contains(name))
+                                .isPresent()
+                        || file.imports().contains(new SourceFile.Import(type + "." + name, true, false)))
                 .findFirst()
                 .or(() -> owners.stream()
                         .filter(type -> guess && module.signature(type).isEmpty() && !type.startsWith("java."))

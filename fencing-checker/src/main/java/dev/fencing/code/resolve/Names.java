@@ -7,6 +7,7 @@ import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -221,6 +222,8 @@ public final class Names {
     private List<String> findOwners(String name) {
         return staticImports.stream()
                 .filter(each -> each.onDemand() || each.name().endsWith("." + name))
+                // A single import shadows those on demand.
+                .sorted(Comparator.comparing(SourceFile.Import::onDemand))
                 .map(each -> each.onDemand() ? each.name() : parent(each.name()))
                 .toList();
     }

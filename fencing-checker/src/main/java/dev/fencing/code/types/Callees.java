@@ -203,6 +203,11 @@ public final class Callees {
                         .filter(any -> call.receiver().isEmpty()));
     }
 
+    /** Returns the type of a call's receiver, or the class from which a static import takes its method. */
+    public StaticType calledOn(Expression.Call call) {
+        return imported(call, false).map(StaticType::of).orElseGet(() -> types.type(types.receiver(call)));
+    }
+
     /** Returns the name of the type on which a method is called, even if that is a guess. */
     public String receiverType(Expression.Call call) {
         return imported(call, true)

@@ -100,7 +100,7 @@ record LibraryResults(BodyTypes types) {
                 .or(() -> new Repositories(types.module)
                         .entity(receiver)
                         .map(row -> ManagedEntities.returnsEntity(name) ? row.guess() : StaticType.listOf(row)))
-                .or(() -> new Repositories(types.module).found(receiver, name))
+                .or(() -> new Repositories(types.module).found(types.callees().calledOn(call), name))
                 .or(() -> types.builtBy(types.receiver(call))
                         .map(built -> name.equals("build") ? StaticType.of(built) : receiver));
         if (special.isPresent()) {

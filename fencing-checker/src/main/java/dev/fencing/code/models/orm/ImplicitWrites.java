@@ -172,7 +172,7 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
      * receiver's type is unknown, it is treated as a jOOQ record of any table.
      */
     public void own(Expression.Call call) {
-        StaticType type = body.types().type(body.types().receiver(call));
+        StaticType type = body.callees().calledOn(call);
         boolean unknown = body.callees()
                 .ownerOrSelf(call)
                 .filter(owner -> !owner.equals(Names.OBJECT))

@@ -37,7 +37,7 @@ public record QueryParts(MethodState body, Evaluator evaluator) {
      * Returns the entity that a call writes: the entity of the repository that it is called on, or the receiver itself.
      */
     public Optional<Entity> entity(Expression.Call call) {
-        StaticType receiver = body.types().type(body.types().receiver(call));
+        StaticType receiver = body.callees().calledOn(call);
         return Entities.of(body.module())
                 .ofRows(new Repositories(body.module())
                         .entity(receiver)
