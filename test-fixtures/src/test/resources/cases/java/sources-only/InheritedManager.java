@@ -6,6 +6,8 @@ import com.example.missing.Stores;
 import com.example.missing.model.InternalStock;
 import com.example.missing.model.InternalSupplier;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** What hands rows to the provider is inherited from a class that is not here, or wrapped by one. */
 class InheritedManager extends Stores {
@@ -61,6 +63,22 @@ class InheritedManager extends Stores {
         context.with(each -> each.remove(supplier));
         cache.getRecent().remove(stock);
         List.of(all).forEach(each -> each.remove(stock));
+    }
+
+    void collectionsOfUnknownType(StockRow stock, List<StockRow> all, StockRows rows) {
+        // expect: none
+        var rest = all.stream().filter(each -> each != null).collect(Collectors.toList());
+        rest.remove(stock);
+        var found = rows.findAll();
+        found.removeAll(all);
+        var cached = cache.recent();
+        cached.remove(stock);
+        var groups = all.stream().collect(Collectors.groupingBy(StockRow::hashCode));
+        groups.forEach((key, group) -> group.remove(stock));
+        groups.entrySet().stream().map(Map.Entry::getValue).forEach(group -> group.remove(stock));
+        for (var group : groups.values()) {
+            group.remove(stock);
+        }
     }
 
     void wrapped(StockRow stock, SupplierRow supplier) {

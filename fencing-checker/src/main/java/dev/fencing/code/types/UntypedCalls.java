@@ -42,10 +42,7 @@ record UntypedCalls(BodyTypes types) {
                 : mayPassEntity(call) ? List.of(new Operation.MayWrite()) : List.of();
     }
 
-    /**
-     * Whether the receiver may be a session or repository that writes the argument. What a getter returns is more
-     * likely to be a collection, if that has the method too.
-     */
+    /** Whether the receiver may be a session or repository that writes the argument. */
     private boolean mayPassEntity(Expression.Call call) {
         return call.arguments().size() == 1
                 && LibraryTypes.isUsualWrite(call.name())
@@ -53,9 +50,20 @@ record UntypedCalls(BodyTypes types) {
                 && Entities.of(types.module)
                         .of(types.type(call.arguments().get(0)).content().name())
                         .isPresent()
-                && !(call.name().startsWith("remove")
-                        && types.syntax().sources().ends(types.receiver(call)).stream()
-                                .allMatch(each -> Trees.methodOf(each).startsWith("get")));
+                && sourceTypes(types.receiver(call)).noneMatch(LibraryTypes::isOfOtherStore)
+                && (!call.name().startsWith("remove") || isLentByMissingClass(types.receiver(call)));
+    }
+
+    /** Collections have {@code remove} too, so that name counts only on what a missing class passes to a lambda. */
+    private boolean isLentByMissingClass(Expression receiver) {
+        BodySyntax syntax = types.syntax();
+        return syntax.sources().ends(receiver).stream()
+                        .flatMap(each -> syntax.variable(each).stream())
+                        .flatMap(variable -> syntax.container(variable.declaration()).stream())
+                        .anyMatch(Expression.Lambda.class::isInstance)
+                && sourceTypes(receiver)
+                        .noneMatch(type ->
+                                LibraryTypes.isStandard(type) || types.callees().isKnown(type));
     }
 
     /**
