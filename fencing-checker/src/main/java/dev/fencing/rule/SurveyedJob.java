@@ -45,6 +45,7 @@ public record SurveyedJob(
     public enum Form {
         SAVES_LOADED("saves an entity that it loaded"),
         BY_KEY("updates by key alone"),
+        REPLACES("deletes by key and inserts again"),
         UNCONDITIONAL("updates or deletes without a condition"),
         DELETES_RESELECTED("deletes rows that it selects by the result of an earlier read"),
         UNKNOWN("writes in a way that was not understood"),

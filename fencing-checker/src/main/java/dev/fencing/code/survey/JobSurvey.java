@@ -164,6 +164,9 @@ public final class JobSurvey {
             }
             byForm.putIfAbsent(form == Form.INSERTS || write.reads().locks().isEmpty() ? form : Form.LOCKED, write);
         }
+        if (byForm.containsKey(Form.DELETES_BY_KEY) && byForm.containsKey(Form.INSERTS)) {
+            byForm.put(Form.REPLACES, byForm.get(Form.DELETES_BY_KEY));
+        }
         return new Written(
                 first.table(),
                 names(byForm.firstEntry().getValue().calls()),
