@@ -238,7 +238,7 @@ final class FrameworkMethods {
                         && !each.endsWith(Transactions.ANNOTATION));
     }
 
-    /** Of the packages below {@code java}, only one leads to a database. */
+    /** The JDK counts as a library only in {@code java.sql}, because its other packages reach no database. */
     private boolean isOfLibrary(String type) {
         return (!type.startsWith("java.") || type.startsWith("java.sql.")) && !graph.isApplication(type);
     }

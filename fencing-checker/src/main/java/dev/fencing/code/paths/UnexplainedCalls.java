@@ -111,7 +111,7 @@ public final class UnexplainedCalls {
         return !words.isEmpty() && (hasClassPath || !abstractMethods.isEmpty());
     }
 
-    /** Whether a file has any before its SQL explains them. In Kotlin, a function that was not read may hide one. */
+    /** Whether a file may have an unexplained call, without evaluating its SQL. Unread Kotlin may always hide one. */
     public boolean mayBeIn(SourceFile file) {
         return file.isKotlin() ? isNeeded() : !in(file, Statements::new).isEmpty();
     }
