@@ -14,7 +14,6 @@ import java.sql.DriverManager;
 import java.sql.Statement;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -51,9 +50,11 @@ final class ReleasedCommandsTest {
         }
     }
 
-    @Test
-    void aBaselineOfStoredStatementsAndUnexplainedCallsStillAcceptsThem(@TempDir Path folder) throws IOException {
-        FileSystemUtils.copyRecursively(Release.SEVENTH.file("indirect"), folder);
+    @ParameterizedTest
+    @EnumSource(names = {"SEVENTH", "EIGHTH"})
+    void aBaselineOfStoredStatementsAndUnexplainedCallsStillAcceptsThem(Release release, @TempDir Path folder)
+            throws IOException {
+        FileSystemUtils.copyRecursively(release.file("indirect"), folder);
         Javac.withoutChecks(folder.resolve("classes"), List.of(folder.resolve("library/Database.java")));
         String[] check =
                 "check --tables=ledger:-:TRANSACTION --class-path=classes --fail-on=warning src".split(" ", -1);
