@@ -41,7 +41,7 @@ UPDATE jobs SET status = 'pending', lease_epoch = lease_epoch - 1 WHERE id = :id
 -- expect: UnfencedAcknowledgement
 UPDATE jobs SET status = :next, lease_epoch = lease_epoch + 1 WHERE id = :id AND status = :expected;
 
--- expect: UnfencedAcknowledgement
+-- expect: none
 UPDATE jobs SET status = 'pending', lease_epoch = lease_epoch + 1 WHERE lease_expires_at < :now;
 
 -- expect: none

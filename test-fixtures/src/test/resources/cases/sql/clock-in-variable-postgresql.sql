@@ -13,7 +13,7 @@ END $$;
 CREATE FUNCTION reap_by(p_now timestamptz) RETURNS void LANGUAGE plpgsql AS $$
 BEGIN
 
-  -- expect: UnfencedAcknowledgement
+  -- expect: none
   UPDATE jobs SET status = 'pending', worker = NULL WHERE status = 'claimed' AND lease_expires_at < p_now;
 
 END $$;

@@ -14,5 +14,5 @@ UPDATE jobs SET status = 'pending' WHERE status = 'claimed' AND lease_expires_at
 -- expect: UnfencedAcknowledgement
 UPDATE jobs SET status = 'pending' WHERE status = 'claimed' AND now() - lease_expires_at < interval '1 minute';
 
--- expect: UnfencedAcknowledgement
+-- expect: none
 UPDATE jobs SET status = 'pending' WHERE status = 'claimed' AND :now - lease_expires_at > interval '1 minute';

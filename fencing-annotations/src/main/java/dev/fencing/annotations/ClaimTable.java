@@ -39,6 +39,21 @@ public @interface ClaimTable {
     /** The epoch column, {@code BIGINT NOT NULL DEFAULT 0}. Every claim increases it, and it never decreases. */
     String epochColumn() default "lease_epoch";
 
+    /**
+     * The column in which each claim stores a new random UUID, for a table that has such a ticket instead of an epoch.
+     * The holder compares it with {@code =}. Leave out {@link #epochColumn()} if you set this.
+     */
+    String ticketColumn() default "";
+
+    /**
+     * The columns that identify a job. If they are declared, the holder must select its row by all of them, because two
+     * rows can have the same epoch.
+     */
+    String[] keyColumns() default {};
+
+    /** The column that names the holder. Names such as {@code worker} and {@code locked_by} need no declaration. */
+    String holderColumn() default "";
+
     /** The column that says whether a row is held, or {@code "-"} if a row is held while its lease runs. */
     String statusColumn() default "status";
 

@@ -7,7 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a {@code long} or {@code Long} parameter that holds the epoch returned by the claim, unchanged.
+ * Marks a parameter that holds the epoch returned by the claim, unchanged: a {@code long} or {@code int}, boxed or not.
+ * It also marks the claim's {@linkplain ClaimTable#ticketColumn() ticket}.
  *
  * <p>An epoch that is computed, taken from a clock or read again at write time lets a stale worker pass the fence. A
  * {@code FencingToken} parameter needs no annotation.

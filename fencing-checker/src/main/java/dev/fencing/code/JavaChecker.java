@@ -6,6 +6,7 @@ import dev.fencing.code.checks.FileEvaluator;
 import dev.fencing.code.checks.MemberChecker;
 import dev.fencing.code.checks.advice.RequestAdvice;
 import dev.fencing.code.checks.claims.ClaimEntityCheck;
+import dev.fencing.code.checks.claims.WorkerCallCheck;
 import dev.fencing.code.checks.entities.OrmRules;
 import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.checks.file.EvaluatedMember;
@@ -26,6 +27,7 @@ import dev.fencing.code.paths.Paths;
 import dev.fencing.code.paths.StoredStatements;
 import dev.fencing.code.paths.UnexplainedCalls;
 import dev.fencing.code.paths.Write;
+import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.scope.SourceText;
@@ -90,6 +92,7 @@ public final class JavaChecker {
     private final boolean followsPaths;
     private final JobStartCheck jobStarts;
     private final ClaimEntityCheck claimEntities;
+    private final WorkerCallCheck workerCalls;
     private final UnreadCodeCheck unreadCode;
     private final RequestAdvice requestAdvice;
     private final LocalDate today;
@@ -155,6 +158,8 @@ public final class JavaChecker {
             boolean seesBuild) {
         ProgramIndex module = sources.index();
         (seesBuild ? View.WHOLE_BUILD : View.ONE_MODULE).applyTo(module);
+        EpochTypes.of(module).declare(declarations);
+        EpochTypes.of(module).declareMappers(surroundings.mapperSql().keySet());
         this.answering = surroundings.answering();
         this.named = surroundings.named();
         this.mapperSql = surroundings.mapperSql();
@@ -178,6 +183,7 @@ public final class JavaChecker {
         this.unreadCode = new UnreadCodeCheck(orm.graph(), paths, demand);
         this.jobStarts = new JobStartCheck(orm, paths);
         this.claimEntities = new ClaimEntityCheck(module, declarations);
+        this.workerCalls = new WorkerCallCheck(new DeclaredSql(module, mapperSql), declarations, queries, summaries);
         this.requestAdvice = new RequestAdvice(orm.graph(), declarations);
         this.today = today;
         this.suppressions = suppressions;
@@ -250,6 +256,7 @@ public final class JavaChecker {
                 .flatMap(statements::executedIn)
                 .forEach(call -> local.findings().withdraw(Rule.UnverifiableSql, call));
         jobStarts.check(file, local.findings());
+        workerCalls.check(file, local.findings());
         CheckResult result = requestAdvice.apply(file, local.findings().result(local.allowances()));
         return CodeSummaries.of(orm.graph())
                 .addTo(suppressions ? Suppressions.in(file).apply(result) : result, file);

@@ -35,7 +35,12 @@ public record Indirection(Role role, Set<String> links, String explanation, List
         /** A foreign key or a trigger whose writers are checked, so that its own finding is not shown. */
         FOLLOWED_LINK,
         /** A statement that is reported where it is set up, so that accepting it accepts whatever runs it. */
-        WITHOUT_RUNNER
+        WITHOUT_RUNNER,
+        /**
+         * An epoch that is presented in an object which no claim has returned. Releases up to 0.7.0 reported where such
+         * an object is made, and the links name those members.
+         */
+        FOREIGN_EPOCH
     }
 
     public Indirection {

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param leaseColumn the expiry time or last heartbeat, in lower case; {@link #NONE} if claims do not expire
  * @param declaredKey the columns that identify a job, in lower case; empty if they are not declared
  * @param holderColumn the column that names the holder, in lower case, if it is declared
+ * @param hasTicket whether {@code epochColumn} holds a random value for each claim, which has no order
  */
 public record ClaimTable(
         TableName name,
@@ -23,13 +24,36 @@ public record ClaimTable(
         String leaseColumn,
         List<String> declaredKey,
         Optional<String> holderColumn,
-        LeaseKind leaseKind) {
+        LeaseKind leaseKind,
+        boolean hasTicket) {
 
     /** What the lease column holds. A proof treats an unknown kind as an expiry. */
     public enum LeaseKind {
         UNKNOWN,
         EXPIRY,
         HEARTBEAT
+    }
+
+    /** A table that counts its claims. */
+    public ClaimTable(
+            TableName name,
+            String epochColumn,
+            String statusColumn,
+            List<String> claimedStatuses,
+            String leaseColumn,
+            List<String> declaredKey,
+            Optional<String> holderColumn,
+            LeaseKind leaseKind) {
+        this(
+                name,
+                epochColumn,
+                statusColumn,
+                claimedStatuses,
+                leaseColumn,
+                declaredKey,
+                holderColumn,
+                leaseKind,
+                false);
     }
 
     /** A table whose kind of lease is not declared. */
@@ -83,31 +107,77 @@ public record ClaimTable(
 
     ClaimTable named(TableName other) {
         return new ClaimTable(
-                other, epochColumn, statusColumn, claimedStatuses, leaseColumn, declaredKey, holderColumn, leaseKind);
+                other,
+                epochColumn,
+                statusColumn,
+                claimedStatuses,
+                leaseColumn,
+                declaredKey,
+                holderColumn,
+                leaseKind,
+                hasTicket);
     }
 
     /** Returns the same table with these key columns. */
     public ClaimTable withKey(List<String> columns) {
         return new ClaimTable(
-                name, epochColumn, statusColumn, claimedStatuses, leaseColumn, columns, holderColumn, leaseKind);
+                name,
+                epochColumn,
+                statusColumn,
+                claimedStatuses,
+                leaseColumn,
+                columns,
+                holderColumn,
+                leaseKind,
+                hasTicket);
     }
 
     /** Returns the same table with this holder column. */
     public ClaimTable withHolder(Optional<String> column) {
         return new ClaimTable(
-                name, epochColumn, statusColumn, claimedStatuses, leaseColumn, declaredKey, column, leaseKind);
+                name,
+                epochColumn,
+                statusColumn,
+                claimedStatuses,
+                leaseColumn,
+                declaredKey,
+                column,
+                leaseKind,
+                hasTicket);
     }
 
     /** Returns the same table with this kind of lease. */
     public ClaimTable withLease(LeaseKind kind) {
         return new ClaimTable(
-                name, epochColumn, statusColumn, claimedStatuses, leaseColumn, declaredKey, holderColumn, kind);
+                name,
+                epochColumn,
+                statusColumn,
+                claimedStatuses,
+                leaseColumn,
+                declaredKey,
+                holderColumn,
+                kind,
+                hasTicket);
+    }
+
+    /** Returns the same table with a ticket or a counter in its epoch column. */
+    public ClaimTable withTicket(boolean ticket) {
+        return new ClaimTable(
+                name,
+                epochColumn,
+                statusColumn,
+                claimedStatuses,
+                leaseColumn,
+                declaredKey,
+                holderColumn,
+                leaseKind,
+                ticket);
     }
 
     /** Returns the table as a view or synonym exposes it. */
     public ClaimTable renamed(TableName as, String epoch) {
         return new ClaimTable(
-                as, epoch, statusColumn, claimedStatuses, leaseColumn, declaredKey, holderColumn, leaseKind);
+                as, epoch, statusColumn, claimedStatuses, leaseColumn, declaredKey, holderColumn, leaseKind, hasTicket);
     }
 
     public boolean hasHeartbeat() {

@@ -53,6 +53,7 @@ final class DeclarationMerge {
 
     private static ClaimTable mergeEqual(ClaimTable one, ClaimTable other) {
         requireEqual(one.name(), "epoch column", one.epochColumn(), other.epochColumn());
+        requireEqual(one.name(), "token", one.hasTicket() ? "ticket" : "epoch", other.hasTicket() ? "ticket" : "epoch");
         requireEqual(one.name(), "status column", one.statusColumn(), other.statusColumn());
         requireEqual(
                 one.name(),

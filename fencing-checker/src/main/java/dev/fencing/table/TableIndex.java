@@ -35,6 +35,7 @@ public final class TableIndex {
     private static final String CLAIM = "claim";
     private static final String KEY = "key";
     private static final String HOLDER = "holder";
+    private static final String TICKET = "ticket";
     private static final String EXPIRY = "expiry";
     private static final String HEARTBEAT = "heartbeat";
 
@@ -101,6 +102,17 @@ public final class TableIndex {
                         "",
                         "");
             }
+            if (table.hasTicket()) {
+                line(
+                        text,
+                        TICKET,
+                        table.name().schema().orElse(""),
+                        table.name().name(),
+                        "",
+                        "",
+                        "",
+                        "");
+            }
             for (String column : table.declaredKey()) {
                 line(text, KEY, table.name().schema().orElse(""), table.name().name(), column, "", "", "");
             }
@@ -152,6 +164,7 @@ public final class TableIndex {
         Map<TableName, String> holders = new HashMap<>();
         Map<TableName, ClaimTable.LeaseKind> leases = new HashMap<>();
         Set<TableName> ofOneJob = new HashSet<>();
+        Set<TableName> withTicket = new HashSet<>();
         List<FencedTable> fenced = new ArrayList<>();
         List<ClaimTable> claims = new ArrayList<>();
         for (String line : lines.subList(1, lines.size())) {
@@ -191,6 +204,7 @@ public final class TableIndex {
                                     optional(fields.get(3)).map(Identifier::parse),
                                     Identifier.parse(fields.get(4)),
                                     !fields.get(5).isEmpty()));
+                case TICKET -> withTicket.add(name);
                 case ONE_JOB -> ofOneJob.add(name);
                 case EXPIRY -> leases.put(name, ClaimTable.LeaseKind.EXPIRY);
                 case HEARTBEAT -> leases.put(name, ClaimTable.LeaseKind.HEARTBEAT);
@@ -202,6 +216,7 @@ public final class TableIndex {
         }
         fenced.replaceAll(table -> ofOneJob.contains(table.name()) ? table.withOneJobPerRow() : table);
         claims.replaceAll(table -> table.withKey(keys.getOrDefault(table.name(), List.of()))
+                .withTicket(withTicket.contains(table.name()))
                 .withHolder(Optional.ofNullable(holders.get(table.name())))
                 .withLease(leases.getOrDefault(table.name(), ClaimTable.LeaseKind.UNKNOWN)));
         return new Declarations(fenced, claims, spellings).withEntities(entities);

@@ -19,7 +19,8 @@ import java.util.Set;
  * {@code jobs:lease_epoch:status:claimed|running:lease_expires_at}.
  *
  * <p>A table that is fenced by transactions has no epoch column: {@code ledger:-:TRANSACTION}. A claim table may have
- * no status column: {@code locks:epoch:-:-:held_until}.
+ * no status column: {@code locks:epoch:-:-:held_until}. A ticket takes the place of the epoch column:
+ * {@code jobs:ticket=lease_token}.
  *
  * <p>Trailing fields may be omitted, and then have the same defaults as in the annotations. Names may be quoted as in
  * SQL.
@@ -43,6 +44,8 @@ public final class TableOptions {
 
     /** The value that javac's {@code -XepOpt:name} and Maven's {@code -Dname} pass for an option without a value. */
     private static final String NO_VALUE = "true";
+
+    private static final String TICKET = "ticket=";
 
     private static final String FENCED_FORM = "table:epochColumn:STRICT|REENTRANT:sequenceColumn";
     private static final String CLAIM_FORM =
@@ -75,8 +78,12 @@ public final class TableOptions {
                             entry.field(3).orElse("")));
         }
         List<ClaimTable> claims = new ArrayList<>();
-        for (Entry entry : entries(claimTables, new Kind(claimTablesName, CLAIM_FORM, 8))) {
+        for (Entry written : entries(claimTables, new Kind(claimTablesName, CLAIM_FORM, 8))) {
+            Optional<String> ticket = written.field(1).filter(field -> field.startsWith(TICKET));
+            Entry entry = ticket.map(field -> written.with(1, field.substring(TICKET.length())))
+                    .orElse(written);
             claims.add(claim(entry)
+                    .withTicket(ticket.isPresent())
                     .withKey(entry.isAbsent(5) ? List.of() : entry.columns(5))
                     .withHolder(entry.isAbsent(6) ? Optional.empty() : entry.column(6))
                     .withLease(
@@ -207,6 +214,12 @@ public final class TableOptions {
                 throw entry.invalid("'" + fields.get(0) + "' is not a table name: write table or schema.table");
             }
             return entry;
+        }
+
+        Entry with(int index, String field) {
+            List<String> changed = new ArrayList<>(fields);
+            changed.set(index, field);
+            return new Entry(text, kind, table, changed);
         }
 
         Optional<String> field(int index) {

@@ -43,11 +43,13 @@ public record GuardedTable(
 
     /**
      * Returns the fenced tables and the claim tables. A table that is declared as both appears once, as a fenced table.
+     * A ticket has no order that a guard could enforce, so its table is left out.
      */
     public static List<GuardedTable> of(Declarations declarations) {
         List<GuardedTable> tables = new ArrayList<>();
         declarations.fenced().forEach(table -> tables.add(of(table, declarations.spelling(table.name()))));
         declarations.claims().stream()
+                .filter(table -> !table.hasTicket())
                 .filter(table -> tables.stream().noneMatch(t -> t.name().equals(table.name())))
                 .forEach(table -> tables.add(of(table, declarations.spelling(table.name()))));
         return List.copyOf(tables);

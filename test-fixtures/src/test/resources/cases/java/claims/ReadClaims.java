@@ -29,18 +29,31 @@ class ReadClaims {
     }
 
     List<Job> read() {
-        // expect: EpochNotFromClaim
+        // expect: none
         return jdbc.query(READ, new DataClassRowMapper<>(Job.class));
     }
 
     Optional<Job> readOne() {
-        // expect: EpochNotFromClaim
+        // expect: none
         return client.sql(READ).query(Job.class).optional();
     }
 
     List<Job> readByHand() {
-        // expect: EpochNotFromClaim
+        // expect: none
         return jdbc.query(READ, (row, i) -> new Job(row.getLong(1), row.getLong(2)));
+    }
+
+    void present(@FencingEpoch long epoch) {}
+
+    void presentRead() {
+        // expect: EpochNotFromClaim
+        present(read().get(0).epoch());
+
+        // expect: EpochNotFromClaim
+        present(readOne().orElseThrow().epoch());
+
+        // expect: EpochNotFromClaim
+        readByHand().forEach(job -> present(job.epoch()));
     }
 
     List<Listed> list() {

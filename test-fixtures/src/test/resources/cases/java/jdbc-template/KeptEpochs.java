@@ -66,8 +66,21 @@ class KeptEpochs {
     }
 
     Restock byClock(String sku) {
-        // expect: EpochNotFromClaim
+        // expect: none
         return new Restock(sku, 0, System.nanoTime());
+    }
+
+    @FencedWrite("inventory")
+    int ofClock(String sku) {
+        // expect: EpochNotFromClaim
+        return jdbc.update(EMPTY, byClock(sku).epoch(), sku, byClock(sku).epoch());
+    }
+
+    @FencedWrite("inventory")
+    int ofConstant(String sku) {
+        Restock restock = new Restock(sku);
+        // expect: EpochNotFromClaim
+        return jdbc.update(EMPTY, restock.epoch(), sku, restock.epoch());
     }
 
     ClaimedStock forAnyVersion(long version) {

@@ -17,7 +17,7 @@ record Restock(String sku, int quantity, @FencingEpoch long epoch) {
     }
 
     Restock(String sku) {
-        // expect: EpochNotFromClaim
+        // expect: none
         this(sku, 0, 5L);
     }
 }

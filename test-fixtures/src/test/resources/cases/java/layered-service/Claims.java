@@ -71,6 +71,10 @@ class Claims {
     }
 
     // expect: EpochNotFromClaim
+    void workAgain() {
+        dao.removeOrThrow(1, reread(1).epoch());
+    }
+
     Claimed reread(long id) {
         return jdbc.queryForObject(
                 "SELECT lease_epoch FROM jobs WHERE id = ?",

@@ -40,7 +40,7 @@ class LombokCopies {
     Object builderReference(String sku, @FencingEpoch long epoch) {
         var b = new Built(sku, epoch).toBuilder();
         Optional.of(now()).ifPresent(b::epoch);
-        return b.build();
+        return named.update(BY_NAME, src(b.build()));
     }
 
     // expect: EpochNotFromClaim

@@ -41,8 +41,8 @@ class Callers {
     void noReason() {}
 
     // expect: InvalidAllowance
-    @NonJobWriter(tables = "jobs", reason = "not a fenced table")
-    void claimTable() {}
+    @NonJobWriter(tables = "orders", reason = "not a protected table")
+    void otherTable() {}
 
     @NonJobWriter(tables = "prices", reason = "the price form")
     interface Mapper {

@@ -75,8 +75,13 @@ class Commands {
     }
 
     // expect: EpochNotFromClaim
-    Job bumped(Job job) {
-        return job.toBuilder().epoch(job.epoch() + 1).build();
+    int withBumped(Job job) {
+        return remove(1, job.withEpoch(job.epoch() + 1).epoch());
+    }
+
+    // expect: EpochNotFromClaim
+    int bumped(Job job) {
+        return remove(1, job.toBuilder().epoch(job.epoch() + 1).build().epoch());
     }
 
     // expect: none
@@ -132,7 +137,7 @@ class Commands {
     }
 
     // expect: EpochNotFromClaim
-    Job builtWithoutTheEpoch(long id) {
-        return Job.builder().id(id).build();
+    int builtWithoutTheEpoch(long id) {
+        return remove(1, Job.builder().id(id).build().epoch());
     }
 }

@@ -35,8 +35,8 @@ class Callers(private val admin: Admin, private val jdbc: JdbcTemplate) {
     fun noReason() {}
 
     // expect: InvalidAllowance
-    @NonJobWriter(tables = ["jobs"], reason = "not a fenced table")
-    fun claimTable() {}
+    @NonJobWriter(tables = ["orders"], reason = "not a protected table")
+    fun otherTable() {}
 
     @NonJobWriter(tables = ["prices"], reason = "the price form")
     interface Mapper {

@@ -1,9 +1,11 @@
 package dev.fencing.code.checks;
 
 import dev.fencing.code.checks.claims.ClaimMethodCheck;
+import dev.fencing.code.checks.claims.PresentedEpochs;
 import dev.fencing.code.checks.claims.SharedClaimCheck;
 import dev.fencing.code.checks.entities.EntityCheck;
 import dev.fencing.code.checks.entities.OrmCheck;
+import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.checks.file.EvaluatedMember;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.file.FileWrites;
@@ -89,6 +91,7 @@ public final class MemberChecker {
     private final WriteClassifier classifier;
     private final MethodSummaries summaries;
     private final ClaimMethodCheck claimMethods;
+    private final PresentedEpochs presented;
     private final UnlockedReadCheck unlockedReads;
     private final TestedWriteCheck testedWrites;
     private final StaleInputCheck staleInputs;
@@ -130,7 +133,8 @@ public final class MemberChecker {
         this.missingConstants = new MissingConstants(file);
         this.templates = new TemplateSites(module, checker);
         this.summaries = summaries;
-        this.claimMethods = new ClaimMethodCheck(module, declarations, queries, summaries);
+        this.claimMethods = new ClaimMethodCheck(new DeclaredSql(module, mapperSql), declarations, queries, summaries);
+        this.presented = PresentedEpochs.of(new DeclaredSql(module, mapperSql), summaries.sql());
         this.unlockedReads = new UnlockedReadCheck(analysis, queries, summaries);
         this.testedWrites = new TestedWriteCheck(module, declarations, queries, mapperSql, summaries);
         this.staleInputs = new StaleInputCheck(module, declarations, summaries);
@@ -219,7 +223,7 @@ public final class MemberChecker {
         body.evaluatedCalls().forEach(call -> checkTemplates(body, call, names));
         claimMethods.check(body, inFile);
         body.problems().addAll(unlockedReads.check(body));
-        EpochCheck.check(body, summaries);
+        EpochCheck.check(body, presented.passedIn(body), summaries, inFile);
         staleInputs.check(body);
         new SharedClaimCheck(body, summaries).check();
         body.problems()

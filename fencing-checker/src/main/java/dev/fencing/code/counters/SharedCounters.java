@@ -2,6 +2,7 @@ package dev.fencing.code.counters;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.library.FencingRuntime;
+import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.SourceFile;
@@ -19,6 +20,8 @@ public final class SharedCounters {
     private SharedCounters() {}
 
     public static EpochCounters in(ProgramIndex module, Declarations declarations) {
+        // This is the first question that a build asks with its declarations.
+        EpochTypes.of(module).declare(declarations);
         return module.shared(EpochCounters.class, declarations.claims().toString(), () -> find(module, declarations));
     }
 

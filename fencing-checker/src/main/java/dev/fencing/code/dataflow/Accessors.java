@@ -2,6 +2,7 @@ package dev.fencing.code.dataflow;
 
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.models.jdk.NamedParameterModel;
+import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.MethodState;
@@ -39,8 +40,8 @@ record Accessors(MethodState body, ExpressionEvaluator evaluator, Value.Bean obj
                                     && (keyed instanceof Value.Bean
                                             || keyed.entries().hasClaim()
                                             || Mutable.overlap(keyed, object)))
-                            || EpochFields.LONGS.contains(
-                                    callee.map(Callee::result).orElse("")))
+                            || EpochTypes.of(body.module())
+                                    .holdsEpoch(callee.map(Callee::result).orElse("")))
                     .isPresent();
             if (!evaluated && !body.types().syntax().isUsed(call)) {
                 object.escape();

@@ -3,7 +3,9 @@ package dev.fencing.code.dataflow;
 import dev.fencing.code.heuristics.MessageNames;
 import dev.fencing.code.heuristics.SqlValues;
 import dev.fencing.code.library.LibraryTypes;
+import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
@@ -98,9 +100,34 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
                 Span at = evaluator
                         .bound(values.get(epoch), arguments.get(epoch).span())
                         .at();
-                body.passEpoch(name, at, values.get(epoch).origin(evaluator.written(at)));
+                Source source = values.get(epoch).origin(evaluator.written(at));
+                if (!onlyMakesObject(callee)) {
+                    // In a claim method, a ticket that is not the stored one matches no row.
+                    if (!(body.place().claims() && isTicket(callee, epoch))) {
+                        body.passEpoch(name, at, source);
+                    }
+                } else if (source instanceof Source.Other) {
+                    body.handed().add(new MethodState.Handed(callee, epoch, at, source));
+                }
             }
         }
+    }
+
+    /** Whether a callee may be no more than a constructor or factory. The result of a claim method is believed. */
+    private boolean onlyMakesObject(Callee callee) {
+        return !body.place().claims()
+                && !callee.isFencedWrite()
+                && !callee.owner().startsWith("dev.fencing.runtime.")
+                && (callee.name().equals(BodySyntax.CONSTRUCTOR)
+                        || (evaluator.objects().carries(callee.result())
+                                && !body.module().methods().bodies(callee).isEmpty()));
+    }
+
+    private boolean isTicket(Callee callee, int index) {
+        EpochTypes types = EpochTypes.of(body.module());
+        return index < callee.parameterTypes().size()
+                ? types.isTicket(callee.parameterTypes().get(index))
+                : evaluator.objects().epochTypes(callee.owner()).anyMatch(types::isTicket);
     }
 
     /** A callee that receives both the epoch and a map or bean may store one in the other. */

@@ -1,5 +1,6 @@
 package dev.fencing.code.dataflow;
 
+import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
@@ -40,7 +41,11 @@ public record BeanProperties(ProgramIndex module) {
             Optional<Callee> getter = getter(at, step);
             Optional<KnownField> field = module.field(at, step);
             if (getter.filter(EpochFields.of(module)::returnsEpoch).isPresent()
-                    || field.filter(EpochFields.of(module)::holdsEpoch).isPresent()) {
+                    || field.filter(EpochFields.of(module)::holdsEpoch).isPresent()
+                    || (EpochTypes.of(module).isRow(at)
+                            && field.map(KnownField::field)
+                                    .filter(EpochTypes.of(module)::isEpochColumn)
+                                    .isPresent())) {
                 return Optional.of(new Source.Claim());
             }
             if (getter.isEmpty() && field.isEmpty()) {

@@ -3,6 +3,7 @@ package dev.fencing.code.dataflow;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.models.jdk.NamedParameterModel;
+import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.Known;
@@ -144,14 +145,19 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
 
     /** Evaluates the object whose field an expression denotes, and returns it if it is tracked. */
     Optional<Value.Bean> owner(Expression field) {
+        return target(field).filter(Value.Bean.class::isInstance).map(Value.Bean.class::cast);
+    }
+
+    /** Evaluates the object whose field an expression denotes. */
+    Optional<Value> target(Expression field) {
         if (field instanceof Expression.Select select) {
-            return body.types().named(select.target()).isEmpty()
-                            && evaluator.read(select.target()) instanceof Value.Bean object
-                    ? Optional.of(object)
-                    : Optional.empty();
+            return Optional.of(select.target())
+                    .filter(each -> body.types().named(each).isEmpty())
+                    .map(evaluator::read);
         }
         return body.receiver()
-                .fields()
+                .foreign()
+                .or(() -> body.receiver().fields())
                 .filter(any -> body.types().ownField(field).isPresent());
     }
 
@@ -233,7 +239,11 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
         if (type.isEmpty() || Libraries.ALL.knows(type.get()) || type.get().startsWith("java")) {
             return Optional.empty();
         }
-        return Optional.of(create(call, type.get(), false));
+        Value.Bean builder = create(call, type.get(), false);
+        if (EpochTypes.of(body.module()).areInUse() && evaluator.objects().carries(type.get())) {
+            evaluator.origins().unset(builder, type.get(), call, true);
+        }
+        return Optional.of(builder);
     }
 
     /** {@code claim} is whether the constructor receives an epoch, which any property may then hold. */

@@ -99,7 +99,13 @@ public record BodyEvaluator(MethodState body, ExpressionEvaluator evaluator) {
                         ? new BeanProperties(body.module())
                                 .get(type, fields.get(i).name(), component.name())
                         : Optional.empty();
-                match(component, new Value.Plain(origin.orElseGet(Source.Unknown::new)));
+                match(
+                        component,
+                        new Value.Plain(evaluator
+                                .objects()
+                                .foreign(value)
+                                .or(() -> origin)
+                                .orElseGet(Source.Unknown::new)));
             }
         }
     }

@@ -50,7 +50,8 @@ final class CallEvaluator {
                                     .filter(CallSite::logs)
                                     .isPresent());
             body.calls().put(call, new CallSite(owner.orElse(""), Optional.empty(), operations, logs, false));
-            receiver = Optional.of(apply(call, receiver, owner, operations));
+            receiver =
+                    Optional.of(evaluator.origins().ofCall(call, receiver, apply(call, receiver, owner, operations)));
         }
         return receiver.orElseGet(Value::unknown);
     }

@@ -111,7 +111,9 @@ final class CallInliner {
                 && !mutates
                 && (callee.isFencedWrite()
                         || callee.claims()
-                        || !(matters(values) || copiesClaim(call, callee, values)))) {
+                        || !(matters(values)
+                                || copiesClaim(call, callee, values)
+                                || (body.place().claims() && evaluator.objects().carries(callee.result()))))) {
             return Optional.empty();
         }
         boolean here = in.filter(known -> known.file().path().equals(body.file().path()))

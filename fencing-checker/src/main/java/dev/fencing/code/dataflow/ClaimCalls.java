@@ -19,10 +19,10 @@ import java.util.Set;
 record ClaimCalls(MethodState body, ExpressionEvaluator evaluator) {
 
     /** The methods by which a claim method obtains the new epoch from its statement. */
-    private static final Set<String> READ_BY_CLAIMS =
-            Set.of("getLong", "getObject", "get", "getFirst", "orElse", "orElseThrow", "longValue");
+    private static final Set<String> READ_BY_CLAIMS = Set.of(
+            "getLong", "getInt", "getObject", "get", "getFirst", "orElse", "orElseThrow", "longValue", "intValue");
 
-    private static final Set<String> NUMBERS = Set.of("long", "Long");
+    private static final Set<String> NUMBERS = Set.of("long", "Long", "int", "Integer");
 
     private static final Set<String> KEEPING =
             Set.of("filter", "orElseThrow", "stream", "findFirst", "findAny", "join", "block");
@@ -33,6 +33,9 @@ record ClaimCalls(MethodState body, ExpressionEvaluator evaluator) {
         if (call.name().equals("epoch")
                 && Names.isToken(body.types().type(body.types().receiver(call)).name())) {
             return Optional.of(Value.claim());
+        }
+        if (receiver.isClaim() && body.callees().hasSource(call)) {
+            return Optional.empty();
         }
         if (receiver.isClaim() && KEEPING.contains(call.name())) {
             call.arguments().forEach(evaluator::read);
@@ -64,7 +67,16 @@ record ClaimCalls(MethodState body, ExpressionEvaluator evaluator) {
 
     /** Only some accessors of a token return its epoch. */
     private Value claim(Expression.Call call) {
-        boolean same = Set.of("epoch", "getEpoch", "longValue", "get", "getFirst", "getAsLong", "orElseThrow")
+        boolean same = Set.of(
+                        "epoch",
+                        "getEpoch",
+                        "longValue",
+                        "intValue",
+                        "get",
+                        "getFirst",
+                        "getAsLong",
+                        "getAsInt",
+                        "orElseThrow")
                 .contains(call.name());
         return same ? Value.claim() : evaluator.opaque(call);
     }

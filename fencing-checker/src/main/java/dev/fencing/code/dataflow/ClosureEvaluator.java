@@ -58,12 +58,12 @@ final class ClosureEvaluator implements Closures {
                     .filter(each -> Mutable.overlap(each, result))
                     .forEach(Value::share);
         }
-        return result.current();
+        return evaluator.origins().remember(lambda, result.current());
     }
 
     @Override
     public Value once(Expression.Lambda lambda, List<Value> arguments) {
-        return evaluate(lambda, arguments, ControlFlowGraph.of(lambda.body()));
+        return evaluator.origins().remember(lambda, evaluate(lambda, arguments, ControlFlowGraph.of(lambda.body())));
     }
 
     /** Notes that a variable holds a closure. */

@@ -60,6 +60,7 @@ record ConstructorCalls(MethodState body, ExpressionEvaluator evaluator) {
         }
         Value object =
                 new Beans(body, evaluator).made(made, constructor, values).orElseGet(() -> evaluator.opaque(made));
+        evaluator.origins().ofNew(made, constructor, values, object);
         for (int i = 0; i < values.size() && !free; i++) {
             if (!new Escapes(body).isClosure(made.arguments().get(i))) {
                 values.get(i).share();

@@ -3,6 +3,7 @@ package dev.fencing.code.dataflow;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.library.FencingRuntime;
+import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
@@ -34,7 +35,6 @@ import java.util.stream.Stream;
 /** Finds the fields and getters that hold an epoch for the lifetime of their object. */
 public final class EpochFields {
 
-    static final Set<String> LONGS = Set.of("long", "java.lang.Long");
     private static final Set<String> CLAIMS =
             Set.of(FencingRuntime.CLAIM, FencingRuntime.EXECUTION, FencingRuntime.TRANSACTION);
 
@@ -71,7 +71,7 @@ public final class EpochFields {
 
     /** Whether a getter, and each override of it among the sources, returns the claim's epoch. */
     boolean returnsEpoch(Callee getter) {
-        if (getter.parameters() > 0 || !LONGS.contains(getter.result())) {
+        if (getter.parameters() > 0 || !isEpochType(getter.result(), getter.owner())) {
             return false;
         }
         return holds(
@@ -125,7 +125,6 @@ public final class EpochFields {
                 ? in.type().fields().stream().anyMatch(field -> leadsToClaim(module.qualified(field.type(), in)))
                 : in.type().methods().stream()
                         .anyMatch(method -> method.body().isEmpty()
-                                && method.result().equalsIgnoreCase("long")
                                 && returnsEpoch(module.methods().callee(in, method)));
     }
 
@@ -138,8 +137,17 @@ public final class EpochFields {
                 .contains(field.field().name());
     }
 
+    /** A compiled class may mark an {@code int}, although no source does. */
+    private boolean isEpochType(String type, String owner) {
+        return EpochTypes.of(module).holdsEpoch(type)
+                || (Names.unboxed(type).equals("int")
+                        && module.type(owner).isEmpty()
+                        && !owner.startsWith("java.")
+                        && module.outside().mayHoldEpoch(owner));
+    }
+
     /** Fields, getters and types can depend on each other in cycles. A cycle alone proves nothing. */
-    private Set<String> solve(String question, Supplier<Set<String>> equation) {
+    Set<String> solve(String question, Supplier<Set<String>> equation) {
         equations.putIfAbsent(question, equation);
         return answers.get(question);
     }
@@ -153,7 +161,8 @@ public final class EpochFields {
         List<Field> candidates = in.type().fields().stream()
                 .filter(field -> (field.isFinal() || field.isPrivate())
                         && !(field.initializer().orElse(null) instanceof Expression.Value)
-                        && LONGS.contains(module.qualified(field.type(), in)))
+                        && isEpochType(
+                                module.qualified(field.type(), in), in.type().qualifiedName()))
                 .toList();
         if (candidates.isEmpty()) {
             return Set.of();

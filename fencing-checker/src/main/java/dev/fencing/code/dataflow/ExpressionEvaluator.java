@@ -45,6 +45,7 @@ public final class ExpressionEvaluator implements Evaluator {
     private final ClosureEvaluator closures;
     private final AssignedFields assignedFields;
     private final Operators operators;
+    private final CallOrigins origins;
 
     public ExpressionEvaluator(MethodState body, FieldValues fields) {
         this.body = body;
@@ -57,6 +58,7 @@ public final class ExpressionEvaluator implements Evaluator {
 
         this.assignedFields = new AssignedFields(body, this);
         this.operators = new Operators(body, this);
+        this.origins = new CallOrigins(body, this);
     }
 
     @Override
@@ -72,6 +74,14 @@ public final class ExpressionEvaluator implements Evaluator {
         return code;
     }
 
+    CallOrigins origins() {
+        return origins;
+    }
+
+    EpochObjects objects() {
+        return new EpochObjects(body.module());
+    }
+
     public AssignedFields assignedFields() {
         return assignedFields;
     }
@@ -79,7 +89,8 @@ public final class ExpressionEvaluator implements Evaluator {
     @Override
     public Value read(Expression expression) {
         Budget.spend(20);
-        return body.memory().within(expression.span(), () -> evaluate(expression));
+        Value value = body.memory().within(expression.span(), () -> evaluate(expression));
+        return expression instanceof Expression.Lambda ? value : origins.remember(expression, value);
     }
 
     private Value evaluate(Expression expression) {
@@ -160,7 +171,12 @@ public final class ExpressionEvaluator implements Evaluator {
         Optional<Span> passed =
                 value instanceof Value.Plain plain ? plain.passed().map(Value.Argument::at) : Optional.empty();
         return new SqlUse.Bound(
-                value.origin(written(at)), passed.orElseGet(() -> body.seen(at)), true, constant(value));
+                value instanceof Value.Bean
+                        ? objects().foreign(value).orElseGet(() -> value.origin(written(at)))
+                        : value.origin(written(at)),
+                passed.orElseGet(() -> body.seen(at)),
+                true,
+                constant(value));
     }
 
     private static Optional<BoundValue.Constant> constant(Value value) {

@@ -12,9 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks the builders and withers that Lombok generates for a component marked {@code @FencingEpoch}. */
+/**
+ * Checks the builders and withers that Lombok generates for a component marked {@code @FencingEpoch}, in a claim
+ * method, whose result is believed.
+ */
 record GeneratedSetters(MethodState body, ExpressionEvaluator evaluator) {
     void check(Expression.Call call, Optional<Callee> callee, List<Value> values) {
+        if (!body.place().claims()) {
+            return;
+        }
         if (call.name().equals("build")) {
             call.receiver()
                     .flatMap(body.types()::builtBy)

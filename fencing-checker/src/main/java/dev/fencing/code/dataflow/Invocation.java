@@ -9,6 +9,7 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Permissions;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.types.Usages;
 import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.Bindings.Source;
@@ -47,8 +48,14 @@ public record Invocation(MethodState body, List<Value> results) {
             if (Names.isToken(module.qualified(parameter.type(), place.in()))
                     || place.epochs().contains(values.size())) {
                 source = new Source.Claim();
+            } else if (new EpochObjects(module).isRow(parameter, place.in())) {
+                // Its callers are checked for what they pass, so it must have some.
+                source =
+                        new Usages(module).calls(new Member(place.in(), method)).isEmpty()
+                                ? new Source.Unknown()
+                                : new Source.Claim();
             } else if (place.helper()
-                    || (Permissions.isLong(parameter)
+                    || (Permissions.of(module).mayBeEpoch(parameter, place.in())
                             && Permissions.of(module).isCheckedAtCallers(new Member(place.in(), method)))) {
                 source = new Source.Unknown();
             }

@@ -5,6 +5,7 @@ import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.EnclosingMember;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Permissions;
@@ -127,8 +128,14 @@ public record Invocations(MethodState caller, ExpressionEvaluator evaluator, Rec
                 caller.adopt(use, callee);
             }
         }
-        if (isPrivate) {
+        // The result of a claim method is believed, so it answers for the objects that its helpers make.
+        if (isPrivate
+                || (caller.place().claims()
+                        && !callee.place().method().orElseThrow().name().equals(BodySyntax.CONSTRUCTOR))) {
             caller.passed().addAll(callee.passed());
+        }
+        if (isPrivate) {
+            caller.handed().addAll(callee.handed());
             caller.unfollowed().putAll(callee.unfollowed());
         }
     }

@@ -32,8 +32,11 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
     private static final Pattern READS = Pattern.compile("(get|is|to|execute)([A-Z].*)?|stream|update|close");
 
     Value read(Expression.Reference reference, Optional<Value> first) {
-
         Value target = evaluator.read(reference.target());
+        return evaluator.origins().ofReference(reference, target, first, read(reference, target, first));
+    }
+
+    private Value read(Expression.Reference reference, Value target, Optional<Value> first) {
         Optional<String> owner = body.types().ofReceiver(reference.target());
         Optional<Callee> referenced = body.callees().of(reference);
         referenced.ifPresent(callee -> passEpochs(reference, callee, first));
@@ -183,7 +186,13 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
                                     method.epochs().contains(index + method.parameters() - callee.parameters()))
                             .isPresent();
             body.passEpoch(
-                    callee.name(), body.seen(reference.span()), claim ? new Source.Claim() : new Source.Unknown());
+                    callee.name(),
+                    body.seen(reference.span()),
+                    claim
+                            ? new Source.Claim()
+                            : first.filter(each -> index == 0 && each.isForeign())
+                                    .orElseGet(Value::unknown)
+                                    .origin(""));
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.fencing.code.dataflow;
 
+import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.state.MethodState;
@@ -22,19 +23,32 @@ record NameEvaluator(MethodState body, ExpressionEvaluator evaluator) {
             evaluator.closures().used(variable.get());
             return variable.get().value();
         }
-        if (name instanceof Expression.Name
-                && Trees.isItself(name)
-                && body.receiver().fields().isPresent()) {
-            return body.receiver().fields().get();
+        Optional<Value> itself =
+                body.receiver().foreign().or(() -> body.receiver().fields());
+        if (name instanceof Expression.Name && Trees.isItself(name) && itself.isPresent()) {
+            return itself.get();
         }
-        Optional<SqlUse.Bound> tracked = new Beans(body, evaluator)
-                .owner(name)
+        Optional<Value> target = new Beans(body, evaluator).target(name);
+        Optional<Value> ofOrigin = EpochTypes.of(body.module()).areInUse()
+                        && (target.isPresent() || body.place().claims())
+                ? body.types()
+                        .field(name)
+                        .flatMap(field -> evaluator
+                                .origins()
+                                .ofField(field, target.orElseGet(Value::unknown), ownerOf(name, field)))
+                : Optional.empty();
+        if (ofOrigin.filter(value -> !value.isClaim() || !(target.orElse(value) instanceof Value.Bean))
+                .isPresent()) {
+            return ofOrigin.get();
+        }
+        Optional<SqlUse.Bound> tracked = target.filter(Value.Bean.class::isInstance)
+                .map(Value.Bean.class::cast)
                 .flatMap(object -> object.entries().get(Trees.nameOf(name)));
         if (tracked.isPresent()
                 && (tracked.get().source() instanceof Source.Claim
                         || body.types()
                                 .of(name)
-                                .filter(EpochFields.LONGS::contains)
+                                .filter(EpochTypes.of(body.module())::holdsEpoch)
                                 .isPresent())) {
             Value.Plain value = new Value.Plain(tracked.get().source());
             return body.receiver().fields().isPresent()
@@ -71,6 +85,13 @@ record NameEvaluator(MethodState body, ExpressionEvaluator evaluator) {
             }
         }
         return unresolved(name);
+    }
+
+    /** A row type may inherit the field. */
+    private String ownerOf(Expression name, KnownField field) {
+        return body.types().owners(name).stream()
+                .findFirst()
+                .orElse(field.in().type().qualifiedName());
     }
 
     private Value value(KnownField field, Expression use) {

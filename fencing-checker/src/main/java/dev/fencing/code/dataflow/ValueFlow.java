@@ -22,6 +22,7 @@ import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
 import dev.fencing.code.value.Widening;
 import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Origins;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -241,6 +242,9 @@ final class ValueFlow implements Analysis<Store> {
         }
         Source origin = Sequences.of(iterable).any();
         return Sequences.element(iterable, local.span())
-                .orElse(origin instanceof Source.Other ? Value.other(local.name()) : new Value.Plain(origin));
+                .orElse(
+                        origin instanceof Source.Other && !Origins.isForeign(origin)
+                                ? Value.other(local.name())
+                                : new Value.Plain(origin));
     }
 }

@@ -139,12 +139,25 @@ public final class TableDeclarations {
                 .value("claimedStatuses")
                 .map(value -> module.strings(value, in))
                 .orElse(List.of(TableOptions.CLAIMED_STATUS));
+        Optional<String> ticket = text(annotation, "ticketColumn", in).filter(each -> !each.isBlank());
+        if (ticket.isPresent() && text(annotation, "epochColumn", in).isPresent()) {
+            throw new DeclarationException("The @ClaimTable on " + in.type().qualifiedName()
+                    + " has both an epochColumn and a ticketColumn: keep the one that the holder compares.");
+        }
         return new ClaimTable(
                         table(annotation, in, onPackage),
-                        column(text(annotation, "epochColumn", in).orElse(TableOptions.CLAIM_EPOCH_COLUMN)),
+                        column(ticket.or(() -> text(annotation, "epochColumn", in))
+                                .orElse(TableOptions.CLAIM_EPOCH_COLUMN)),
                         column(text(annotation, "statusColumn", in).orElse(TableOptions.STATUS_COLUMN)),
                         statuses,
                         column(text(annotation, "leaseColumn", in).orElse(TableOptions.LEASE_COLUMN)))
+                .withTicket(ticket.isPresent())
+                .withKey(module.strings(annotation, "keyColumns", in).stream()
+                        .map(TableDeclarations::column)
+                        .toList())
+                .withHolder(text(annotation, "holderColumn", in)
+                        .filter(each -> !each.isBlank())
+                        .map(TableDeclarations::column))
                 .withLease(Stream.of(ClaimTable.LeaseKind.values())
                         .filter(kind -> isConstant(annotation, "leaseKind", kind.name()))
                         .findFirst()

@@ -4,6 +4,7 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.dataflow.EpochFields;
+import dev.fencing.code.dataflow.EpochResults;
 import dev.fencing.code.execution.Placements.Placement;
 import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.FencingRuntime;
@@ -14,6 +15,7 @@ import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.state.Permissions;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
+import dev.fencing.code.value.Callee;
 import dev.fencing.rule.JavaPlace.Permission;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -251,7 +253,9 @@ public final class JobCode {
 
     private Set<Boolean> returnsNewClaim(Member member) {
         TypedBody body = graph.body(member);
-        boolean claims = module.methods().callee(member.in(), member.method()).claims()
+        Callee callee = module.methods().callee(member.in(), member.method());
+        boolean claims = callee.claims()
+                || new EpochResults(module).returnsClaim(callee)
                 || (body.syntax().results(member.method()).stream()
                                 .anyMatch(each ->
                                         isLease(body.type(each).content().name()))

@@ -152,6 +152,13 @@ public final class Callbacks {
         return SYNCHRONOUS.contains(method);
     }
 
+    /** Whether a method runs its callback at most once. */
+    public static boolean runsOnce(String method) {
+        return runsInPlace(method)
+                || Set.of("execute", "withHandle", "inTransaction", "transactionResult")
+                        .contains(method);
+    }
+
     /** Whether a method puts its argument in a container. */
     public static boolean wraps(String method) {
         return WRAPPERS.contains(method);

@@ -100,6 +100,13 @@ public record Libraries(List<Library> all, Map<String, List<Library>> byType) {
                 || EntityMapping.isKnown(qualifiedType);
     }
 
+    /** Whether a type belongs to a library that runs SQL, and not to one that only has other effects. */
+    public boolean accessesDatabase(String qualifiedType) {
+        return byType.getOrDefault(qualifiedType, List.of()).stream()
+                .anyMatch(each -> !List.of(JavaUtil.LIBRARY, Effects.LIBRARY, NonSqlMethods.LIBRARY, Assertions.LIBRARY)
+                        .contains(each));
+    }
+
     /** Whether subtypes are repositories of the entity in their type arguments. */
     public static boolean isRepository(String qualifiedType) {
         return SpringData.isRepository(qualifiedType) || MyBatis.isGeneric(qualifiedType);

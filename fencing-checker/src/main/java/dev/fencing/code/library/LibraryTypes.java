@@ -21,6 +21,7 @@ public final class LibraryTypes {
             "long",
             "java.lang.Long",
             "java.util.OptionalLong",
+            "java.util.OptionalInt",
             "java.util.Optional",
             "java.util.List",
             "java.util.Collection",

@@ -3,6 +3,8 @@ package dev.fencing.code.library;
 import static java.util.Map.entry;
 
 import dev.fencing.code.library.Operation.Language;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -106,6 +108,19 @@ public final class SqlAnnotations {
     /** Whether the annotation writes, and loads its SQL from a file if it holds none. */
     public static boolean isLocated(String type) {
         return LOCATED.contains(type);
+    }
+
+    /**
+     * Whether a method with these annotations returns a column, and not an update count. The statement of a method
+     * without SQL is in a mapper file, where a primitive result is the usual one for a count.
+     */
+    public static boolean returnsRows(List<String> annotations, boolean isPrimitive) {
+        List<String> names = annotations.stream().map(LibraryTypes::simple).toList();
+        if (annotations.stream().noneMatch(HOLDING::containsKey)) {
+            return !isPrimitive;
+        }
+        return names.contains("GetGeneratedKeys")
+                || Collections.disjoint(names, Set.of("Modifying", "Update", "Insert", "SqlUpdate"));
     }
 
     /** Whether the annotation names a parameter. */

@@ -1,6 +1,7 @@
 package dev.fencing.code.mappers;
 
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.checks.file.BoundTickets;
 import dev.fencing.code.checks.file.StatementParameters;
 import dev.fencing.code.execution.Contexts;
 import dev.fencing.code.execution.Roles;
@@ -78,7 +79,7 @@ public final class MapperMethods {
                                 name,
                                 ordinal,
                                 new Placeholders(method.parameters().size()))
-                        .map(SqlUse.Bound::source)
+                        .map(new BoundTickets(module, known, Optional.of(method))::origin)
                         .orElseGet(Source.Unknown::new),
                 Optional.of(StatementParameters.named(known, method, epochs)),
                 ClaimContext.configured(

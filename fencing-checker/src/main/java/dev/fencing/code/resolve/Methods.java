@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Finds methods by type, name and arity, and describes their signatures. */
 public final class Methods {
@@ -324,6 +325,16 @@ public final class Methods {
     /** Returns the source of exactly this overload. */
     public Optional<Method> declaration(Callee callee) {
         return module.type(callee.owner()).flatMap(in -> signature(callee)).map(Member::method);
+    }
+
+    /** Returns the method and its overrides, as far as they have a body in the sources. */
+    public List<Member> bodies(Callee callee) {
+        return declaration(callee).isEmpty()
+                ? List.of()
+                : Stream.concat(signature(callee).stream(), module.implementations().of(callee).stream())
+                        .filter(each -> each.method().body().isPresent())
+                        .distinct()
+                        .toList();
     }
 
     /** Returns the declaration of exactly this overload, in the sources or on the class path. */

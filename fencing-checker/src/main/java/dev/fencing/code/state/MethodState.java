@@ -42,6 +42,12 @@ public final class MethodState {
     /** An argument of an epoch parameter. */
     public record Passed(String to, Span at, Source source) {}
 
+    /**
+     * An argument that is wrong only if the callee presents its epoch: a foreign object, a row of unknown origin, or
+     * another number than the claim's epoch from which the callee makes an object.
+     */
+    public record Handed(Callee to, int position, Span at, Source source) {}
+
     /** A call with its evaluated arguments. {@code inPlace} is set if the returned string was inlined. */
     public record EvaluatedCall(Callee callee, Span call, List<Value> arguments, List<Span> spans, boolean inPlace) {}
 
@@ -72,6 +78,7 @@ public final class MethodState {
     private final Set<Span> claimLoops = new HashSet<>();
     private final List<Statement> code = new ArrayList<>();
     private final List<Passed> passed = new ArrayList<>();
+    private final Set<Handed> handed = new LinkedHashSet<>();
     private final List<EvaluatedCall> evaluatedCalls = new ArrayList<>();
     private final Map<Callee, List<Value>> delegations = new HashMap<>();
     private final List<Problem> problems = new ArrayList<>();
@@ -262,6 +269,10 @@ public final class MethodState {
 
     public List<Passed> passed() {
         return passed;
+    }
+
+    public Set<Handed> handed() {
+        return handed;
     }
 
     public List<EvaluatedCall> evaluatedCalls() {

@@ -2,6 +2,7 @@ package dev.fencing.code.state;
 
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.models.mapping.SqlProviders;
+import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
@@ -207,7 +208,8 @@ public final class Permissions {
         return method.isPrivate()
                 && !calls(member).isEmpty()
                 && (module.methods().of(member.in(), method.name()).size() == 1 || isOnlyCalled(member))
-                && (rights(member).inherited() || method.parameters().stream().anyMatch(Permissions::isLong));
+                && (rights(member).inherited()
+                        || method.parameters().stream().anyMatch(each -> mayBeEpoch(each, member.in())));
     }
 
     /** Whether a method is called, and never used as a method reference. */
@@ -215,7 +217,7 @@ public final class Permissions {
         return !calls(method).isEmpty() && calls(method).stream().allMatch(use -> use.at() instanceof Expression.Call);
     }
 
-    public static boolean isLong(Parameter parameter) {
-        return parameter.type().equals("long") || parameter.type().equals("Long");
+    public boolean mayBeEpoch(Parameter parameter, ProgramIndex.Known in) {
+        return EpochTypes.of(module).holdsEpoch(module.qualified(parameter.type(), in));
     }
 }

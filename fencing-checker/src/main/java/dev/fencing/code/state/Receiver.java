@@ -9,6 +9,7 @@ public final class Receiver {
 
     private final Optional<ProgramIndex.Known> type;
     private final Optional<Value.Bean> fields;
+    private Optional<Value> foreign = Optional.empty();
     private boolean needed;
 
     public Receiver(Optional<ProgramIndex.Known> type) {
@@ -18,6 +19,18 @@ public final class Receiver {
     public Receiver(Optional<ProgramIndex.Known> type, Optional<Value.Bean> fields) {
         this.type = type;
         this.fields = fields;
+    }
+
+    /** Returns a receiver whose epoch no claim has returned. */
+    public static Receiver foreign(Value object) {
+        Receiver receiver = new Receiver(Optional.empty());
+        receiver.foreign = Optional.of(object);
+        return receiver;
+    }
+
+    /** Returns the value of {@code this} if it is a foreign object. */
+    public Optional<Value> foreign() {
+        return foreign;
     }
 
     /** Returns the fields of {@code this} if a caller has tracked the object since its creation. */

@@ -1,11 +1,14 @@
 package dev.fencing.code.summary;
 
+import dev.fencing.code.dataflow.EpochObjects;
 import dev.fencing.code.models.mybatis.InheritedWrites;
+import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
@@ -24,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The members and types through which SQL or a claim can leave its file. A use is found by its name and, if the type of
@@ -132,10 +136,13 @@ final class Exports {
 
     private void index(Known in, boolean fencing, boolean sql) {
         TypeDeclaration type = in.type();
-        if (fencing) {
+        if (fencing || EpochTypes.of(module).isRow(type.qualifiedName())) {
             add(new Export("", type.name()));
         }
         for (Field field : type.fields()) {
+            if (type.kind() == TypeDeclaration.Kind.RECORD) {
+                mayCarry(field.type(), field.arguments(), in, new Export("", type.name()));
+            }
             field.initializer()
                     .filter(value -> !(value instanceof Expression.Value))
                     .ifPresent(value -> {
@@ -153,6 +160,7 @@ final class Exports {
                 byParameter
                         .computeIfAbsent(Names.simple(parameter.type()), key -> new ArrayList<>())
                         .add(export);
+                mayCarry(parameter.type(), parameter.arguments(), in, export);
                 handlesStrings |= isString(parameter.type());
             }
             if (fencing || method.result().endsWith("Clause") || writesForCallers(in, method)) {
@@ -161,6 +169,16 @@ final class Exports {
                 Member code = new Member(in, method);
                 Trees.forEachExpression(method, each -> depend(code, each, export));
             }
+        }
+    }
+
+    /** Whoever passes an object with an epoch is checked for where it comes from. */
+    private void mayCarry(String type, List<String> arguments, Known in, Export export) {
+        if (EpochTypes.of(module).areInUse()
+                && Stream.concat(Stream.of(type), arguments.stream())
+                        .anyMatch(
+                                each -> new EpochObjects(module).carries(StaticType.of(module.qualified(each, in))))) {
+            add(export);
         }
     }
 

@@ -46,6 +46,11 @@ public final class Entries {
 
     private Entries() {}
 
+    /** Whether an entry is unknown only because the object may be one from elsewhere. */
+    public static boolean isUntracked(Bound entry) {
+        return entry.source() instanceof Source.Unknown && entry.at().equals(UNKNOWN.at());
+    }
+
     public Optional<Bound> get(String name) {
         return Optional.ofNullable(values.get(name));
     }

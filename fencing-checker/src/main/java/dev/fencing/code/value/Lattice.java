@@ -3,6 +3,7 @@ package dev.fencing.code.value;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Origins;
 import dev.fencing.text.TextExpression;
 import java.util.Collection;
 import java.util.Comparator;
@@ -16,6 +17,7 @@ public final class Lattice {
 
     static final Source NULL = new Source.Other("null");
     private static final Comparator<Source> ORIGINS = Comparator.comparingInt(Lattice::rank)
+            .thenComparing(Origins::isForeign)
             .thenComparing(origin -> origin instanceof Source.Other other ? other.what() : "");
 
     private Lattice() {}

@@ -177,7 +177,9 @@ public final class Sequences {
 
     /** Returns what a callback receives from a container of the epoch, or from the rows of a batch. */
     public static Optional<Value> element(Value container, Span at) {
-        if (container instanceof Value.Plain plain && !plain.isClaim()) {
+        if (container.isForeign()) {
+            return Optional.of(container);
+        } else if (container instanceof Value.Plain plain && !plain.isClaim()) {
             return plain.passed()
                     .filter(Value.Argument::many)
                     .map(all ->

@@ -5,6 +5,7 @@ import dev.fencing.code.library.Operation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Origins;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
 import java.util.HashMap;
@@ -397,6 +398,11 @@ public sealed interface Value {
     /** Whether it is the epoch of the claim, or the token that holds it. */
     default boolean isClaim() {
         return this instanceof Plain plain && plain.origin() instanceof Source.Claim;
+    }
+
+    /** Whether it is an object whose epoch no claim has returned, a container of such objects, or that epoch. */
+    default boolean isForeign() {
+        return this instanceof Plain plain && Origins.isForeign(plain.origin());
     }
 
     /**

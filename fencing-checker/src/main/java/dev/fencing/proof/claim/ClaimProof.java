@@ -48,6 +48,23 @@ public final class ClaimProof {
     }
 
     /**
+     * Whether a writer without a claim may make an update or delete. It must leave the claim as it is, or end it so
+     * that the holder's next comparison fails.
+     */
+    public static boolean needsNoClaim(Write.ToTable write, ClaimTable table, ProofRules rules, ClaimSetting setting) {
+        if (!(write instanceof Write.Update update)) {
+            return write instanceof Write.Delete;
+        }
+        Scope scope = new ClaimProof(write, table, rules, setting).scope(update.others());
+        return new ConditionalUpdate(table, scope, setting, setting.assignsInOrder())
+                        .transitions(
+                                RowChange.inlined(update.assignments(), table, setting),
+                                update.condition().parts())
+                        .stream()
+                        .allMatch(Transition::keepsOrEndsClaim);
+    }
+
+    /**
      * Returns the evidence in a write for what the table's lease column holds: the time when the lease expires, or the
      * time of the worker's last heartbeat. An incorrect write is evidence too.
      */
@@ -214,7 +231,10 @@ public final class ClaimProof {
             acknowledges |= sound.acknowledges();
             uses.addAll(sound.uses());
         }
-        Optional<Grant> grant = grants.stream().reduce((one, other) -> Grant.opaque(one.certain() && other.certain()));
+        Optional<Grant> grant = grants.stream()
+                .reduce((one, other) -> Grant.opaque(one.certain() && other.certain())
+                        .withTickets(one.tickets())
+                        .withTickets(other.tickets()));
         return new ClaimVerdict.Sound(grant, acknowledges && grant.isEmpty(), uses, constant);
     }
 }

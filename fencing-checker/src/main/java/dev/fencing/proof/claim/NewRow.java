@@ -58,6 +58,11 @@ record NewRow(
         boolean leased = status == StatusValue.KEPT && change.setsLease();
         boolean claimed = takesOver || status == StatusValue.CLAIMED || (leased && change.setsHolder(List.of()));
         int index = columns.indexOf(table.epochColumn());
+        if (table.hasTicket()) {
+            return index < 0
+                    ? ClaimVerdict.Sound.UNCLAIMED
+                    : withTicket(row, change.to(table.epochColumn()).toList());
+        }
         Term epoch = index < 0 ? new Term.Default() : value(row.values().get(index));
         if (StoredEpoch.isZero(epoch) || epoch instanceof Term.Default) {
             // A table of named locks has no status column. A lock's row is often inserted at epoch 0 if it is missing
@@ -73,12 +78,9 @@ record NewRow(
         }
         boolean mayClaim = claimed || leased || (status == StatusValue.UNKNOWN && change.setsLease());
         if (epoch instanceof Term.NextValue || (mayClaim && EpochChange.isPositive(epoch))) {
-            boolean certain = row.from().isEmpty()
-                    && row.where().isEmpty()
-                    && write instanceof Write.Insert insert
-                    && insert.onExisting() instanceof Write.OnExisting.Fails;
+
             return new ClaimVerdict.Sound(
-                    Optional.of(Grant.opaque(certain)).filter(grant -> mayClaim),
+                    Optional.of(Grant.opaque(isCertain(row))).filter(grant -> mayClaim),
                     false,
                     List.of(),
                     EpochChange.isPositive(epoch));
@@ -94,6 +96,33 @@ record NewRow(
                         + (mayClaim
                                 ? ", which is neither a constant nor the next value of a sequence"
                                 : " instead of 0 for an unclaimed row"));
+    }
+
+    /** A row that starts with a ticket is claimed. */
+    private ClaimVerdict withTicket(Select row, List<Assignment> stored) {
+        if (stored.isEmpty()) {
+            return ClaimVerdict.Sound.UNCLAIMED;
+        }
+        Tokens value = stored.get(0).value();
+        return switch (TicketValue.of(value)) {
+            case CLEARED -> ClaimVerdict.Sound.UNCLAIMED;
+            case GENERATED, BOUND ->
+                new ClaimVerdict.Sound(
+                        Optional.of(Grant.opaque(isCertain(row)).withTickets(TicketValue.parameters(value))),
+                        false,
+                        List.of(),
+                        false);
+            case REPEATABLE ->
+                new ClaimVerdict.UnfencedClaim(TicketValue.whyNot(
+                        scope.epochInMessages(), scope.wording().quote(value)));
+        };
+    }
+
+    private boolean isCertain(Select row) {
+        return row.from().isEmpty()
+                && row.where().isEmpty()
+                && write instanceof Write.Insert insert
+                && insert.onExisting() instanceof Write.OnExisting.Fails;
     }
 
     private boolean takeoverUsesSequence() {

@@ -124,6 +124,10 @@ record RowChange(ClaimTable table, Scope scope, List<Assignment> assignments) {
                                                         .isPresent())));
     }
 
+    boolean changesHolder() {
+        return assignments.stream().anyMatch(this::isHolder);
+    }
+
     boolean stores(String column, Tokens value) {
         return to(column).anyMatch(each -> Equality.key(each.value()).equals(Equality.key(value)));
     }
@@ -133,12 +137,15 @@ record RowChange(ClaimTable table, Scope scope, List<Assignment> assignments) {
     }
 
     private boolean isHolder(Assignment assignment) {
+        if (table.hasTicket() && assignment.column().equals(table.epochColumn())) {
+            return true;
+        }
         return table.holderColumn()
                 .map(assignment.column()::equals)
                 .orElseGet(() -> HOLDER_NAME.matcher(assignment.column()).matches());
     }
 
-    private static boolean isCleared(Tokens expression) {
+    static boolean isCleared(Tokens expression) {
         Tokens value = StatusValue.withoutCast(expression);
         return value.size() == 1
                 && (value.is(0, "NULL")

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +30,8 @@ import java.util.stream.Stream;
  *   <li>Any other change to a held job must compare the row's epoch with the claim's epoch.
  *   <li>No write may lower the epoch.
  * </ol>
+ *
+ * <p>If the table has a ticket, storing a new one takes the place of raising the epoch.
  */
 final class Transition {
 
@@ -81,14 +84,17 @@ final class Transition {
         List<Assignment> epochs = change.to(table.epochColumn()).toList();
         boolean raises = !epochs.isEmpty();
         for (Assignment assignment : epochs) {
-            EpochChange.Effect effect = epoch.of(assignment);
+            EpochChange.Effect effect = effectOf(assignment);
             if (effect == EpochChange.Effect.MAY_LOWER) {
+                String column = change.scope().epochInMessages();
+                String value = assignment.value().isEmpty()
+                        ? "a value"
+                        : change.scope().wording().quote(assignment.value());
                 return new ClaimVerdict.UnfencedClaim(
-                        "it sets " + change.scope().epochInMessages() + " to "
-                                + (assignment.value().isEmpty()
-                                        ? "a value"
-                                        : change.scope().wording().quote(assignment.value()))
-                                + ", which may not be greater than the stored epoch");
+                        table.hasTicket()
+                                ? TicketValue.whyNot(column, value)
+                                : "it sets " + column + " to " + value
+                                        + ", which may not be greater than the stored epoch");
             }
             if (effect == EpochChange.Effect.KEEPS) {
                 raises = false;
@@ -101,9 +107,52 @@ final class Transition {
             }
         }
         if (!grants(raises)) {
-            return always(row -> row.ownEpoch() || row.isFree(table)) ? accepted() : notCompared();
+            if (always(this::mayRelease) && !always(row -> row.hasFreeStatus(table))) {
+                // The lease has ended, so the writer needs no claim, even if it also compares an epoch that it has
+                // read.
+                return ClaimVerdict.Sound.UNCLAIMED;
+            }
+            return always(row -> row.ownEpoch() || mayRelease(row)) ? accepted() : notCompared();
         }
         return raises ? claim() : renewal();
+    }
+
+    /** Whether the write changes no column of the claim, or takes the epoch from its holder and grants no new claim. */
+    boolean keepsOrEndsClaim() {
+        List<Assignment> epochs = change.to(table.epochColumn()).toList();
+        if (epochs.isEmpty()) {
+            return Stream.concat(Stream.of(table.statusColumn(), table.leaseColumn()), table.keyColumns().stream())
+                            .flatMap(change::to)
+                            .findAny()
+                            .isEmpty()
+                    && !change.changesHolder();
+        }
+        boolean ends = epochs.stream()
+                .allMatch(each -> table.hasTicket()
+                        ? Set.of(TicketValue.CLEARED, TicketValue.GENERATED).contains(TicketValue.of(each.value()))
+                        : epoch.of(each) == EpochChange.Effect.RAISES);
+        return ends && !grants(true);
+    }
+
+    private EpochChange.Effect effectOf(Assignment assignment) {
+        if (!table.hasTicket()) {
+            return epoch.of(assignment);
+        }
+        return switch (TicketValue.of(assignment.value())) {
+            case CLEARED -> EpochChange.Effect.KEEPS;
+            case GENERATED, BOUND -> EpochChange.Effect.RAISES;
+            case REPEATABLE -> EpochChange.Effect.MAY_LOWER;
+        };
+    }
+
+    /**
+     * Whether anyone may change the row. A wrong clock in the application only ends a lease early, and the next claim
+     * still fences its holder out. A deleted job would be lost, so that needs the database's clock.
+     */
+    private boolean mayRelease(RowState row) {
+        return row.isFree(table)
+                || (row.lease() == RowState.Lease.EXPIRED_FOR_CALLER
+                        && !change.assignments().isEmpty());
     }
 
     /** Whether the write may assign the job to a worker, or start or extend its lease. */
@@ -149,6 +198,16 @@ final class Transition {
                 .filter(each -> each.value().size() == 1 && each.value().has(TokenKind.PARAMETER))
                 .forEach(each -> stored.put(each.column(), each.value().get(0)));
         List<Assignment> epochs = change.to(table.epochColumn()).toList();
+        if (table.hasTicket()) {
+            return new Grant(
+                    locked.findsLockedRow(condition),
+                    value -> false,
+                    value -> false,
+                    stored,
+                    epochs.stream()
+                            .flatMap(each -> TicketValue.parameters(each.value()).stream())
+                            .toList());
+        }
         return new Grant(
                 locked.findsLockedRow(condition),
                 value -> epochs.size() == 1 && epoch.isNewEpoch(value, epochs.get(0), locked::isEpoch),
@@ -195,7 +254,8 @@ final class Transition {
                 && !always(row -> row.ownEpoch() || !row.isHeld(table));
         return byHolder
                 ? notCompared()
-                : new ClaimVerdict.UnfencedClaim("it may give the row a new holder or lease without raising "
+                : new ClaimVerdict.UnfencedClaim("it may give the row a new holder or lease without "
+                        + (table.hasTicket() ? "storing a new ticket in " : "raising ")
                         + change.scope().epochInMessages());
     }
 
@@ -228,7 +288,7 @@ final class Transition {
         return new ClaimVerdict.UnfencedAcknowledgement(flaw().orElse(
                         byCaller
                                 ? "it tests expiry by the caller's clock, which may be ahead of the database's"
-                                : "it does not compare " + change.scope().epochInMessages()
-                                        + " with the claim's epoch"));
+                                : "it does not compare " + change.scope().epochInMessages() + " with the claim's "
+                                        + (table.hasTicket() ? "ticket" : "epoch")));
     }
 }

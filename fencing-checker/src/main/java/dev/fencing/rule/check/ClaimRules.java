@@ -7,6 +7,8 @@ import dev.fencing.proof.claim.ClaimSetting;
 import dev.fencing.proof.claim.ClaimVerdict;
 import dev.fencing.proof.claim.RoutineLock;
 import dev.fencing.proof.claim.RoutineLocks;
+import dev.fencing.proof.fence.InsertProof;
+import dev.fencing.proof.fence.InsertedRows;
 import dev.fencing.rule.context.ClaimTableEvidence;
 import dev.fencing.rule.context.ConfiguredTables;
 import dev.fencing.rule.context.DeclaredTables;
@@ -19,7 +21,10 @@ import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.message.Messages;
 import dev.fencing.rule.message.WriteKindNames;
 import dev.fencing.rule.parse.ParsedScript;
+import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.Dialect;
+import dev.fencing.sql.Token;
+import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.ClaimTable;
@@ -62,7 +67,7 @@ final class ClaimRules {
     WriteOutcome check(DeclaredWrite declared, ClaimTable declaration, DeclaredTables tables) {
         Write.ToTable write = declared.write();
         ClaimTable exposed = declared.target().rename(declaration);
-        ClaimSetting setting = setting(declared.step(), write, tables);
+        ClaimSetting setting = withNewJob(write, exposed, setting(declared.step(), write, tables));
         ClaimTable table =
                 declaration.withLease(leaseKind(write, declaration, exposed, declared.proofRules(), setting));
         ClaimTable target = exposed.withLease(table.leaseKind());
@@ -71,6 +76,18 @@ final class ClaimRules {
             return WriteOutcome.of(checkContext(write, table, sound, declared.wording()));
         }
         Wording wording = declared.wording();
+        if (declared.isTopLevel()
+                && (write instanceof Write.Update || write instanceof Write.Delete)
+                && origin.context().nonJobReason(table.name()).isPresent()) {
+            return WriteOutcome.of(
+                    ClaimProof.needsNoClaim(write, target, declared.proofRules(), setting)
+                            ? checkContext(
+                                    write,
+                                    table,
+                                    new ClaimVerdict.Sound(Optional.empty(), false, List.of(), false),
+                                    wording)
+                            : Optional.of(ClaimMessages.ofNonJobWriter(table, wording)));
+        }
         FixAdvisor advisor = declared.advisor(origin);
         Predicate<Write.ToTable> isSound = corrected ->
                 ClaimProof.check(corrected, target, declared.proofRules(), ClaimSetting.NONE.with(setting.locks()))
@@ -82,12 +99,53 @@ final class ClaimRules {
                     ClaimMessages.claim(table, write, claim.why(), wording), target, true, isSound);
         } else if (verdict instanceof ClaimVerdict.UnfencedAcknowledgement acknowledgement) {
             Diagnostic plain = ClaimMessages.acknowledgement(table, write, acknowledgement.why(), wording);
-            diagnostic = ClaimMessages.orCancellation(
-                    table, write, advisor.forClaimTable(plain, target, false, isSound), wording);
+            boolean mayBeRequest = write instanceof Write.Update
+                    && !(origin instanceof SqlOrigin.Migration)
+                    && declared.isTopLevel()
+                    && ClaimProof.needsNoClaim(write, target, declared.proofRules(), setting);
+            Diagnostic fixed = advisor.forClaimTable(plain, target, false, isSound);
+            diagnostic = mayBeRequest
+                    ? ClaimMessages.orNonJobWriter(table, fixed)
+                    : ClaimMessages.orCancellation(table, write, fixed, wording);
         } else {
             throw new AssertionError("unknown verdict: " + verdict);
         }
         return new WriteOutcome(Optional.of(diagnostic), EpochResetRules.isReset(declared, origin));
+    }
+
+    /**
+     * Takes the first epoch of a new job for 0 if it is bound from the job's object. That object is usually a
+     * parameter, and whatever it holds, the insert changes no row that a worker has claimed.
+     */
+    private ClaimSetting withNewJob(Write.ToTable write, ClaimTable table, ClaimSetting setting) {
+        if (setting.inClaimMethod()
+                || !(write instanceof Write.Insert insert)
+                || !(insert.onExisting() instanceof Write.OnExisting.Fails
+                        || insert.onExisting() instanceof Write.OnExisting.Keeps)) {
+            return setting;
+        }
+        List<Token> first = InsertProof.rows(insert.source())
+                .flatMap(rows -> insert.columns().map(columns -> InsertedRows.values(columns, rows)))
+                .map(values -> values.getOrDefault(table.epochColumn(), List.of()))
+                .orElse(List.of())
+                .stream()
+                .flatMap(value -> value.list().stream())
+                .filter(token -> token.kind() == TokenKind.PARAMETER)
+                .filter(token -> setting.bound()
+                        .apply(token)
+                        .flatMap(BoundValue::constant)
+                        .isEmpty())
+                .filter(bindings::isEpochOfObject)
+                .toList();
+        BoundValue unclaimed =
+                BoundValue.named("").with(BoundValue.Constant.ofLiteral(table.hasTicket() ? "null" : "0"));
+        return new ClaimSetting(
+                false,
+                setting.assignsInOrder(),
+                token -> first.contains(token)
+                        ? Optional.of(unclaimed)
+                        : setting.bound().apply(token),
+                setting.locks());
     }
 
     private ClaimSetting setting(ParsedScript.Step step, Write write, DeclaredTables tables) {
@@ -183,7 +241,9 @@ final class ClaimRules {
         boolean singleTable = (write instanceof Write.Update update
                         && update.others().isEmpty())
                 || (write instanceof Write.Delete delete && delete.others().isEmpty());
+        // No two claims have the same ticket.
         return singleTable
+                && !table.hasTicket()
                 && table.declaredKey().stream()
                         .anyMatch(column -> ClaimWrites.condition(write).stream()
                                 .flatMap(part -> part.list().stream())

@@ -32,8 +32,9 @@ public record ClaimStatements(Declarations declarations) {
      * A statement that claims a job's row and increases its epoch.
      *
      * @param stored the bound value for each column that the statement sets with {@code column = ?}
+     * @param tickets the values that it stores as a ticket
      */
-    public record Claim(Grant grant, Map<String, BoundValue> stored) {}
+    public record Claim(Grant grant, Map<String, BoundValue> stored, List<BoundValue> tickets) {}
 
     /**
      * A query that reads the epoch from a claim table.
@@ -55,10 +56,29 @@ public record ClaimStatements(Declarations declarations) {
                         .map(table -> ClaimProof.check(toTable, table, ProofRules.CODE, setting))
                         .flatMap(verdict ->
                                 verdict instanceof ClaimVerdict.Sound sound ? sound.grant() : Optional.empty())
-                        .ifPresent(grant -> claims.add(new Claim(grant, values(grant.stored(), setting))));
+                        .ifPresent(grant -> claims.add(new Claim(
+                                grant,
+                                values(grant.stored(), setting),
+                                grant.tickets().stream()
+                                        .flatMap(each -> setting.bound().apply(each).stream())
+                                        .toList())));
             }
         }
         return claims;
+    }
+
+    /** Whether a statement may change a row of a claim table that a worker holds, without comparing its epoch. */
+    public boolean changesHeldRows(ParsedSql written, WriteContext context) {
+        ParsedSql text = ConfiguredTables.resolve(written, context.configuredTables(), declarations);
+        ClaimSetting setting = setting(text, context);
+        return text.writes().stream()
+                .anyMatch(write -> write instanceof Write.ToTable toTable
+                        && !(write instanceof Write.Insert)
+                        && Target.tableOf(write)
+                                .flatMap(declarations::claim)
+                                .filter(table -> !(ClaimProof.check(toTable, table, ProofRules.CODE, setting)
+                                        instanceof ClaimVerdict.Sound))
+                                .isPresent());
     }
 
     public List<Read> readsIn(ParsedSql text, WriteContext context) {

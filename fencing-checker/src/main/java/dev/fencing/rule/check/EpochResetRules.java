@@ -40,7 +40,10 @@ final class EpochResetRules {
      * UPDATE is reported as an ordinary unfenced write instead.
      */
     static boolean isReset(DeclaredWrite write, SqlOrigin origin) {
-        return !(origin instanceof SqlOrigin.Code) && write.setsOnlyEpoch();
+        return !(origin instanceof SqlOrigin.Code)
+                && write.setsOnlyEpoch()
+                && !(write.target().declared() instanceof DeclaredTable.Claims claims
+                        && claims.table().hasTicket());
     }
 
     void add(PendingResult pending, DeclaredTable table) {

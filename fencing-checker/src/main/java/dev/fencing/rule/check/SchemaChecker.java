@@ -86,7 +86,11 @@ final class SchemaChecker {
             }
         } else if (change instanceof SchemaChange.RedefineColumn redefine) {
             for (DeclaredTable declared : withEpochColumn(redefine.table(), redefine.column(), step, schema)) {
-                checkRedefinition(redefine, declared, oldColumn(redefine, schema), step);
+                // A ticket may have any type, and is NULL while nobody holds the row.
+                if (!(declared instanceof DeclaredTable.Claims claims
+                        && claims.table().hasTicket())) {
+                    checkRedefinition(redefine, declared, oldColumn(redefine, schema), step);
+                }
             }
         } else if (change instanceof SchemaChange.ReplaceValues values) {
             for (DeclaredTable declared : declarationsOf(values.table(), schema)) {

@@ -68,9 +68,9 @@ final class WriteChecker {
         this.resolver = resolver;
         this.origin = origin;
         this.unknownTargetRules = new UnknownTargetRules(tables, origin);
-        this.claimCheckRules = new ClaimCheckRules(tables.declarations(), origin, bindings);
+        this.claimCheckRules = new ClaimCheckRules(tables.declarations(), origin, bindings.withTickets());
         this.rowFenceRules = new RowFenceRules(tables.declarations(), origin, bindings, claimCheckRules);
-        this.claimRules = new ClaimRules(origin, bindings, evidence);
+        this.claimRules = new ClaimRules(origin, bindings.withTickets(), evidence);
     }
 
     /**

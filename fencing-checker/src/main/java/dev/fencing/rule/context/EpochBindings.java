@@ -81,6 +81,23 @@ public final class EpochBindings {
         return stored;
     }
 
+    /** Returns these bindings for a comparison with a claim table, which may be one of its ticket. */
+    public EpochBindings withTickets() {
+        return new EpochBindings(
+                (name, ordinal) -> {
+                    Bindings.Source source = bindings.boundTo(name, ordinal);
+                    return source.equals(Origins.TICKET) ? new Bindings.Source.Claim() : source;
+                },
+                sql,
+                ofMapper);
+    }
+
+    /** Whether a parameter is bound to the epoch that an object or a claim holds, whoever made that. */
+    public boolean isEpochOfObject(Token parameter) {
+        Bindings.Source source = source(new EpochUse(parameter, EpochUse.Role.STORED));
+        return source instanceof Bindings.Source.Claim || Origins.isForeign(source);
+    }
+
     public Optional<BoundValue> value(Token parameter, WriteContext context) {
         return Optional.ofNullable(ordinals().get(parameter.start()))
                 .flatMap(ordinal -> context.values().boundTo(parameter.value(), ordinal));

@@ -19,17 +19,20 @@ public final class ClaimMessages {
         String epoch = wording.column(table.epochColumn());
         boolean onDuplicateKey =
                 write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Assigns;
-        String fix = onDuplicateKey
-                ? "Give every assignment the same condition, and assign the column that it tests last: " + epoch
-                        + " = IF(" + claimable(table, wording) + ", " + epoch + " + 1, " + epoch + ")"
-                : (ClaimWrites.increments(table, write)
-                                ? "Claim only a free row:"
-                                : "Increment the epoch and claim only a free row: SET " + epoch + " = " + epoch
-                                        + " + 1 …")
-                        + " WHERE … AND (" + claimable(table, wording) + ")"
-                        + (ClaimWrites.hasUnlockedQuery(write)
-                                ? ". If the subquery already tests that, lock its row instead, as with FOR UPDATE"
-                                : "");
+        String fix = table.hasTicket()
+                ? "Store a new UUID.randomUUID() in " + epoch + ", and claim only a free row: WHERE … AND ("
+                        + claimable(table, wording) + ")"
+                : onDuplicateKey
+                        ? "Give every assignment the same condition, and assign the column that it tests last: " + epoch
+                                + " = IF(" + claimable(table, wording) + ", " + epoch + " + 1, " + epoch + ")"
+                        : (ClaimWrites.increments(table, write)
+                                        ? "Claim only a free row:"
+                                        : "Increment the epoch and claim only a free row: SET " + epoch + " = " + epoch
+                                                + " + 1 …")
+                                + " WHERE … AND (" + claimable(table, wording) + ")"
+                                + (ClaimWrites.hasUnlockedQuery(write)
+                                        ? ". If the subquery already tests that, lock its row instead, as with FOR UPDATE"
+                                        : "");
         return Diagnostic.of(
                 Rule.UnfencedClaim,
                 "This claim of " + wording.table(table.name()) + " is not fenced because " + reason + "."
@@ -82,14 +85,17 @@ public final class ClaimMessages {
     }
 
     /**
-     * Returns a sentence explaining reason an owner name, random ticket or attempt counter cannot replace an epoch. It
-     * is empty if the clauses mention none of these.
+     * Returns a sentence explaining why an owner name or attempt counter cannot replace an epoch. It is empty if the
+     * clauses mention none of these.
      */
     private static String epochSubstitute(ClaimTable table, List<Tokens> clauses, Wording wording) {
         String change = ": set " + wording.column(table.epochColumn()) + " = " + wording.column(table.epochColumn())
                 + " + 1 in each claim and compare it afterwards.";
-        if (ClaimWrites.mentionsOwner(clauses)) {
-            return " An owner name or random ticket cannot order claims" + change;
+        if (table.hasTicket()) {
+            return "";
+        } else if (ClaimWrites.mentionsOwner(clauses)) {
+            return " An owner's name is the same for each of its claims" + change
+                    + " If each claim stores a new random UUID, declare that column as the ticketColumn.";
         }
         return ClaimWrites.mentionsAttempts(clauses)
                 ? " An attempt counter that can decrease cannot order claims" + change
@@ -145,8 +151,8 @@ public final class ClaimMessages {
             return Diagnostic.of(
                     Rule.UnfencedAcknowledgement,
                     problem,
-                    "Change only unclaimed rows: " + onlyFree
-                            + ". To stop a running job, record the request in another table for its worker to read.");
+                    "Change only unclaimed rows: " + onlyFree + ". To stop a running job, " + ending(table, wording)
+                            + " in a method with @NonJobWriter.");
         }
         String epochSubstitute = epochSubstitute(table, ClaimWrites.condition(write), wording);
         return Diagnostic.of(
@@ -162,6 +168,21 @@ public final class ClaimMessages {
                         .appendEpoch());
     }
 
+    /** Reports a write by a {@code @NonJobWriter} that changes a claim without its holder noticing. */
+    public static Diagnostic ofNonJobWriter(ClaimTable table, Wording wording) {
+        return Diagnostic.of(
+                Rule.UnfencedAcknowledgement,
+                "This write of a @NonJobWriter may change a claim in " + wording.table(table.name())
+                        + " without fencing its holder out, or grant a new one.",
+                "Leave the key, status, lease and holder as they are. Or, to end the claim, " + ending(table, wording)
+                        + ", and grant no new one.");
+    }
+
+    private static String ending(ClaimTable table, Wording wording) {
+        String epoch = wording.column(table.epochColumn());
+        return "also set " + epoch + " = " + (table.hasTicket() ? "NULL" : epoch + " + 1");
+    }
+
     public static Diagnostic withoutKey(ClaimTable table, Wording wording) {
         return Diagnostic.of(
                 Rule.UnfencedAcknowledgement,
@@ -171,6 +192,13 @@ public final class ClaimMessages {
                         + table.declaredKey().stream()
                                 .map(column -> " AND " + wording.column(column) + " = …")
                                 .collect(Collectors.joining()));
+    }
+
+    /** Adds a second suggestion to a write that code without a claim may make. */
+    public static Diagnostic orNonJobWriter(ClaimTable table, Diagnostic diagnostic) {
+        return diagnostic.withAlternative(
+                "-- Or, if no worker runs it, annotate its method with @NonJobWriter(tables = \"" + table.name()
+                        + "\", reason = \"…\")");
     }
 
     /**

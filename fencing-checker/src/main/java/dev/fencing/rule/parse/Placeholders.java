@@ -3,6 +3,7 @@ package dev.fencing.rule.parse;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -42,5 +43,13 @@ public record Placeholders(int count, int beforeGaps, int afterGaps) {
         return names.isEmpty()
                 ? new Placeholders(count, Math.min(firstGap, count), count - lastGap)
                 : new Placeholders(count);
+    }
+
+    /** Returns the names of a statement's parameters in order. That of a {@code ?} is empty. */
+    public static List<String> names(ParsedSql statement) {
+        return statement.tokens().list().stream()
+                .filter(each -> each.kind() == TokenKind.PARAMETER)
+                .map(Token::value)
+                .toList();
     }
 }

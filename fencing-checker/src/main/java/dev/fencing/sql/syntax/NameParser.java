@@ -28,7 +28,7 @@ final class NameParser {
     }
 
     static Optional<ObjectName> name(TokenCursor code, int at) {
-        Optional<Part> first = part(code, at);
+        Optional<Part> first = part(code, isDefaultQualifier(code, at) ? at + 1 : at);
         if (first.isEmpty()) {
             return Optional.empty();
         }
@@ -69,6 +69,12 @@ final class NameParser {
     /** Whether the token at index {@code at} can be the start of a table or routine name. */
     static boolean startsAt(TokenCursor code, int at) {
         return part(code, at).isPresent();
+    }
+
+    /** Hibernate replaces these by the default schema or catalog and a dot, or by nothing. */
+    private static boolean isDefaultQualifier(TokenCursor code, int at) {
+        return code.isKind(at, TokenKind.HOLE)
+                && code.part(at, at + 1).asWritten().matches("\\{h-(schema|catalog|domain)}");
     }
 
     private static Optional<Part> part(TokenCursor code, int at) {

@@ -103,7 +103,9 @@ public final class EpochResetRun {
 
     private void plan(Declarations declared, JobTable leases, LeaseSettings settings, NamedCounters named)
             throws SQLException {
+        // A ticket is never issued twice, even after a restore.
         List<ClaimTable> claims = declared.claims().stream()
+                .filter(table -> !table.hasTicket())
                 .filter(table -> !isNamed(leases, table.name().toString()))
                 .toList();
         if (!add(leases, "lease_epoch", "status", "lease_expires_at")) {

@@ -96,6 +96,11 @@ public final class ClaimEntityCheck {
             }
         }
         for (MethodState body : bodies) {
+            // A claim that changes its entity has been reported, and its epoch follows from that.
+            if (body.place().claims()
+                    && body.place().member().filter(changing::contains).isPresent()) {
+                body.passed().forEach(each -> findings.withdraw(Rule.EpochNotFromClaim, each.at()));
+            }
             for (SqlUse use : body.uses()) {
                 // The statement of a derived query is recorded with its type.
                 Optional.of(use)

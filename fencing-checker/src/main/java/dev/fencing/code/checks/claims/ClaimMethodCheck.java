@@ -1,17 +1,22 @@
 package dev.fencing.code.checks.claims;
 
-import dev.fencing.code.checks.file.AnnotationSql;
+import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.QueryResults;
+import dev.fencing.code.models.mybatis.MapperInterfaces;
 import dev.fencing.code.models.orm.EntityQueries;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.summary.ClaimValues;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.types.Repositories;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.mapper.MapperSql;
@@ -36,17 +41,20 @@ public final class ClaimMethodCheck {
     private final MethodSummaries summaries;
     private final Predicate<Callee> claiming;
     private final ClaimSteps steps;
+    private final DeclaredSql declared;
 
     public ClaimMethodCheck(
-            ProgramIndex module, Declarations declarations, EntityQueries queries, MethodSummaries summaries) {
-        this.steps = new ClaimSteps(module.sql(), declarations, queries, summaries);
-        this.module = module;
+            DeclaredSql declared, Declarations declarations, EntityQueries queries, MethodSummaries summaries) {
+        this.steps = new ClaimSteps(declared, declarations, queries, summaries);
+        this.declared = declared;
+        this.module = declared.module();
         this.declarations = declarations;
         this.summaries = summaries;
         this.claiming = summaries.reaching(this::mayClaim);
     }
 
     public void check(MethodState body, FileFindings findings) {
+        new TicketCheck(body, declared, steps).check();
         if (body.place().claims() && !body.code().isEmpty()) {
             new ClaimValues(body)
                     .traced()
@@ -73,8 +81,10 @@ public final class ClaimMethodCheck {
                             arbiter)));
             return;
         }
-        boolean visible = !body.code().isEmpty() || !body.uses().isEmpty();
-        if (visible && !mayClaim(body) && MethodSummaries.callees(body).noneMatch(claiming)) {
+        boolean claims = body.code().isEmpty()
+                ? hasClaimingSql(module.methods().callee(body.place().in(), method.orElseThrow()))
+                : mayClaim(body) || MethodSummaries.callees(body).anyMatch(claiming);
+        if (!claims) {
             body.report(
                     Rule.UnfencedClaim,
                     at,
@@ -84,16 +94,37 @@ public final class ClaimMethodCheck {
         }
     }
 
-    /** A method that a framework implements may have its statement in a mapper file, where it is checked. */
     private boolean mayClaim(Callee callee) {
-        List<SqlUse> annotated = AnnotationSql.of(module, callee);
         return callee.claims()
                 || summaries
                         .body(callee)
                         .map(this::mayClaim)
-                        .orElseGet(() -> annotated.isEmpty()
-                                ? module.methods().declaration(callee).isPresent()
-                                : mayClaim(annotated));
+                        .orElseGet(() -> module.methods().declaration(callee).isPresent() && hasClaimingSql(callee));
+    }
+
+    /**
+     * Whether a method without a body may claim. Under javac, its statement may be in a mapper file that is not read.
+     */
+    private boolean hasClaimingSql(Callee callee) {
+        List<SqlUse> statements = declared.uses(callee);
+        if (!statements.isEmpty()) {
+            return mayClaim(statements);
+        }
+        List<Member> bodies = module.methods().bodies(callee);
+        // A repository derives only a query from such a name.
+        return bodies.isEmpty()
+                ? !(QueryResults.isQuery(callee.name())
+                        && new Repositories(module)
+                                .entity(StaticType.of(callee.owner()))
+                                .isPresent()
+                        && module.methods()
+                                .signature(callee)
+                                .filter(each -> new MapperInterfaces(module)
+                                        .isMapper(each.in().file(), each.in().type()))
+                                .isEmpty())
+                : bodies.stream()
+                        .map(each -> module.methods().callee(each.in(), each.method()))
+                        .anyMatch(claiming);
     }
 
     private boolean mayClaim(MethodState body) {

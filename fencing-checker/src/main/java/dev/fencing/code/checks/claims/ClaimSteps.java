@@ -1,7 +1,7 @@
 package dev.fencing.code.checks.claims;
 
 import dev.fencing.budget.Budget;
-import dev.fencing.code.checks.file.AnnotationSql;
+import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mybatis.MapperScripts;
@@ -55,13 +55,15 @@ final class ClaimSteps {
      */
     record Read(Expression.Call call, EpochQuery query, boolean givenEpoch, Set<String> tickets) {}
 
+    private final DeclaredSql declared;
     private final SqlParser parser;
     private final Declarations declarations;
     private final EntityQueries queries;
     private final MethodSummaries summaries;
 
-    ClaimSteps(SqlParser parser, Declarations declarations, EntityQueries queries, MethodSummaries summaries) {
-        this.parser = parser;
+    ClaimSteps(DeclaredSql declared, Declarations declarations, EntityQueries queries, MethodSummaries summaries) {
+        this.declared = declared;
+        this.parser = declared.module().sql();
         this.declarations = declarations;
         this.queries = queries;
         this.summaries = summaries;
@@ -107,7 +109,7 @@ final class ClaimSteps {
     }
 
     /** One of the searches of {@link ClaimStatements}. */
-    private interface Search<T> {
+    interface Search<T> {
         List<T> in(ClaimStatements statements, ParsedSql text, WriteContext context);
     }
 
@@ -123,7 +125,7 @@ final class ClaimSteps {
         Optional<Callee> callee =
                 callee(body, call).filter(any -> body.executedBy(call).isEmpty());
         Stream<T> annotated = callee.stream()
-                .flatMap(each -> AnnotationSql.of(body.module(), each).stream())
+                .flatMap(each -> declared.uses(each).stream())
                 .flatMap(use -> in(
                         use,
                         WriteContext.NONE.with(
@@ -136,7 +138,7 @@ final class ClaimSteps {
         return Stream.concat(annotated, executed).toList();
     }
 
-    private <T> Stream<T> in(SqlUse use, WriteContext context, Search<T> search) {
+    <T> Stream<T> in(SqlUse use, WriteContext context, Search<T> search) {
         ClaimStatements statements = new ClaimStatements(
                 use.language() == Operation.Language.ENTITIES ? queries.declarations() : declarations);
         return Expansion.of(use.text()).stream()

@@ -31,6 +31,7 @@ record ClaimedEpochs(
         Method method = body.place().method().orElseThrow();
         List<Expression> results =
                 body.module().methods().callee(body.place().in(), method).givesEpoch()
+                                || Set.of("int", "Integer").contains(method.result())
                         ? body.types().syntax().results(method).stream()
                                 .flatMap(each -> alternatives(each, new HashSet<>()))
                                 .toList()

@@ -1,5 +1,6 @@
 package dev.fencing.code.checks.sql;
 
+import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Permissions;
@@ -8,6 +9,9 @@ import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.context.Origins;
+import java.util.List;
+import java.util.Set;
 
 /** Checks the origin of the arguments of {@code @FencingEpoch} parameters. */
 public final class EpochCheck {
@@ -15,19 +19,24 @@ public final class EpochCheck {
     static final String FIX =
             "Pass the epoch of a FencingToken, a @FencingEpoch parameter or the result of a @ClaimStatement method.";
 
+    private static final String FIX_FOREIGN =
+            "Keep what the @ClaimStatement method returned, and pass that. A row that is read again may have the successor's epoch.";
+
     private EpochCheck() {}
 
-    public static void check(MethodState body, MethodSummaries summaries) {
-
-        for (MethodState.Passed passed : body.passed()) {
+    public static void check(
+            MethodState body, List<MethodState.Passed> arguments, MethodSummaries summaries, FileFindings findings) {
+        for (MethodState.Passed passed : arguments) {
             if (passed.source() instanceof Source.Other other) {
-                body.report(new Problem(
+                Problem problem = new Problem(
                                 Rule.EpochNotFromClaim,
                                 passed.at(),
                                 "The epoch passed to '" + KotlinLibrary.sourceName(passed.to())
                                         + "' does not come from the claim: " + other.what() + ".",
-                                FIX)
-                        .fixedBy(FixKind.TAKE_EPOCH));
+                                Origins.isForeign(other) ? FIX_FOREIGN : FIX)
+                        .fixedBy(Origins.isForeign(other) ? FixKind.OTHER : FixKind.TAKE_EPOCH);
+                findings.add(
+                        body.place(), Set.of(), new FormerReports(body.module()).addTo(problem.in(body.file()), other));
             } else if (passed.source() instanceof Source.Unknown
                     && reportsUnknown(body)
                     && !body.place().claims()) {

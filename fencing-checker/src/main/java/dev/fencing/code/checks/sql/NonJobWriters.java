@@ -121,9 +121,10 @@ public final class NonJobWriters {
             return Optional.of("has no reason");
         }
         return tables.stream()
-                .filter(table -> declared.fenced(Names.table(table)).isEmpty())
+                .filter(table -> declared.fenced(Names.table(table)).isEmpty()
+                        && declared.claim(Names.table(table)).isEmpty())
                 .findFirst()
-                .map(table -> "names " + table + ", which is not a fenced table");
+                .map(table -> "names " + table + ", which is neither a fenced table nor a claim table");
     }
 
     private boolean isInJobCode(MethodState body, Span at) {

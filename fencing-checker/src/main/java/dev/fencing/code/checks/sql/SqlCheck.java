@@ -2,6 +2,7 @@ package dev.fencing.code.checks.sql;
 
 import dev.fencing.budget.Budget;
 import dev.fencing.code.checks.entities.OrmCheck;
+import dev.fencing.code.checks.file.BoundTickets;
 import dev.fencing.code.checks.file.StatementParameters;
 import dev.fencing.code.library.Library;
 import dev.fencing.code.models.builders.BuilderAdvice;
@@ -87,7 +88,9 @@ public record SqlCheck(
                 unknown.add(ordinal);
             }
             bound.filter(each -> each.source() instanceof Bindings.Source.Other).ifPresent(others::add);
-            return bound.map(SqlUse.Bound::source).orElse(new Bindings.Source.Unknown());
+            return bound.map(new BoundTickets(
+                            module, body.place().in(), body.place().method())::origin)
+                    .orElse(new Bindings.Source.Unknown());
         };
         CheckResult found = check(body, use, text.atUse(), notation, bindings);
         Map<Rule, Deque<Finding>> atDeclarations = new EnumMap<>(Rule.class);
@@ -118,8 +121,12 @@ public record SqlCheck(
             }
             Finding placed = STATEMENT_RULES.contains(finding.rule()) ? atDeclaration : finding;
             if (ofBinding) {
-                placed = finding.at(
-                        others.get(0).at().start(), others.get(0).at().end());
+                placed = new FormerReports(module)
+                        .addTo(
+                                finding.at(
+                                        others.get(0).at().start(),
+                                        others.get(0).at().end()),
+                                others.get(0).source());
             }
             if (use.is(SqlUse.Trait.RUN_BY_PROVIDER) && finding.rule() != Rule.UnfencedInsert) {
                 placed = placed.as(Rule.UnfencedWrite);

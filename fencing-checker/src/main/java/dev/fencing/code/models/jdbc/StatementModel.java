@@ -26,7 +26,6 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
-import dev.fencing.rule.Bindings.Source;
 import dev.fencing.text.TextExpression;
 import java.util.List;
 import java.util.Optional;
@@ -377,9 +376,7 @@ public final class StatementModel implements LibraryModel {
     private Value run(Expression.Call call, String owner, Operation.Runs runs) {
         SqlUse use = use(call, call.arguments().get(runs.text()), owner, runs.language());
         boolean rows = runs.outcome() == Outcome.ROWS;
-        if (rows) {
-            checkMappedRows(call);
-        }
+
         bound.all(call, use, runs.values(), rows);
         boolean runByCallback =
                 runs.outcome() == Outcome.NOTHING && call.arguments().size() > runs.text() + 1;
@@ -403,20 +400,6 @@ public final class StatementModel implements LibraryModel {
                         .anyMatch(each -> each.value().isClaim() || evaluator.holdsEpoch(each.type()));
     }
 
-    /** Outside a claim method, an epoch that is mapped from a row may belong to a newer claim. */
-    private void checkMappedRows(Expression.Call call) {
-        if (body.place().claims()) {
-            return;
-        }
-        call.arguments().stream()
-                .filter(argument -> !(argument instanceof Expression.Lambda))
-                .flatMap(argument -> Trees.expressionsIn(argument).stream())
-                .filter(Expression.ClassLiteral.class::isInstance)
-                .map(Expression.ClassLiteral.class::cast)
-                .filter(made -> evaluator.holdsEpoch(body.qualified(made.type())))
-                .forEach(made -> body.passEpoch(made.type(), made.span(), new Source.Other("read from a row")));
-    }
-
     private Value part(Expression.Call call, TextExpression query) {
         SqlUse use = new SqlUse(query, call.span(), true, Optional.empty(), Operation.Language.ENTITIES);
         body.uses().add(use);
@@ -432,7 +415,7 @@ public final class StatementModel implements LibraryModel {
 
     /** A call on a prepared statement. */
     Value onPrepared(Expression.Call call, SqlUse use) {
-        checkMappedRows(call);
+
         if (SpringJdbc.replacesSql(call.name(), call.arguments().size())) {
             SqlUse other = use(call, call.arguments().get(0), "", Operation.Language.SQL);
             bound.all(call, other, new Values.InOrder(1), false);

@@ -22,6 +22,7 @@ import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
 import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Origins;
 import dev.fencing.sql.SqlText;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
@@ -105,6 +106,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         return create(Entries.NONE.withOthers(name -> itself instanceof Source.Other
                 ? evaluator
                         .property(type, name, written + "." + name)
+                        .map(source -> source instanceof Source.Claim && Origins.isForeign(itself) ? itself : source)
                         .map(source -> new SqlUse.Bound(
                                 source instanceof Source.Other && stamped.contains(name)
                                         ? new Source.Unknown()

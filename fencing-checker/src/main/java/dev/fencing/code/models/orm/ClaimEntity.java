@@ -29,7 +29,8 @@ record ClaimEntity(Entities entities, Entity entity, ClaimTable table) {
                 column(table.leaseColumn()),
                 table.declaredKey().stream().map(this::column).toList(),
                 table.holderColumn().map(this::column),
-                table.leaseKind());
+                table.leaseKind(),
+                table.hasTicket());
     }
 
     /** Returns the attributes that are mapped to the claim table's epoch, status, lease, key and holder columns. */

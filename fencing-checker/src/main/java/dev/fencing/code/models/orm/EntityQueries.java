@@ -166,6 +166,10 @@ public final class EntityQueries {
                 .tables()
                 .forEach((entity, table) ->
                         context.nonJobReason(table.name()).ifPresent(reason -> entities.put(entity, reason)));
+        forDeletes
+                .claims()
+                .forEach((entity, claim) ->
+                        context.nonJobReason(claim.table().name()).ifPresent(reason -> entities.put(entity, reason)));
         return new WriteContext(
                 context.inFencedTransaction(), context.generated(), entities, List.of(), context.values());
     }

@@ -1,0 +1,147 @@
+package dev.fencing.code.checks.claims;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.checks.file.DeclaredSql;
+import dev.fencing.code.dataflow.EpochResults;
+import dev.fencing.code.execution.View;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.summary.ClaimContext;
+import dev.fencing.code.summary.WriteClassifier;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.WriteContext;
+import dev.fencing.rule.parse.Placeholders;
+import dev.fencing.text.Expansion;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds out whether a method <em>presents</em> the epoch of an argument: whether it binds it to a fence, or passes it
+ * to a method that does. It evaluates the method with a foreign object in that place.
+ */
+public final class PresentedEpochs {
+
+    private record Argument(Callee callee, int position) {}
+
+    private final ProgramIndex module;
+    private final DeclaredSql declared;
+    private final WriteClassifier sql;
+    private final Fixpoint<Argument, Boolean> presented =
+            new Fixpoint<>(key -> Set.of(Budget.separately(() -> find(key)).orElse(true)));
+
+    private PresentedEpochs(DeclaredSql declared, WriteClassifier sql) {
+        this.module = declared.module();
+        this.declared = declared;
+        this.sql = sql;
+    }
+
+    public static PresentedEpochs of(DeclaredSql declared, WriteClassifier sql) {
+        return declared.module().shared(PresentedEpochs.class, "", () -> new PresentedEpochs(declared, sql));
+    }
+
+    /** Returns the arguments that a member has passed as an epoch, or in an object whose epoch the callee presents. */
+    public List<MethodState.Passed> passedIn(MethodState body) {
+        return Stream.concat(body.passed().stream(), body.handed().stream().flatMap(each -> passed(each).stream()))
+                .toList();
+    }
+
+    private Optional<MethodState.Passed> passed(MethodState.Handed handed) {
+        Callee callee = handed.to();
+        String name = callee.name().equals(BodySyntax.CONSTRUCTOR) ? Names.simple(callee.owner()) : callee.name();
+        if (presents(callee, handed.position())) {
+            return Optional.of(new MethodState.Passed(name, handed.at(), handed.source()));
+        }
+        // javac cannot read a mapper file or the body in another module, so the plugin decides.
+        boolean mayPresent = View.of(module) == View.ONE_MODULE
+                && handed.position() != EpochResults.RECEIVER
+                && module.type(callee.owner()).isEmpty()
+                && Callee.COUNTS.contains(callee.result());
+        return Optional.of(new MethodState.Passed(name, handed.at(), new Source.Unknown()))
+                .filter(any -> mayPresent);
+    }
+
+    private boolean presents(Callee callee, int position) {
+        return presented.get(new Argument(callee, position)).contains(true);
+    }
+
+    private boolean find(Argument key) {
+        Callee callee = key.callee();
+        if (callee.claims()) {
+            return false;
+        } else if (callee.name().equals(BodySyntax.CONSTRUCTOR) && isActive(callee.owner())) {
+            return true;
+        }
+        List<Member> bodies = module.methods().bodies(callee);
+        List<SqlUse> statements = declared.uses(callee);
+        if (bodies.isEmpty() && statements.isEmpty()) {
+            return callee.isFencedWrite();
+        }
+        return statements.stream().anyMatch(use -> binds(use, key))
+                || bodies.stream()
+                        .filter(each -> !new EpochResults(module).isClaimMethod(each))
+                        .anyMatch(each -> presents(new EpochResults(module)
+                                .evaluate(each, Set.of(key.position()))
+                                .body()));
+    }
+
+    /**
+     * Whether an object presents its own epoch, as a task does. It may run anywhere, so its constructor must get the
+     * claim's.
+     */
+    private boolean isActive(String type) {
+        return module.type(type)
+                .map(in -> in.type().methods().stream()
+                        .filter(method -> !method.name().equals(BodySyntax.CONSTRUCTOR))
+                        .anyMatch(method -> presents(module.methods().callee(in, method), EpochResults.RECEIVER)))
+                .orElseGet(() -> module.signature(type)
+                        .filter(in -> in.type().kind() != TypeDeclaration.Kind.RECORD)
+                        .isPresent());
+    }
+
+    private boolean presents(MethodState body) {
+        return body.passed().stream().map(MethodState.Passed::source).anyMatch(EpochResults::isGiven)
+                || body.handed().stream()
+                        .anyMatch(each -> EpochResults.isGiven(each.source()) && presents(each.to(), each.position()))
+                || body.uses().stream()
+                        .anyMatch(use -> bound(use).map(SqlUse.Bound::source).anyMatch(EpochResults::isGiven)
+                                && isFence(use, ClaimContext.of(body, use, WriteContext.NONE)));
+    }
+
+    private boolean binds(SqlUse use, Argument key) {
+        Optional<Span> parameter = module.methods()
+                .signature(key.callee())
+                .filter(any -> key.position() != EpochResults.RECEIVER)
+                .map(member -> member.method().parameters().get(key.position()).span());
+        return bound(use)
+                        .anyMatch(each ->
+                                each.source() instanceof Source.Claim && parameter.equals(Optional.of(each.at())))
+                && isFence(use, WriteContext.NONE);
+    }
+
+    /** The insert of a new job is no fence, and neither is a finder. */
+    private boolean isFence(SqlUse use, WriteContext context) {
+        return sql.areFenced(use)
+                || Expansion.of(use.text()).stream()
+                        .anyMatch(each -> sql.matters(use, each, context, WriteContext.NONE));
+    }
+
+    private Stream<SqlUse.Bound> bound(SqlUse use) {
+        return declared.texts(use).flatMap(text -> {
+            List<String> parameters = Placeholders.names(text);
+            return IntStream.range(0, parameters.size())
+                    .boxed()
+                    .flatMap(ordinal -> use.bound(parameters.get(ordinal), ordinal, Placeholders.in(text)).stream());
+        });
+    }
+}

@@ -1,0 +1,100 @@
+package dev.fencing.code.checks.claims;
+
+import dev.fencing.code.checks.file.DeclaredSql;
+import dev.fencing.code.resolve.EpochTypes;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.summary.ClaimContext;
+import dev.fencing.code.summary.ClaimValues;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.types.FreshValues;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteContext;
+import dev.fencing.rule.check.ClaimStatements;
+import dev.fencing.rule.context.Origins;
+import dev.fencing.rule.parse.Placeholders;
+import dev.fencing.sql.BoundValue;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Checks that each claim of a table with a ticket stores a new random value. */
+record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps) {
+
+    void check() {
+        ProgramIndex module = body.module();
+        if (!EpochTypes.of(module).hasTickets() || body.place().member().isEmpty()) {
+            return;
+        }
+        Member member = body.place().member().orElseThrow();
+        List<SqlUse> uses = member.method().body().isPresent()
+                ? body.uses().stream().filter(SqlUse::isRun).toList()
+                : declared.uses(module.methods().callee(member.in(), member.method()));
+        for (SqlUse use : uses) {
+            tickets(use)
+                    .forEach(
+                            ticket -> whyRepeated(member, ticket)
+                                    .ifPresent(
+                                            why -> body.report(
+                                                    Rule.UnfencedClaim,
+                                                    ticket.map(SqlUse.Bound::at)
+                                                            .filter(member.method()
+                                                                    .span()::contains)
+                                                            .orElse(use.at()),
+                                                    "This claim may store a ticket that an earlier claim had, so its stale holder would pass: "
+                                                            + why + ".",
+                                                    "Call UUID.randomUUID() for each claim, and bind the result, or pass it as a parameter of its own.")));
+        }
+    }
+
+    /** Returns what a statement binds as new tickets. An element is empty if that is unknown. */
+    private Stream<Optional<SqlUse.Bound>> tickets(SqlUse use) {
+        Map<String, Optional<SqlUse.Bound>> bound = new HashMap<>();
+        Placeholders placeholders =
+                declared.texts(use).findFirst().map(Placeholders::in).orElse(new Placeholders(0));
+        WriteContext context = ClaimContext.of(body, use, WriteContext.NONE);
+        WriteContext.Values recorded = (name, ordinal) -> {
+            bound.put(name + "#" + ordinal, use.bound(name, ordinal, placeholders));
+            return Optional.of(BoundValue.named(name + "#" + ordinal)
+                    .with(context.values().boundTo(name, ordinal).flatMap(BoundValue::constant)));
+        };
+        return steps.in(use, context.with(context.configuredTables(), recorded), ClaimStatements::claimsIn)
+                .flatMap(claim -> claim.tickets().stream())
+                .map(value -> bound.getOrDefault(value.identity(), Optional.empty()))
+                .distinct()
+                // Outside a claim method, this is the insert of a new job from its object.
+                .filter(ticket -> body.place().claims()
+                        || ticket.map(SqlUse.Bound::source)
+                                .filter(each -> each instanceof Source.Claim || Origins.isForeign(each))
+                                .isEmpty());
+    }
+
+    private Optional<String> whyRepeated(Member member, Optional<SqlUse.Bound> ticket) {
+        FreshValues fresh = new FreshValues(body.module());
+        Optional<Span> at = ticket.map(SqlUse.Bound::at);
+        List<Parameter> parameters = member.method().parameters();
+        for (int i = 0; i < parameters.size(); i++) {
+            Parameter parameter = parameters.get(i);
+            if (at.equals(Optional.of(parameter.span()))
+                    && EpochTypes.of(body.module()).isTicket(body.qualified(parameter.type()))) {
+                return fresh.ofCallers(member, i).map(TicketCheck::describe);
+            }
+        }
+        return at.flatMap(span -> new ClaimValues(body).traced().flatMap(values -> values.argumentAt(span)))
+                .map(value -> fresh.repeated(new Mention(member, value)).map(TicketCheck::describe))
+                .orElse(Optional.of("its value cannot be traced"));
+    }
+
+    private static String describe(FreshValues.Repeated repeated) {
+        Member member = repeated.value().member();
+        return member.in().file().written(repeated.value().at().span()) + " in "
+                + member.in().type().name() + "." + member.method().name() + " " + repeated.why();
+    }
+}

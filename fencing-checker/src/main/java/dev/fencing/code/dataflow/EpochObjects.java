@@ -1,0 +1,146 @@
+package dev.fencing.code.dataflow;
+
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.resolve.EpochTypes;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.Entries;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.Value;
+import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Origins;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Describes the objects that carry an epoch: those with a field that {@link EpochFields} finds, those of a row type,
+ * and those that hold either. Making one is no finding. Its epoch is judged where it is presented.
+ */
+public record EpochObjects(ProgramIndex module) {
+
+    /** Whether an object of a type, or of one of its type arguments, has an epoch in it. */
+    public boolean carries(StaticType type) {
+        return carries(type.name()) || type.arguments().stream().anyMatch(this::carries);
+    }
+
+    /** The same for a parameter of a method. */
+    public boolean carries(Callee callee, int index) {
+        return module.methods()
+                .signature(callee)
+                .filter(member -> index < member.method().parameters().size())
+                .filter(member -> types(member.method().parameters().get(index), member.in())
+                        .anyMatch(this::carries))
+                .isPresent();
+    }
+
+    boolean carries(String type) {
+        if (Containers.isValue(type) || type.startsWith("java.") || type.startsWith("dev.fencing.runtime.")) {
+            return false;
+        }
+        return !EpochFields.of(module)
+                .solve(
+                        "carries " + type,
+                        () -> !epochFields(type).isEmpty()
+                                        || !nested(type).isEmpty()
+                                        || EpochFields.of(module).leadsToClaim(type)
+                                ? Set.of(type)
+                                : Set.of())
+                .isEmpty();
+    }
+
+    /** Whether a parameter is of a row type, or a container of one. */
+    boolean isRow(Parameter parameter, Known in) {
+        return EpochTypes.of(module).areInUse() && types(parameter, in).anyMatch(this::isUnmarkedRow);
+    }
+
+    /** Whether only the origin of an object can show that its epoch is the claim's. */
+    boolean isUnmarkedRow(String type) {
+        return EpochTypes.of(module).isRow(type) && !EpochFields.of(module).hasClaimField(type);
+    }
+
+    /** Returns the names of the fields that hold the epoch itself. */
+    List<String> epochFields(String type) {
+        EpochTypes epochs = EpochTypes.of(module);
+        boolean isRow = isUnmarkedRow(type);
+        return fields(type)
+                .filter(each -> isRow
+                        ? epochs.isEpochColumn(each.field())
+                        : EpochFields.of(module).holdsEpoch(each))
+                .map(each -> each.field().name())
+                .toList();
+    }
+
+    /** Returns the types of those fields. */
+    public Stream<String> epochTypes(String type) {
+        return epochFields(type).stream()
+                .flatMap(name -> module.fieldSignature(type, name).stream())
+                .map(each -> module.qualified(each.field().type(), each.in()));
+    }
+
+    /** Returns the origin of a value if it is a foreign object, or a list with one. */
+    public Optional<Source> foreign(Value value) {
+        if (value instanceof Value.Row row) {
+            return row.elements().stream()
+                    .flatMap(each -> foreign(each.current()).stream())
+                    .findFirst();
+        } else if (value instanceof Value.Bean bean && EpochTypes.of(module).areInUse()) {
+            return bean.cells().stream()
+                    .flatMap(cell -> foreign(bean.entries(), cell.type()).stream())
+                    .findFirst();
+        }
+        return Optional.of(value.origin("")).filter(Origins::isForeign);
+    }
+
+    private Optional<Source> foreign(Entries entries, String type) {
+        if (!carries(type)) {
+            return Optional.empty();
+        }
+        List<String> own = epochFields(type);
+        // An object that holds several others is foreign only if all of them are.
+        List<Optional<Source>> parts = (own.isEmpty() ? nested(type) : own)
+                .stream()
+                        .map(name -> entries.get(name)
+                                .map(SqlUse.Bound::source)
+                                .flatMap(source -> own.isEmpty()
+                                        ? Optional.of(source).filter(Origins::isForeign)
+                                        : asForeign(source, type)))
+                        .toList();
+        return parts.isEmpty() || parts.contains(Optional.<Source>empty()) ? Optional.empty() : parts.get(0);
+    }
+
+    /** Returns the origin of an object that is given this epoch, if that is not the claim's. A null matches no row. */
+    static Optional<Source> asForeign(Source epoch, String type) {
+        if (!(epoch instanceof Source.Other other) || new Value.Plain(epoch).isNull()) {
+            return Optional.empty();
+        }
+        return Optional.of(Origins.isForeign(epoch) ? epoch : Origins.foreign(Names.simple(type), other.what()));
+    }
+
+    private List<String> nested(String type) {
+        return fields(type)
+                .filter(each -> Stream.concat(Stream.of(each.field().type()), each.field().arguments().stream())
+                        .anyMatch(written -> carries(module.qualified(written, each.in()))))
+                .map(each -> each.field().name())
+                .toList();
+    }
+
+    private Stream<KnownField> fields(String type) {
+        return module.withSupertypes(type).stream()
+                .filter(each -> module.type(each).isPresent()
+                        || (!each.startsWith("java.") && module.outside().mayHoldEpoch(each)))
+                .flatMap(each -> module.signature(each).stream())
+                .flatMap(in -> in.type().fields().stream().map(field -> new KnownField(in, field)));
+    }
+
+    private Stream<String> types(Parameter parameter, Known in) {
+        return Stream.concat(Stream.of(parameter.type().replace("[]", "")), parameter.arguments().stream())
+                .map(written -> module.qualified(written, in));
+    }
+}

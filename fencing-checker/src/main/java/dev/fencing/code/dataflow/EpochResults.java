@@ -1,0 +1,163 @@
+package dev.fencing.code.dataflow;
+
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.SqlAnnotations;
+import dev.fencing.code.resolve.EpochTypes;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.state.EnclosingMember;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Receiver;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.Sequences;
+import dev.fencing.code.value.Value;
+import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Origins;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Summarises whether a method returns the result of a claim, or a foreign object. That depends on which of its
+ * arguments are foreign, so there is one summary for each set of them.
+ */
+public record EpochResults(ProgramIndex module) {
+
+    /** The position of the object on which a method is called. */
+    public static final int RECEIVER = -1;
+
+    private static final String CLAIM = "claim";
+    private static final String FOREIGN = "foreign";
+    private static final Value GIVEN = new Value.Plain(Origins.foreign("argument", "a caller"));
+
+    /** Whether a method only hands on what a claim has returned. */
+    public boolean returnsClaim(Callee callee) {
+        return EpochTypes.of(module).mayClaim(callee.name())
+                && callee.parameterTypes().stream().noneMatch(new EpochObjects(module)::carries)
+                && callee.epochs().isEmpty()
+                && !callee.isVoid()
+                && isClaim(callee, Set.of());
+    }
+
+    boolean isClaim(Callee callee, Set<Integer> foreign) {
+        return summary(callee, foreign).equals(Set.of(CLAIM));
+    }
+
+    /** For a constructor, this is about the object that it makes. */
+    boolean isForeign(Callee callee, Set<Integer> foreign) {
+        return summary(callee, foreign).contains(FOREIGN);
+    }
+
+    /** Whether a method has {@code @ClaimStatement}, or overrides one that has. */
+    public boolean isClaimMethod(Member member) {
+        return module.methods().callee(member.in(), member.method()).claims()
+                || module.methods()
+                        .declared(member.in(), member.method())
+                        .filter(Callee::claims)
+                        .isPresent();
+    }
+
+    /** Whether a claim method returns an {@code int} that is an update count, and so no epoch. */
+    boolean isCount(Callee claim) {
+        return Names.unboxed(claim.result()).equals("int")
+                && !EpochFields.of(module)
+                        .solve("counts " + claim, () -> counts(claim) ? Set.of(CLAIM) : Set.of())
+                        .isEmpty();
+    }
+
+    /** Evaluates a method with foreign objects at some positions. */
+    public Invocation evaluate(Member member, Set<Integer> foreign) {
+        Callee callee = module.methods().callee(member.in(), member.method());
+        Set<Integer> epochs = new HashSet<>(callee.epochs());
+        module.methods().declared(member.in(), member.method()).ifPresent(each -> epochs.addAll(each.epochs()));
+        EnclosingMember place = EnclosingMember.unchecked(member.in(), Optional.of(member.method()), epochs);
+        List<Value> arguments = new ArrayList<>(Invocation.parameters(module, place));
+        foreign.stream()
+                .filter(index -> index != RECEIVER && index < arguments.size())
+                .forEach(index -> arguments.set(index, GIVEN));
+        Receiver receiver = foreign.contains(RECEIVER) ? Receiver.foreign(GIVEN) : new Receiver(Optional.empty());
+        return Invocation.of(new MethodState(module, place, receiver, false), new FieldValues(module), arguments);
+    }
+
+    /** Whether a value in such an evaluation comes from one of those objects. */
+    public static boolean isGiven(Source source) {
+        return Origins.isForeign(source) && ((Source.Other) source).what().endsWith(" from a caller");
+    }
+
+    private Set<String> summary(Callee callee, Set<Integer> foreign) {
+        return EpochFields.of(module).solve("returns " + callee + new TreeSet<>(foreign), () -> {
+            Map<Boolean, List<Member>> bodies =
+                    module.methods().bodies(callee).stream().collect(Collectors.partitioningBy(this::isClaimMethod));
+            List<Invocation> runs = bodies.getOrDefault(false, List.of()).stream()
+                    .map(each -> evaluate(each, foreign))
+                    .toList();
+            List<Value> results = Stream.concat(
+                            bodies.getOrDefault(true, List.of()).stream()
+                                    .map(each -> module.methods().callee(each.in(), each.method()))
+                                    .map(each -> isCount(each) ? Value.unknown() : Value.claim()),
+                            runs.stream()
+                                    .flatMap(each -> each.results().stream())
+                                    .filter(each -> !each.isNull()))
+                    .toList();
+            if (results.stream()
+                            .anyMatch(each ->
+                                    new EpochObjects(module).foreign(each).isPresent())
+                    || runs.stream().anyMatch(EpochResults::delegatesOtherEpoch)) {
+                return Set.of(FOREIGN);
+            }
+            return !results.isEmpty() && results.stream().allMatch(EpochResults::isClaimed) ? Set.of(CLAIM) : Set.of();
+        });
+    }
+
+    /** An empty list holds no other epoch. */
+    static boolean isClaimed(Value value) {
+        return value.isClaim()
+                || (Sequences.isList(value) && Sequences.of(value).any() instanceof Source.Claim)
+                || (value instanceof Value.Row row && row.elements().stream().allMatch(EpochResults::isClaimed));
+    }
+
+    /** {@code this(id, 0)} */
+    private static boolean delegatesOtherEpoch(Invocation constructor) {
+        return constructor.body().delegations().entrySet().stream()
+                .anyMatch(call -> call.getKey().epochs().stream()
+                        .filter(index -> index < call.getValue().size())
+                        .anyMatch(index -> EpochObjects.asForeign(
+                                        call.getValue().get(index).origin(""), "")
+                                .isPresent()));
+    }
+
+    private boolean counts(Callee claim) {
+        List<Member> bodies = module.methods().bodies(claim);
+        if (bodies.isEmpty()) {
+            return module.methods()
+                    .signature(claim)
+                    .filter(member -> SqlAnnotations.returnsRows(
+                            member.method().annotations().stream()
+                                    .map(each -> module.qualified(each.type(), member.in()))
+                                    .toList(),
+                            claim.result().equals("int")))
+                    .isEmpty();
+        }
+        return bodies.stream().map(each -> evaluate(each, Set.of()).body()).anyMatch(body -> {
+            BodySyntax syntax = body.types().syntax();
+            return syntax.results(body.place().method().orElseThrow()).stream()
+                    .flatMap(result -> syntax.sources().ends(result).stream())
+                    .anyMatch(end ->
+                            body.executedBy(end).stream().anyMatch(each -> each.outcome() == Operation.Outcome.COUNT)
+                                    || (end instanceof Expression.Call
+                                            && body.callees()
+                                                    .of(end)
+                                                    .filter(each -> each.claims() && isCount(each))
+                                                    .isPresent()));
+        });
+    }
+}

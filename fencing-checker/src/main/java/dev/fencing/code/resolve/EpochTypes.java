@@ -1,0 +1,124 @@
+package dev.fencing.code.resolve;
+
+import dev.fencing.code.scope.SourceText;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.table.ClaimTable;
+import dev.fencing.table.Declarations;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The Java types in which a program keeps the epochs and tickets of its own claims. A <em>row type</em> is a class that
+ * a {@code @ClaimStatement} method returns. Its field for the epoch column needs no annotation.
+ */
+public final class EpochTypes {
+
+    private static final Set<String> LONGS = Set.of("long", "java.lang.Long");
+    private static final Set<String> INTS = Set.of("int", "java.lang.Integer");
+    private static final Set<String> TICKETS = Set.of("java.util.UUID", "UUID", "java.lang.String", "byte[]");
+
+    private final ProgramIndex module;
+    private final boolean inUse;
+    private final Set<String> returned = new HashSet<>();
+    private final Set<String> claiming = new HashSet<>();
+    private List<ClaimTable> tables = List.of();
+    private Set<String> mapperMethods = Set.of();
+
+    private EpochTypes(ProgramIndex module) {
+        this.module = module;
+        this.inUse = module.hasClaims()
+                || module.files().stream().anyMatch(file -> SourceText.contains(file, "FencingEpoch"));
+        Deque<String> pending = new ArrayDeque<>();
+        module.files().stream()
+                .filter(file -> module.hasClaims() && SourceText.contains(file, "ClaimStatement"))
+                .flatMap(file -> ProgramIndex.Known.in(file).stream())
+                .forEach(in -> in.type().methods().stream()
+                        .filter(method -> module.names(in.file()).has(method.annotations(), "ClaimStatement"))
+                        .forEach(method -> {
+                            results(method).forEach(type -> returned.add(module.qualified(type, in)));
+                            pending.add(method.name());
+                        }));
+        while (!pending.isEmpty()) {
+            String name = pending.pop();
+            if (claiming.add(name)) {
+                module.mentions()
+                        .find(name)
+                        .forEach(use -> pending.add(use.member().method().name()));
+            }
+        }
+    }
+
+    public static EpochTypes of(ProgramIndex module) {
+        return module.shared(EpochTypes.class, "", () -> new EpochTypes(module));
+    }
+
+    /** Sets the declared tables. Call it before any method is evaluated. */
+    public void declare(Declarations declarations) {
+        tables = declarations.claims();
+    }
+
+    /** Sets the qualified names of the methods that have a statement in a mapper file. */
+    public void declareMappers(Set<String> methods) {
+        mapperMethods = methods;
+    }
+
+    /** Whether the program passes epochs of its own. Other programs pay nothing for following them. */
+    public boolean areInUse() {
+        return inUse;
+    }
+
+    /** Whether a value of a type can be an epoch or a ticket. */
+    public boolean holdsEpoch(String type) {
+        return LONGS.contains(type) || (inUse && INTS.contains(type)) || isTicket(type);
+    }
+
+    public boolean isTicket(String type) {
+        return hasTickets() && TICKETS.contains(type);
+    }
+
+    public boolean hasTickets() {
+        return tables.stream().anyMatch(ClaimTable::hasTicket);
+    }
+
+    public boolean isMapperMethod(String type, String name) {
+        return mapperMethods.contains(type + "." + name);
+    }
+
+    /** Whether some method of this name may run a claim. It goes by names, and so only selects candidates. */
+    public boolean mayClaim(String method) {
+        return claiming.contains(method);
+    }
+
+    public boolean isRow(String type) {
+        return returned.contains(type)
+                && module.withSupertypes(type).stream()
+                        .flatMap(each -> module.signature(each).stream())
+                        .anyMatch(in -> in.type().fields().stream().anyMatch(this::isEpochColumn));
+    }
+
+    /** Whether a field is mapped to the epoch column of a claim table, by an annotation or by its name. */
+    public boolean isEpochColumn(Field field) {
+        return Stream.concat(
+                        Stream.of(field.name()), field.annotations().stream().flatMap(EpochTypes::columns))
+                .anyMatch(name -> tables.stream()
+                        .anyMatch(
+                                table -> table.epochColumn().replace("_", "").equalsIgnoreCase(name.replace("_", ""))));
+    }
+
+    private static Stream<String> columns(Annotation annotation) {
+        return Trees.find(annotation, Expression.Text.class)
+                .map(each -> each.text().text());
+    }
+
+    private static Stream<String> results(Method method) {
+        return Stream.concat(Stream.of(method.result()), method.resultArguments().stream());
+    }
+}

@@ -1,0 +1,56 @@
+package dev.fencing.proof.claim;
+
+import dev.fencing.proof.Term;
+import dev.fencing.proof.TermParser;
+import dev.fencing.sql.Token;
+import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Tokens;
+import java.util.List;
+import java.util.Set;
+
+/** What a write stores in the ticket column of a claim table. */
+enum TicketValue {
+    /** No ticket, so that no holder's comparison matches. */
+    CLEARED,
+    /** A value that the database makes anew for each row. */
+    GENERATED,
+    /** A parameter. The check of the Java code proves that its value is new. */
+    BOUND,
+    /** A value that a later claim may store again. */
+    REPEATABLE;
+
+    private static final Set<String> GENERATORS = Set.of(
+            "gen_random_uuid", "uuid_generate_v4", "uuidv4", "uuidv7", "uuid", "random_uuid", "newid", "sys_guid");
+
+    private static final Set<String> CONVERSIONS = Set.of("uuid_to_bin", "hextoraw", "rawtohex");
+
+    static TicketValue of(Tokens value) {
+        if (value.isEmpty()) {
+            return REPEATABLE;
+        }
+        return RowChange.isCleared(value) ? CLEARED : of(TermParser.parse(StatusValue.withoutCast(value)));
+    }
+
+    /** Returns the parameter of a bound value. */
+    static List<Token> parameters(Tokens value) {
+        return value.list().stream()
+                .filter(each -> each.kind() == TokenKind.PARAMETER)
+                .toList();
+    }
+
+    /** Returns why a repeatable value is no ticket, worded to follow "because". */
+    static String whyNot(String column, String value) {
+        return "it sets the ticket " + column + " to " + value + ", which a later claim may store again";
+    }
+
+    private static TicketValue of(Term term) {
+        if (term instanceof Term.Cast cast) {
+            return of(cast.value());
+        } else if (term instanceof Term.Call call && CONVERSIONS.contains(call.name())) {
+            return call.argument(0).map(TicketValue::of).orElse(REPEATABLE);
+        } else if (term instanceof Term.Call call && GENERATORS.contains(call.name())) {
+            return GENERATED;
+        }
+        return term instanceof Term.Parameter ? BOUND : REPEATABLE;
+    }
+}
