@@ -63,6 +63,16 @@ class TableIndexTest {
     }
 
     @Test
+    void aTicketAddsOneLineAndSurvivesARoundTrip() {
+        Declarations declared = TableOptions.parse("", "jobs:ticket=epoch:status:claimed:seen");
+        String text = TableIndex.write(declared);
+
+        assertThat(text).isEqualTo(WITHOUT_LEASE_KIND + "ticket\t\tjobs\t\t\t\t\n");
+        assertThat(TableIndex.read(text)).isEqualTo(declared);
+        assertThat(declared.claims().get(0).hasTicket()).isTrue();
+    }
+
+    @Test
     void indexWithoutLeaseKindKeepsTheReleasedFormat() {
         Declarations declared = TableOptions.parse("", "jobs:epoch:status:claimed:seen");
 

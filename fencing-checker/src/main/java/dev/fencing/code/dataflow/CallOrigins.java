@@ -154,7 +154,11 @@ final class CallOrigins {
             return Optional.of(object.isClaim() ? Value.claim() : Value.unknown());
         }
         // A claim method may read its epoch back. ClaimResultCheck decides whether it does so in time.
-        return !isEpoch && body.place().claims() && types.isEpochColumn(field.field())
+        return !isEpoch
+                        && body.place().claims()
+                        && types.isEpochColumn(field.field())
+                        && types.holdsEpoch(
+                                body.module().qualified(field.field().type(), field.in()))
                 ? Optional.of(Value.unknown())
                 : Optional.empty();
     }

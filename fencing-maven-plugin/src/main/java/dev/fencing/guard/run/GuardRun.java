@@ -57,7 +57,7 @@ public final class GuardRun {
         List<GuardedTable> tables = GuardedTable.of(declarations).stream()
                 .map(table -> real.place(table, dialects.get(0), true))
                 .toList();
-        if (tables.isEmpty() && !config.allowEmpty()) {
+        if (declarations.isEmpty() && !config.allowEmpty()) {
             throw new ConfigurationException(frontEnd -> DeclaredNames.nothingDeclared(frontEnd) + ".");
         }
         return GuardDialect.named(dialects.get(0)).scripts(tables, mode);

@@ -135,7 +135,9 @@ public final class MigrationRun {
         List<Candidate> targets = MigrationTargets.in(run.modules);
         List<Candidate> abandoned = MigrationTargets.abandoned(run.modules, targets);
         // Whoever asks for a mode expects to keep the guards.
-        if (targets.isEmpty() && (abandoned.isEmpty() || options.modes().mode().isPresent())) {
+        boolean declaresNothing =
+                run.modules.stream().allMatch(each -> each.declarations().isEmpty());
+        if (declaresNothing && (abandoned.isEmpty() || options.modes().mode().isPresent())) {
             throw new ConfigurationException(frontEnd -> DeclaredNames.nothingDeclared(frontEnd) + ".");
         }
         run.warnings.addAll(run.removals.decide(targets, abandoned));
