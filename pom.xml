@@ -113,6 +113,11 @@
         <spring.version>6.2.19</spring.version>
         <spring-data-jpa.version>3.5.5</spring-data-jpa.version>
         <hibernate.version>6.6.33.Final</hibernate.version>
+        <!-- Only for comparing the names of tables -->
+        <hibernate7.version>7.1.8.Final</hibernate7.version>
+        <hibernate7-logging.version>3.6.1.Final</hibernate7-logging.version>
+        <hibernate7-models.version>1.0.1</hibernate7-models.version>
+        <hibernate7-persistence.version>3.2.0</hibernate7-persistence.version>
         <jakarta-persistence.version>3.1.0</jakarta-persistence.version>
         <lombok.version>1.18.42</lombok.version>
         <mybatis.version>3.5.19</mybatis.version>

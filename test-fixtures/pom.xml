@@ -435,6 +435,30 @@
                             <outputDirectory>${project.basedir}/target/libraries</outputDirectory>
                             <artifactItems>
                                 <artifactItem>
+                                    <groupId>org.hibernate.orm</groupId>
+                                    <artifactId>hibernate-core</artifactId>
+                                    <version>${hibernate7.version}</version>
+                                    <outputDirectory>${project.basedir}/target/hibernate7</outputDirectory>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>org.jboss.logging</groupId>
+                                    <artifactId>jboss-logging</artifactId>
+                                    <version>${hibernate7-logging.version}</version>
+                                    <outputDirectory>${project.basedir}/target/hibernate7</outputDirectory>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>org.hibernate.models</groupId>
+                                    <artifactId>hibernate-models</artifactId>
+                                    <version>${hibernate7-models.version}</version>
+                                    <outputDirectory>${project.basedir}/target/hibernate7</outputDirectory>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>jakarta.persistence</groupId>
+                                    <artifactId>jakarta.persistence-api</artifactId>
+                                    <version>${hibernate7-persistence.version}</version>
+                                    <outputDirectory>${project.basedir}/target/hibernate7</outputDirectory>
+                                </artifactItem>
+                                <artifactItem>
                                     <groupId>com.github.seratch</groupId>
                                     <artifactId>kotliquery</artifactId>
                                     <version>${kotliquery.version}</version>

@@ -20,12 +20,16 @@ import dev.fencing.baseline.BaselineException;
 import dev.fencing.code.ConfiguredModule;
 import dev.fencing.code.JavaChecker;
 import dev.fencing.code.Module;
+import dev.fencing.code.Outside;
 import dev.fencing.code.classpath.ClassPath;
+import dev.fencing.code.declarations.MappedTables;
 import dev.fencing.code.declarations.TableDeclarations;
+import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.Finding;
 import dev.fencing.table.DeclarationException;
 import dev.fencing.table.Declarations;
+import dev.fencing.table.Naming;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -52,7 +56,7 @@ import org.jspecify.annotations.Nullable;
 final class Compilation {
 
     private static final Context.Key<Compilation> KEY = new Context.Key<>();
-    private static final String NO_TABLES = "Fencing: No table is declared, so no write is checked."
+    private static final String NO_TABLES = "No table is declared, so no write is checked."
             + " Declare one with @FencedTable or -XepOpt:Fencing:Tables=inventory.";
 
     private final Context context;
@@ -147,9 +151,7 @@ final class Compilation {
         SearchPaths paths = new SearchPaths(context.get(JavaFileManager.class));
         Dependencies dependencies = Dependencies.read(paths.dependencies());
         RetainedClasses retained = new RetainedClasses(context, sorted);
-        Module module = ConfiguredModule.of(
-                sorted,
-                new ClassPath(
+        Outside outside = new ClassPath(
                         JavacElements.instance(context),
                         Optional.<ModuleElement>ofNullable(
                                         Modules.instance(context).getDefaultModule())
@@ -160,14 +162,14 @@ final class Compilation {
                         retained.hasClaimStatements(),
                         name -> true,
                         paths::classFile,
-                        paths::classesBelow),
-                List.of(),
+                        paths::classesBelow); Module module = ConfiguredModule.of(sorted, outside, List.of(),
                 Options.sqlParser(state.errorProneOptions().getFlags()));
-        Declarations own = TableDeclarations.in(ConfiguredModule.index(module))
-                .and(retained.declarations())
+        ProgramIndex program = ConfiguredModule.index(module);
+        Naming naming = CompilerNaming.of(program.outside(), paths);
+        MappedTables.configure(program, naming.prefixes(), table -> false);
+        Declarations own = TableDeclarations.in(program) .and(retained.declarations(outside))
                 .and(Options.declared(state.errorProneOptions().getFlags()));
-        Declarations all = CompilerNaming.of(ConfiguredModule.index(module).outside(), paths)
-                .apply(dependencies.tables().and(own), List.of());
+        Declarations all = naming.apply(dependencies.tables().and(own), List.of());
         ErrorProneFlags flags = state.errorProneOptions().getFlags();
         baseline = CompilerBaseline.load(
                 flags.get(Options.BASELINE),
@@ -177,8 +179,9 @@ final class Compilation {
         index.previouslyChecked().ifPresent(before -> retained.requireCheckedFor(all, before));
         index.write(own, all);
         // Sources that javac loads implicitly lead here again, with a checker already present.
-        if (all.isEmpty() && checker.isEmpty()) {
-            Log.instance(context).mandatoryNote(null, new JCDiagnostic.Note("compiler", "proc.messager", NO_TABLES));
+        if (checker.isEmpty()) {
+            (all.isEmpty() ? List.of(NO_TABLES) : MappedTables.doubts(program, false))
+                    .forEach(note -> Log.instance(context).mandatoryNote(null, new JCDiagnostic.Note("compiler", "proc.messager", "Fencing: " + note)));
         }
         return new JavaChecker(module, all, LocalDate.now(ZoneId.systemDefault()), false);
     }

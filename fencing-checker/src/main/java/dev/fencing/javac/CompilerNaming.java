@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import javax.tools.StandardLocation;
 
@@ -22,16 +22,22 @@ final class CompilerNaming {
     private static final Pattern SETTING = Pattern.compile(
             "(?im)^[ \\t]*+[\\w.\\[-]{0,80}physical[-_]?(?:naming[-_])?strategy]?[ \\t]*+[:=][ \\t\"']*+([\\w.$]++)");
 
+    /** Matches the table prefix of MyBatis-Plus, which is the only such setting under {@code db-config}. */
+    private static final Pattern PREFIX = Pattern.compile(
+            "(?im)^[ \\t]*+(?:mybatis-?plus\\.[\\w.-]{0,80}|db-?config\\.|db-?config:(?:\\R[ \\t#].*+|\\R(?=\\R)){0,40}?\\R[ \\t]++)"
+                    + "table[-_]?prefix[ \\t]*+[:=][ \\t\"']*+(?:\\$\\{[\\w.-]++:)?(\\w++)");
+
     private CompilerNaming() {}
 
     static Naming of(ClasspathLookup classes, SearchPaths paths) throws IOException {
-        List<String> configured = new ArrayList<>();
+        List<String> configured = new ArrayList<>(); List<String> prefixes = new ArrayList<>();
         for (Path output : paths.of(StandardLocation.CLASS_OUTPUT)) {
             for (String name : FILES) {
                 Path file = output.resolve(name);
                 if (Files.isRegularFile(file)) {
-                    Matcher setting = SETTING.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
-                    setting.results().forEach(found -> configured.add(found.group(1)));
+                    String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+     SETTING.matcher(text).results().forEach(found -> configured.add(found.group(1)));
+     PREFIX.matcher(text).results().forEach(found -> prefixes.add(found.group(1).toLowerCase(Locale.ROOT)));
                 }
             }
         }
@@ -40,6 +46,6 @@ final class CompilerNaming {
                 classes.exists("org.springframework.boot.SpringApplication"),
                 classes.exists("org.hibernate.boot.model.naming.PhysicalNamingStrategySnakeCaseImpl"));
         // The setting may belong to one profile only.
-        return new Naming(naming.likely(), false);
+        return new Naming(naming.likely(), false, prefixes);
     }
 }

@@ -16,8 +16,9 @@ import java.util.stream.Stream;
  *
  * @param likely the strategies that the build suggests, the most likely first; empty if there is no hint
  * @param certain whether no other strategy can apply
+ * @param prefixes the table prefixes of MyBatis-Plus that may apply, in lower case; one may be empty
  */
-public record Naming(List<NamingStrategy> likely, boolean certain) {
+public record Naming(List<NamingStrategy> likely, boolean certain, List<String> prefixes) {
 
     /** The simple name of Hibernate's class for {@link NamingStrategy#AS_WRITTEN}. */
     public static final String STANDARD = "PhysicalNamingStrategyStandardImpl";
@@ -28,6 +29,11 @@ public record Naming(List<NamingStrategy> likely, boolean certain) {
 
     public Naming {
         likely = List.copyOf(likely);
+        prefixes = List.copyOf(prefixes);
+    }
+
+    public Naming(List<NamingStrategy> likely, boolean certain) {
+        this(likely, certain, List.of());
     }
 
     /**
@@ -62,6 +68,14 @@ public record Naming(List<NamingStrategy> likely, boolean certain) {
     /** Returns the names that a declared table may have, in lower case, the most likely first. */
     public List<String> candidates(TableName declared, EntityName entity) {
         Set<String> names = new LinkedHashSet<>();
+        if (entity.kind() == EntityName.Kind.PREFIXED) {
+            if (entity.declared() || prefixes.isEmpty()) {
+                names.add(declared.name());
+            }
+            prefixes.forEach(prefix -> names.add(prefix + entity.table().lowerCase()));
+            names.addAll(List.of(entity.table().lowerCase(), declared.name()));
+            return List.copyOf(names);
+        }
         if (entity.declared() || likely.isEmpty()) {
             names.add(declared.name());
         }

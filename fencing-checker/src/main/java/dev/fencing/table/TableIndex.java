@@ -140,8 +140,7 @@ public final class TableIndex {
                             name.name(),
                             entity.schema().map(Identifier::toString).orElse(""),
                             entity.table().toString(),
-                            entity.declared() ? "declared" : "",
-                            ""));
+                            entity.declared() ? "declared" : "", entity.kind() == EntityName.Kind.JPA ? "" : entity.kind().name()));
         }
         return text.toString();
     }
@@ -203,7 +202,7 @@ public final class TableIndex {
                             new EntityName(
                                     optional(fields.get(3)).map(Identifier::parse),
                                     Identifier.parse(fields.get(4)),
-                                    !fields.get(5).isEmpty()));
+                                    !fields.get(5).isEmpty(), kind(fields.get(6), line)));
                 case TICKET -> withTicket.add(name);
                 case ONE_JOB -> ofOneJob.add(name);
                 case EXPIRY -> leases.put(name, ClaimTable.LeaseKind.EXPIRY);
@@ -270,6 +269,13 @@ public final class TableIndex {
             }
         }
         throw unknown(line);
+    }
+
+    private static EntityName.Kind kind(String field, String line) {
+        return Stream.of(EntityName.Kind.values())
+                .filter(kind -> kind.name().equals(field.isEmpty() ? "JPA" : field))
+                .findFirst()
+                .orElseThrow(() -> unknown(line));
     }
 
     private static DeclarationException unknown(String line) {

@@ -39,7 +39,7 @@ public final class Build implements AutoCloseable {
                 modules.add(new LoadedModule(defaults, kotlin, name -> callers.mayCall(defaults, name)));
             }
         }
-        this.programs = declaring(() -> Programs.of(modules));
+        this.programs = declaring(() -> Programs.of(modules, this::names));
     }
 
     /**

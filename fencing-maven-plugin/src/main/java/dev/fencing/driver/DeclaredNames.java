@@ -7,18 +7,23 @@ import dev.fencing.input.names.NameSettings;
 import dev.fencing.input.names.RealNames;
 import dev.fencing.table.DeclarationException;
 import dev.fencing.table.Declarations;
+import dev.fencing.table.EntityName;
 import dev.fencing.table.Naming;
 import dev.fencing.table.TableName;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Gives the tables that entities declare the names that Hibernate gives them. */
 public final class DeclaredNames {
@@ -29,8 +34,10 @@ public final class DeclaredNames {
     private static final Pattern OWN_STRATEGY = Pattern.compile(
             "\\b(?:extends|implements)\\s++[\\w.]{0,80}(?:PhysicalNamingStrategy|CamelCaseToUnderscoresNamingStrategy)");
 
-    private final List<LoadedModule> modules;
-    private final Map<Set<String>, Set<TableName>> created = new HashMap<>();
+    private static final Pattern WORD = Pattern.compile("\\w++");
+
+private final List<LoadedModule> modules;
+    private final Map<Set<String>, Set<TableName>> created = new HashMap<>(); private @Nullable Set<String> words;
 
     /** @param modules all modules that use one database; any of them may hold its schema or its settings */
     DeclaredNames(List<LoadedModule> modules) {
@@ -57,20 +64,66 @@ public final class DeclaredNames {
 
     Declarations of(Declarations declarations) {
         Set<String> candidates = new HashSet<>();
-        for (TableName table : declarations.names()) {
-            declarations.entity(table).filter(entity -> !entity.isOnly(table)).ifPresent(entity -> {
-                candidates.add(table.name());
-                candidates.addAll(entity.possible());
-            });
-        }
-        if (candidates.isEmpty()) {
-            return declarations;
-        }
-        try {
-            return naming().apply(declarations, created(candidates));
+  Naming anyStrategy = new Naming(List.of(), false, prefixes());
+  for (TableName table : declarations.names()) {
+   declarations.entity(table).ifPresent(entity -> {
+    List<String> names = anyStrategy.candidates(table, entity);
+    if (names.size() > 1 || entity.schema().isPresent() || entity.kind() == EntityName.Kind.ABSTRACT) {
+        candidates.addAll(names);
+    }
+   });
+  }
+  if (candidates.isEmpty()) { return declarations; }
+  try {
+   Naming naming = naming();
+   return withoutAbstract(new Naming(naming.likely(), naming.certain(), prefixes()).apply(declarations, created(candidates)));
         } catch (DeclarationException wrong) {
             throw new ConfigurationException(String.valueOf(wrong.getMessage()));
         }
+    }
+
+    /** Leaves out the tables that only a superclass of entities names, if the build's SQL shows that they do not exist. */
+    private Declarations withoutAbstract(Declarations all) {
+        Predicate<TableName> isMissing = table -> isAbstract(all, table) && !words().isEmpty() && !isCreated(table.name());
+        return all.without(new Declarations(
+                all.fenced().stream().filter(table -> isMissing.test(table.name())).toList(),
+                all.claims().stream().filter(table -> isMissing.test(table.name())).toList()));
+    }
+
+    private static boolean isAbstract(Declarations declarations, TableName table) {
+        return declarations.entity(table).filter(entity -> entity.kind() == EntityName.Kind.ABSTRACT).isPresent();
+    }
+
+    /** Returns the table prefixes of MyBatis-Plus that any of the modules configures. */
+    List<String> prefixes() {
+        return inputs().flatMap(each -> each.names().prefixes().stream()).distinct().toList();
+    }
+
+    /** Whether the build's SQL creates a table of this lower-case name. */
+    boolean isCreated(String table) {
+        return (!table.matches("\\w++") || words().contains(table)) && !created(Set.of(table)).isEmpty();
+    }
+
+    /** Returns the words of the build's SQL, so that the migrations are replayed only for a name that they contain. */
+    private Set<String> words() {
+        if (words == null) {
+            words = inputs().flatMap(each -> Stream.concat(Step.textsOf(each.histories()), each.scripts().stream()))
+                    .flatMap(sql -> WORD.matcher(sql.text().chars()).results())
+                    .map(word -> word.group().toLowerCase(Locale.ROOT))
+                    .collect(Collectors.toSet());
+        }
+        return words;
+    }
+
+    /**
+     * Whether a declared table is known to exist: the build's SQL creates it, or a class is mapped to it and that SQL
+     * creates no table that may be the same with a prefix or suffix. The table of an abstract class need not exist.
+     */
+    boolean exists(Declarations declarations, TableName table, Supplier<Set<String>> mapped) {
+        return isAbstract(declarations, table)
+                || Stream.concat(Stream.of(table.name()), declarations.aliases(table).stream())
+                        .anyMatch(name -> isCreated(name) || (mapped.get().contains(name)
+   && words().stream().noneMatch(word -> word.contains(name) && isCreated(word))));
     }
 
     /** The applications of a build may differ. A module without settings runs with those of another. */
@@ -106,7 +159,7 @@ public final class DeclaredNames {
                         strategy -> declarations.names().stream()
                                 .filter(table -> declarations
                                                 .entity(table)
-                                                .filter(entity -> !entity.declared())
+                                                .filter(entity -> !entity.declared() && entity.kind() == EntityName.Kind.JPA)
                                                 .isPresent()
                                         && created(Set.of(table.name())).isEmpty())
                                 .map(

@@ -13,6 +13,7 @@ import dev.fencing.source.JavaSources;
 import dev.fencing.sql.Chars;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
+import dev.fencing.table.TableName;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Completes what the check of a program has found in a module: what was not read, and what the guards will refuse. */
 final class ModuleReports {
@@ -110,12 +112,12 @@ final class ModuleReports {
                 .forEach(file -> notes.add(file.path() + " is not valid " + file.encoding() + ": set its encoding with "
                         + config.frontEnd().argument(Option.ENCODING) + "."));
         if (config.complete()) {
-            notes.addAll(UnseenTables.in(
-                    names.of(module.options().and(program.annotated())),
+            Declarations declared = names.of(module.options().and(program.annotated()));
+            notes.addAll(sources.doubts());
+            notes.addAll(UnseenTables.in(declared, table -> names.exists(declared, table, () -> sources.mappedTables().map(TableName::name).collect(Collectors.toSet())),
                     declarations,
                     sources.fencedWrites(),
-                    module.inputs().texts().values(),
-                    config.frontEnd()));
+                    module.inputs().texts(), config.frontEnd()));
         }
         namesakes(module).ifPresent(notes::add);
         notes.addAll(ClaimColumns.unknown(declarations, found.schema(), config.frontEnd()));

@@ -24,7 +24,7 @@ public final class Program implements AutoCloseable {
 
     private final List<LoadedModule> own;
     private final List<LoadedModule> read;
-    private final ModuleRelations relations;
+    private final ModuleRelations relations; private final DeclaredNames names;
     private final Map<String, LoadedModule> moduleOfFile = new HashMap<>();
     private @Nullable ProjectClassPath classPath;
     private @Nullable JavaSources sources;
@@ -34,7 +34,7 @@ public final class Program implements AutoCloseable {
      * @param own the modules that are judged in this program, if they are checked at all
      * @param read these, and the other modules whose sources they may call or be called by
      */
-    Program(List<LoadedModule> own, List<LoadedModule> read, ModuleRelations relations) {
+    Program(List<LoadedModule> own, List<LoadedModule> read, ModuleRelations relations, DeclaredNames names) { this.names = names;
         this.own = List.copyOf(own);
         this.read = read;
         this.relations = relations;
@@ -136,7 +136,7 @@ public final class Program implements AutoCloseable {
                     SqlParser.forDialect(config().dialect()),
                     new FileRelations(
                             ofFiles((user, used) -> relations.withUsed(user).contains(used)),
-                            ofFiles(relations::runTogether)));
+                            ofFiles(relations::runTogether))); sources.configureNames(names.prefixes(), names::isCreated);
         }
         return sources;
     }

@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Divides the modules of a build into programs. Usually all modules that are connected by dependencies form one. A
@@ -27,11 +28,10 @@ final class Programs {
     }
 
     /** Returns programs such that each module is an own module of exactly one. */
-    static List<Program> of(List<LoadedModule> modules) {
-        return new Programs(new ModuleRelations(modules)).divide(modules);
+    static List<Program> of(List<LoadedModule> modules, Function<String, DeclaredNames> names) { return new Programs(new ModuleRelations(modules)).divide(modules, names);
     }
 
-    private List<Program> divide(List<LoadedModule> modules) {
+    private List<Program> divide(List<LoadedModule> modules, Function<String, DeclaredNames> names) {
         List<Draft> drafts = new ArrayList<>();
         // The largest application comes first, so that shared modules are judged together with it.
         List<LoadedModule> ordered = modules.stream()
@@ -59,7 +59,7 @@ final class Programs {
             }
         }
         return drafts.stream()
-                .map(draft -> new Program(draft.own(), List.copyOf(draft.read()), relations))
+                .map(draft -> new Program(draft.own(), List.copyOf(draft.read()), relations, names.apply(draft.own().get(0).module().tableGroup())))
                 .toList();
     }
 

@@ -11,8 +11,10 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -40,9 +42,12 @@ final class UnseenTables {
                     + "[\"`\\[]?(?:\\w{1,100}+[\"`\\]]?\\.[\"`\\[]?)?(\\w{1,100}+)",
             Pattern.CASE_INSENSITIVE);
 
-    private final Collection<Chars> texts;
+    private static final Pattern BEFORE_NAME = Pattern.compile(
+            "(?i)(?:[\"`]|\\b(?:exists|" + String.join("|", BEFORE_TABLE) + ")\\s++)(?:\\w++\\.)?\\z");
 
-    private UnseenTables(Collection<Chars> texts) {
+    private final Map<String, Chars> texts;
+
+ private UnseenTables(Map<String, Chars> texts) {
         this.texts = texts;
     }
 
@@ -50,19 +55,17 @@ final class UnseenTables {
      * Returns the warnings.
      *
      * @param declared the tables that this module declares
+     * @param exists whether a declared table is known to exist, although no input uses it
      * @param all the tables that any module declares
      * @param fencedWrites the tables that {@code @FencedWrite} annotations name
-     * @param texts the text of every input
+     * @param texts the text of every input, by its path
      */
     static List<String> in(
-            Declarations declared,
-            Declarations all,
-            Set<TableName> fencedWrites,
-            Collection<Chars> texts,
+            Declarations declared, Predicate<TableName> exists, Declarations all, Set<TableName> fencedWrites, Map<String, Chars> texts,
             FrontEnd frontEnd) {
         UnseenTables unseen = new UnseenTables(texts);
         List<String> said = new ArrayList<>();
-        Collection<TableName> missing = unseen.unseen(declared.names());
+        Collection<TableName> missing = unseen.unseen(declared.names()).stream().filter(exists.negate()).toList();
         Set<String> used = missing.isEmpty() ? Set.of() : unseen.tablesOfTexts();
         for (TableName table : missing) {
             said.add("No scanned file mentions the declared table " + table + ": "
@@ -94,11 +97,11 @@ final class UnseenTables {
         tables.stream().filter(table -> WORD.matcher(table.name()).matches()).forEach(unseen::add);
         Set<String> wanted = new HashSet<>();
         unseen.forEach(table -> wanted.add(joined(table.name())));
-        for (Chars text : texts) {
-            if (!wordsIn(text, wanted).isEmpty()) {
-                wanted.removeAll(wordsIn(withoutAnnotations(text), wanted));
-            }
-        }
+        texts.forEach((path, text) -> {
+   if (!wordsIn(text, wanted, false).isEmpty()) {
+    wanted.removeAll(wordsIn(withoutAnnotations(text), wanted, path.endsWith(".java") || path.endsWith(".kt")));
+   }
+  });
         unseen.removeIf(table -> !wanted.contains(joined(table.name())));
         return unseen;
     }
@@ -110,7 +113,7 @@ final class UnseenTables {
     }
 
     /** Returns the wanted words that occur in a text. Only a word of a wanted length is copied. */
-    private static Set<String> wordsIn(Chars text, Set<String> wanted) {
+    private static Set<String> wordsIn(Chars text, Set<String> wanted, boolean inCode) {
         BitSet lengths = new BitSet();
         wanted.forEach(word -> lengths.set(word.length()));
         Set<String> found = new HashSet<>();
@@ -126,13 +129,21 @@ final class UnseenTables {
             } else if (c != '_') {
                 if (letters > 0 && lengths.get(letters)) {
                     String word = joined(text.substring(start, at));
-                    done = wanted.contains(word) && found.add(word) && found.size() == wanted.size();
+                    done = wanted.contains(word) && (!inCode || namesTable(text, start, at)) && found.add(word) && found.size() == wanted.size();
                 }
                 start = at + 1;
                 letters = 0;
             }
         }
         return found;
+    }
+
+    /** In code, a word is more likely a class or a variable, unless it looks like a table or stands where one does. */
+    private static boolean namesTable(Chars text, int start, int end) {
+        String word = text.substring(start, end);
+        return word.contains("_")
+                || word.equals(word.toUpperCase(Locale.ROOT))
+                || BEFORE_NAME.matcher(text.substring(Math.max(0, start - 200), start)).find();
     }
 
     /** Normalises a name, so that the class ReportLine matches the table report_line. */
@@ -142,7 +153,7 @@ final class UnseenTables {
 
     /** Returns the sorted names that the inputs use as tables, from which a correction is suggested. */
     private Set<String> tablesOfTexts() {
-        return texts.parallelStream()
+        return texts.values().parallelStream()
                 .flatMap(text -> tablesIn(withoutAnnotations(text)).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
     }

@@ -44,6 +44,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -283,6 +284,16 @@ public final class JavaSources {
     /** Whether only fenced jobs call a mapper's method, on the pool of their lease. */
     public boolean runsOnlyInJobs(String method) {
         return MapperMethods.runsOnlyInJobs(index(), method);
+    }
+
+    /** Tells the analysis the table prefixes of MyBatis-Plus, and which tables the migrations create. */
+    public void configureNames(List<String> prefixes, Predicate<String> isCreated) {
+        MappedTables.configure(index(), prefixes, isCreated);
+    }
+
+    /** Returns the warnings about declarations on classes whose own table is not certain. */
+    public List<String> doubts() {
+        return MappedTables.doubts(index(), true);
     }
 
     /** Returns the tables of the entities and repositories. */

@@ -1,4 +1,6 @@
 package dev.fencing.driver;
+import java.util.function.Function;
+import java.util.ArrayList;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -64,6 +66,20 @@ final class HibernateNamesTest {
                         @jakarta.persistence.Entity @FencedTable(fence = Fence.TRANSACTION)
                         public class Receipt extends BaseDocument {}
                         """);
+        // These superclasses have no table of their own.
+        project.with("src/main/java/shop/Superclasses.java", """
+                package shop;
+                import dev.fencing.annotations.*;
+                import jakarta.persistence.*;
+                @MappedSuperclass @FencedTable(fence = Fence.TRANSACTION) abstract class Audited { @Id long id; }
+                @Entity class AuditedNote extends Audited {}
+                @Entity class UrgentNote extends AuditedNote {}
+                @Entity @Inheritance(strategy = InheritanceType.JOINED) class Party extends Audited {}
+                @Entity @Table(name = "LegalEntity") class Company extends Party {}
+                @Entity @Inheritance(strategy = InheritanceType.TABLE_PER_CLASS) @FencedTable(fence = Fence.TRANSACTION)
+                abstract class Vehicle { @Id long id; }
+                @Entity class DeliveryVan extends Vehicle {}
+                """).with("~/db/migration/V1__other.sql", "CREATE TABLE other (id INT);");
         try (Stream<Path> files = Files.list(folder.resolve("src/main/java/shop"))) {
             Javac.withoutChecks(folder.resolve("classes"), files.toList());
         }
@@ -71,58 +87,60 @@ final class HibernateNamesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'', false",
-        "'', true",
-        "CamelCaseToUnderscoresNamingStrategy, false",
-        "PhysicalNamingStrategyStandardImpl, false",
-        "PhysicalNamingStrategyStandardImpl, true"
+        "6, '', false",
+        "6, '', true",
+        "6, CamelCaseToUnderscoresNamingStrategy, false",
+        "6, PhysicalNamingStrategyStandardImpl, false",
+        "6, PhysicalNamingStrategyStandardImpl, true",
+        "7, PhysicalNamingStrategySnakeCaseImpl, false",
+        "7, PhysicalNamingStrategySnakeCaseImpl, true",
+        "7, PhysicalNamingStrategyStandardImpl, false"
     })
-    void namesAreHibernates(String configured, boolean quoted) throws Exception {
-        String bootDefault = Version.getVersionString().startsWith("6.")
-                ? "CamelCaseToUnderscoresNamingStrategy"
-                : "PhysicalNamingStrategySnakeCaseImpl";
+    void namesAreHibernates(int version, String configured, boolean quoted) throws Exception {
         project.with(
                 "~/application.properties",
                 "spring.jpa.properties.hibernate.globally_quoted_identifiers=" + quoted + "\n"
                         + (configured.isEmpty()
                                 ? ""
                                 : "spring.jpa.hibernate.naming.physical-strategy=" + STRATEGIES + configured));
-
         List<String> ours = project.resolve("mysql").stream()
                 .map(resolution -> ((Resolution.Missing) resolution).assumed().sql())
                 .toList();
 
-        assertThat(ours)
-                .hasSize(ENTITIES.size() + 1)
-                .containsExactlyInAnyOrderElementsOf(
-                        hibernate(configured.isEmpty() ? bootDefault : configured, quoted));
+        List<Path> paths = new ArrayList<>(version == 7 ? RealLibrary.jars("hibernate7", "*.jar") : List.of());
+        paths.add(folder.resolve("classes"));
+        List<String> arguments = new ArrayList<>(List.of(
+                STRATEGIES + (configured.isEmpty() ? "CamelCaseToUnderscoresNamingStrategy" : configured),
+                String.valueOf(quoted)));
+        arguments.addAll(ENTITIES.keySet());
+        arguments.addAll(List.of("BaseDocument", "Receipt", "AuditedNote", "UrgentNote", "Party", "Company", "Vehicle", "DeliveryVan"));
+        List<String> real = RealLibrary.ask(paths, Hibernate.class.getName(), arguments);
+
+        assertThat(real.get(0)).startsWith(version + ".");
+        assertThat(ours).hasSize(ENTITIES.size() + 5).containsExactlyInAnyOrderElementsOf(real.subList(1, real.size()));
     }
 
-    private static List<String> hibernate(String strategy, boolean quoted) throws Exception {
-        try (URLClassLoader classes = new URLClassLoader(
-                        new URL[] {folder.resolve("classes").toUri().toURL()},
-                        HibernateNamesTest.class.getClassLoader());
-                StandardServiceRegistry registry = new StandardServiceRegistryBuilder(
-                                new BootstrapServiceRegistryBuilder()
-                                        .applyClassLoader(classes)
-                                        .build())
-                        .applySetting("hibernate.dialect", "org.hibernate.dialect.H2Dialect")
-                        .applySetting("hibernate.boot.allow_jdbc_metadata_access", "false")
-                        .applySetting("hibernate.physical_naming_strategy", STRATEGIES + strategy)
-                        .applySetting("hibernate.globally_quoted_identifiers", String.valueOf(quoted))
-                        .build()) {
-            MetadataSources sources = new MetadataSources(registry);
-            for (String name : Stream.concat(ENTITIES.keySet().stream(), Stream.of("BaseDocument", "Receipt"))
-                    .toList()) {
-                sources.addAnnotatedClass(classes.loadClass("shop." + name));
+    /** Takes a strategy, whether names are quoted, and classes. Returns Hibernate's version and then the tables. */
+    public static final class Hibernate implements Function<List<String>, List<String>> {
+
+        @Override
+        public List<String> apply(List<String> arguments) {
+            try (StandardServiceRegistry registry = new StandardServiceRegistryBuilder()
+                    .applySetting("hibernate.dialect", "org.hibernate.dialect.H2Dialect")
+                    .applySetting("hibernate.boot.allow_jdbc_metadata_access", "false")
+                    .applySetting("hibernate.physical_naming_strategy", arguments.get(0))
+                    .applySetting("hibernate.globally_quoted_identifiers", arguments.get(1))
+                    .build()) {
+                MetadataSources sources = new MetadataSources(registry);
+                arguments.stream().skip(2).forEach(name -> sources.addAnnotatedClassName("shop." + name));
+                return Stream.concat(
+                                Stream.of(Version.getVersionString()),
+                                sources.buildMetadata().collectTableMappings().stream()
+                                        .filter(Table::isPhysicalTable)
+                                        .map(table -> (table.getSchema() == null ? "" : table.getQuotedSchema() + ".")
+                                                + table.getQuotedName()))
+                        .toList();
             }
-            return sources.buildMetadata().collectTableMappings().stream()
-                    .map(HibernateNamesTest::name)
-                    .toList();
         }
-    }
-
-    private static String name(Table table) {
-        return (table.getSchema() == null ? "" : table.getQuotedSchema() + ".") + table.getQuotedName();
     }
 }

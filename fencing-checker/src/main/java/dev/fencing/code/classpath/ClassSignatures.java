@@ -42,7 +42,7 @@ public final class ClassSignatures {
     /** Whether the class is mapped to a table, or is extended or embedded by such classes. */
     static boolean isMapped(TypeElement type) {
         return annotations(type).stream()
-                .anyMatch(each -> EntityMapping.isKnown(each.type()) || each.is("MappedSuperclass"));
+                .anyMatch(each -> EntityMapping.isKnown(each.type()) );
     }
 
     public static TypeDeclaration of(TypeElement type) {

@@ -2,7 +2,6 @@ package dev.fencing.code.declarations;
 
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.EntityTables;
-import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.tree.Annotation;
@@ -51,7 +50,7 @@ public final class TableDeclarations {
 
     private TableDeclarations(ProgramIndex module, Set<String> namesakes) {
         this.module = module;
-        this.mapping = new EntityTables(module);
+        this.mapping = EntityTables.of(module);
         this.namesakes = namesakes;
     }
 
@@ -82,9 +81,10 @@ public final class TableDeclarations {
         TableDeclarations found = new TableDeclarations(module, namesakes);
         for (SourceFile file : module.files()) {
             Known around = new Known(file, packageOf(file));
-            file.packageAnnotations().forEach(each -> found.add(each, around, true));
-            Known.in(file).forEach(in -> in.type().annotations().forEach(each -> found.add(each, in, false)));
-        }
+            found.mapping.declarations(file.packageAnnotations(), around).forEach(each -> found.add(each, around, found.table(each, around, true)));
+   Known.in(file).forEach(in -> found.mapping.declarations(in.type().annotations(), in).forEach(each -> found.add(each, in, found.table(each, in, false))));
+  }
+  module.allTypes().forEach(found::addInherited);
         return found;
     }
 
@@ -103,27 +103,33 @@ public final class TableDeclarations {
                 List.of());
     }
 
-    private void add(Annotation annotation, Known in, boolean onPackage) {
-        Names names = module.names(in.file());
-        if (names.isOurs(annotation, "FencedTable")) {
-            fenced.add(fenced(annotation, in, onPackage));
-        } else if (names.isOurs(annotation, "ClaimTable")) {
-            claims.add(claim(annotation, in, onPackage));
-        } else if (annotation.type().endsWith("FencedTable.Tables")
-                || annotation.type().endsWith("ClaimTable.Tables")) {
-            for (Expression each :
-                    annotation.value("value").map(Trees::elements).orElse(List.of())) {
-                if (each instanceof Expression.Annotated inner) {
-                    add(inner.annotation(), in, onPackage);
-                }
-            }
+    private void add(Annotation annotation, Known in, TableName table) {
+        if (module.names(in.file()).isOurs(annotation, "FencedTable")) {
+            fenced.add(fenced(annotation, in, table));
+        } else {
+            claims.add(claim(annotation, in, table));
         }
     }
 
-    private FencedTable fenced(Annotation annotation, Known in, boolean onPackage) {
+    /** A superclass without a table declares those of its entities, unless they are declared in another way. */
+    private void addInherited(Known entity) {
+        mapping.above(entity).forEach(above -> mapping.declaresForEntities(above)
+                .filter(any -> mapping.primaryNames(entity).noneMatch(this::isDeclared))
+                .forEach(each -> add(each, above, table(each, entity, false))));
+    }
+
+    private boolean isDeclared(TableName table) {
+        return spellings.containsKey(table) && !isAbstract(table);
+    }
+
+    private boolean isAbstract(TableName table) {
+        return Optional.ofNullable(entities.get(table)).filter(each -> each.kind() == EntityName.Kind.ABSTRACT).isPresent();
+    }
+
+    private FencedTable fenced(Annotation annotation, Known in, TableName table) {
         Optional<String> sequence = text(annotation, "sequenceColumn", in).filter(name -> !name.isBlank());
         return new FencedTable(
-                table(annotation, in, onPackage),
+                table,
                 column(text(annotation, "epochColumn", in).orElse(TableOptions.EPOCH_COLUMN)),
                 comparison(annotation),
                 sequence.map(TableDeclarations::column),
@@ -134,7 +140,7 @@ public final class TableDeclarations {
                 Attribute.constants(annotation, "oneJobPerRow").contains("true"));
     }
 
-    private ClaimTable claim(Annotation annotation, Known in, boolean onPackage) {
+    private ClaimTable claim(Annotation annotation, Known in, TableName table) {
         List<String> statuses = annotation
                 .value("claimedStatuses")
                 .map(value -> module.strings(value, in))
@@ -145,7 +151,7 @@ public final class TableDeclarations {
                     + " has both an epochColumn and a ticketColumn: keep the one that the holder compares.");
         }
         return new ClaimTable(
-                        table(annotation, in, onPackage),
+                        table,
                         column(ticket.or(() -> text(annotation, "epochColumn", in))
                                 .orElse(TableOptions.CLAIM_EPOCH_COLUMN)),
                         column(text(annotation, "statusColumn", in).orElse(TableOptions.STATUS_COLUMN)),
@@ -201,17 +207,19 @@ public final class TableDeclarations {
             throw new DeclarationException("The @" + annotation.type() + " on package "
                     + in.file().packageName() + " names no table: set its value to the table name.");
         }
-        String name = written.orElseGet(() -> provisionalName(in));
+        String name = written.orElseGet(() -> mapping.provisionalName(in));
         TableName parsed = TableName.parse(name)
                 .orElseThrow(() -> new DeclarationException("The @" + annotation.type() + " on "
                         + in.type().qualifiedName() + " declares '" + name
                         + "', which is not a valid table name: use table or schema.table."));
         TableName table = Optional.of(in)
-                .filter(type -> type.type().annotations().stream().anyMatch(each -> each.is("Entity")))
                 .map(mapping::primary)
+    .filter(mapped -> !onPackage && (mapped.kind() == EntityName.Kind.PREFIXED
+        || (mapped.kind() == EntityName.Kind.ABSTRACT && written.isEmpty())
+        || in.type().annotations().stream().anyMatch(each -> each.is("Entity"))))
                 .filter(mapped -> !mapped.table().text().contains(".")
                         && (written.isEmpty() || mapped.possible().contains(parsed.name())))
-                .map(mapped -> ofEntity(parsed, new EntityName(mapped.schema(), mapped.table(), written.isPresent())))
+                .map(mapped -> ofEntity(parsed, mapped.as(written.isPresent())))
                 .orElse(parsed);
         spellings.merge(
                 table,
@@ -227,15 +235,7 @@ public final class TableDeclarations {
         Optional<String> schema = name.schema().or(() -> entity.schema().map(Identifier::lowerCase));
         schemas.computeIfAbsent(name.name(), any -> new HashSet<>()).add(schema);
         TableName table = namesakes.contains(name.name()) ? new TableName(schema, name.name()) : name;
-        entities.putIfAbsent(table, entity);
+        entities.merge(table, entity, (first, next) -> first.kind() == EntityName.Kind.JPA ? first : next);
         return table;
-    }
-
-    /** Returns the name in the mapping, or else the class name in snake case. */
-    private String provisionalName(Known in) {
-        EntityName mapped = mapping.primary(in);
-        return mapping.isClassName(in, mapped)
-                ? Names.snakeCase(mapped.table().text())
-                : mapped.table().toString();
     }
 }

@@ -40,6 +40,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the expressions that change entities. A change to a parameter or to {@code this} is attributed to the callers.
@@ -63,7 +64,7 @@ public final class EntityChanges {
     private final Fixpoint<Member, Integer> savedParameters = new Fixpoint<>(this::findSavedParameters);
     private final Fixpoint<Result, Origin> results = new Fixpoint<>(this::traceResult);
     private final Fixpoint<Passed, Boolean> loaded = new Fixpoint<>(this::isLoaded);
-    private final Fixpoint<Member, Origin> summaries = new Fixpoint<>(this::summarize);
+    private final Fixpoint<Member, Origin> summaries = new Fixpoint<>(this::summarize); private @Nullable Set<Member> forcing;
 
     public EntityChanges(CallGraph graph, FencedEntities entities, Contexts scopes) {
         this(graph, entities, scopes, true);
@@ -409,7 +410,24 @@ public final class EntityChanges {
                                 || body.syntax().calls().stream()
                                         .anyMatch(each -> each.name().startsWith("setProperty"))))
                 .forEach(position -> trace.follow(body.operands(call, position, false), Change.ANY));
-        return trace.origins();
+        Set<Origin> origins = new LinkedHashSet<>(trace.origins());
+        if (forcing().contains(body.member())) {
+            new ForcedVersions(graph, entities).at(body, call).forEach(origins::add);
+        }
+        return origins;
+    }
+
+    /** Returns the members that may take a lock which increments a version. */
+    Set<Member> forcing() {
+        if (forcing == null) {
+            forcing = new ForcedVersions(graph, entities).users().collect(Collectors.toCollection(LinkedHashSet::new));
+        }
+        return forcing;
+    }
+
+    /** Whether a call takes a lock that increments the version of an entity. */
+    public boolean forcesVersion(Member member, Expression.Call call) {
+        return forcing().contains(member) && new ForcedVersions(graph, entities).at(graph.body(member), call).findAny().isPresent();
     }
 
     /** Returns the targets of a call and, if it passes an entity, their implementations in other modules. */

@@ -49,13 +49,31 @@ public final class OrmAnalysis {
             ProgramIndex module, Declarations declarations, IndirectWrites indirect, Set<String> otherFiles) {
         this.graph = CallGraph.of(module);
         this.declarations = declarations;
-        this.entities = new FencedEntities(module, declarations, indirect);
-        this.scopes = new Contexts(graph, otherFiles);
+        this.scopes = new Contexts(graph, otherFiles); this.entities = withCallbacks(indirect);
         this.changes = new EntityChanges(graph, entities, scopes);
         this.children = new NewChildren(graph, entities, changes);
         this.hasEntities = entities.all().stream()
                 .anyMatch(entity -> !entities.fenced(entity.tables()).isEmpty()
                         || !entities.changed(entity, Optional.empty()).isEmpty());
+    }
+
+    /** A callback may change an entity that has callbacks too. Each round adds a table to an event, or is the last. */
+    private FencedEntities withCallbacks(IndirectWrites indirect) {
+        Map<FencedEntities.Event, Set<FencedTable>> known = Map.of();
+        while (true) {
+            FencedEntities found = new FencedEntities(graph.module(), declarations, indirect, known);
+            Map<FencedEntities.Event, Set<FencedTable>> next = declarations.fenced().isEmpty()
+                    ? known
+                    : new LifecycleCallbacks(graph, found, new EntityChanges(graph, found, scopes)).tables();
+            if (count(next) <= count(known)) {
+                return found;
+            }
+            known = next;
+        }
+    }
+
+    private static int count(Map<FencedEntities.Event, Set<FencedTable>> tables) {
+        return tables.values().stream().mapToInt(Set::size).sum();
     }
 
     /** Whether the module has a fenced entity or a table without an epoch column. Otherwise no body is analysed. */

@@ -1,5 +1,7 @@
 package dev.fencing.code.library;
 
+import java.util.Set;
+
 /** How JPA, Hibernate and Spring Data protect an entity from concurrent updates. Names are simple names. */
 public final class EntityLocking {
 
@@ -9,6 +11,12 @@ public final class EntityLocking {
     public static final String COMPARES_COLUMNS = "OptimisticLocking";
 
     public static final String SERIALIZABLE = "SERIALIZABLE";
+
+    /** The lock modes that update the version of an entity. {@code WRITE} is the older name of the first. */
+    public static final Set<String> FORCING = Set.of("OPTIMISTIC_FORCE_INCREMENT", "PESSIMISTIC_FORCE_INCREMENT", "WRITE");
+
+    
+    public static final String LOCK = "Lock";
 
     private EntityLocking() {}
 
@@ -20,6 +28,16 @@ public final class EntityLocking {
     /** Whether an annotation of a repository method, or a method of a session, takes the text of a query. */
     public static boolean takesQuery(String name) {
         return name.endsWith("Query");
+    }
+
+    /** Whether a constant of a class is a lock mode that updates the version. Other enums have a {@code WRITE} too. */
+    public static boolean forcesVersion(String type, String mode) {
+        return FORCING.contains(mode) && (!mode.equals("WRITE") || type.equals("LockModeType"));
+    }
+
+    /** Whether a method of a session or a query applies the lock mode that it is given. */
+    public static boolean appliesMode(String method) {
+        return Set.of("lock", "find", "refresh", "setLockMode").contains(method);
     }
 
     /** Whether a method of a session loads its argument again. Locking alone keeps the state that was read. */

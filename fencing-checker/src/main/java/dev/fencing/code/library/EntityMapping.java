@@ -9,12 +9,13 @@ import java.util.stream.Stream;
 public final class EntityMapping {
 
     private static final Set<String> ENTITY = jpa("Entity");
+    private static final String OF_SPRING_DATA = "org.springframework.data.relational.core.mapping.Table";
+    private static final String OF_MYBATIS_PLUS = "com.baomidou.mybatisplus.annotation.TableName";
+    private static final Set<String> MAPPED_SUPERCLASS = jpa("MappedSuperclass");
     private static final Set<String> TABLE = Stream.concat(
                     jpa("Table").stream(),
                     Stream.of(
-                            "org.springframework.data.relational.core.mapping.Table",
-                            "io.micronaut.data.annotation.MappedEntity",
-                            "com.baomidou.mybatisplus.annotation.TableName",
+                            OF_SPRING_DATA, "io.micronaut.data.annotation.MappedEntity", OF_MYBATIS_PLUS,
                             "com.mybatisflex.annotation.Table"))
             .collect(Collectors.toUnmodifiableSet());
     private static final Set<String> SECONDARY_TABLE = jpa("SecondaryTable", "SecondaryTables");
@@ -52,6 +53,20 @@ public final class EntityMapping {
     /** Whether it names a table that objects of the class are rows of. */
     public static boolean isTable(String type) {
         return TABLE.contains(type);
+    }
+
+    /** Whether it names the table of a class and of each subclass that names none. */
+    public static boolean isInheritedTable(String type) {
+        return type.equals(OF_SPRING_DATA) || type.equals(OF_MYBATIS_PLUS);
+    }
+
+    /** Whether the annotation, on a class or on one of its fields, shows that MyBatis-Plus does not map the class. */
+    public static boolean excludesPrefix(String type) {
+        return !type.equals(OF_MYBATIS_PLUS) && (isEntity(type) || isTable(type) || marksAggregate(type));
+    }
+
+    public static boolean isMappedSuperclass(String type) {
+        return MAPPED_SUPERCLASS.contains(type);
     }
 
     /** Whether it names a table that holds some of the attributes of the class; or holds such annotations. */
@@ -106,9 +121,7 @@ public final class EntityMapping {
 
     /** Whether it is any mapping annotation. */
     public static boolean isKnown(String type) {
-        return isEntity(type)
-                || isTable(type)
-                || isSecondaryTable(type)
+        return isEntity(type) || isMappedSuperclass(type) || isTable(type) || isSecondaryTable(type)
                 || isInheritance(type)
                 || isCollectionTable(type)
                 || isEmbedded(type)

@@ -17,7 +17,7 @@ public final class ManagedEntities {
     /** Annotations by simple name, because a wildcard import cannot be resolved without a class path. */
     public static final String DESERIALIZED = "RequestBody";
 
-    public static final String MAPPER = "org.mapstruct.Mapper";
+    public static final String LISTENERS = "EntityListeners"; public static final String MAPPER = "org.mapstruct.Mapper";
     public static final String MAPPING_TARGET = "MappingTarget";
 
     /** Many libraries have this method. All but Commons BeanUtils take the source first. */
@@ -99,6 +99,11 @@ public final class ManagedEntities {
     /** Whether the content of a class file may be that of an entity or a Spring Data repository. */
     public static boolean mayBeEntityOrRepository(String content) {
         return content.contains("/persistence/Entity;") || content.contains("Repository<L");
+    }
+
+    /** Whether a method deletes rows with one JPQL statement, so that no entity is loaded and no callback runs. */
+    public static boolean deletesInBulk(String method) {
+        return deletes(method) && method.contains("InBatch");
     }
 
     /** Whether an entity listener with this annotation runs as part of a write that is checked elsewhere. */

@@ -8,6 +8,7 @@ import dev.fencing.table.Identifier;
 import dev.fencing.table.Naming;
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
  * @param strategies the class names of the configured physical naming strategies
  * @param inEveryProfile whether a strategy is set outside the files of single profiles
  * @param boot whether there are settings of Spring Boot
+ * @param prefixes the table prefixes of MyBatis-Plus in lower case; one is empty if some profile has none
  * @param quoted whether Hibernate quotes all names
  * @param hibernateSchema Hibernate's {@code default_schema}
  * @param flywaySchema the schema of unqualified names in Flyway's migrations
@@ -34,8 +36,7 @@ import java.util.stream.Stream;
 public record NameSettings(
         List<String> strategies,
         boolean inEveryProfile,
-        boolean boot,
-        boolean quoted,
+        boolean boot, List<String> prefixes, boolean quoted,
         Optional<String> hibernateSchema,
         Optional<String> flywaySchema,
         Optional<String> liquibaseSchema,
@@ -44,10 +45,7 @@ public record NameSettings(
         Map<String, Chars> originals) {
 
     public static final NameSettings NONE = new NameSettings(
-            List.of(),
-            false,
-            false,
-            false,
+            List.of(), false, false, List.of(), false,
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
@@ -78,7 +76,7 @@ public record NameSettings(
         return new NameSettings(
                 strategies.stream().map(Value::text).distinct().toList(),
                 strategies.stream().anyMatch(value -> !value.ofProfile()),
-                values.stream().anyMatch(value -> value.key().startsWith("spring.")),
+                values.stream().anyMatch(value -> value.key().startsWith("spring.")), prefixes(values),
                 texts(values, ".*hibernate\\.globallyquotedidentifiers").anyMatch("true"::equalsIgnoreCase),
                 only(texts(values, ".*hibernate\\.defaultschema")),
                 only(texts(values, "(?:spring\\.)?flyway\\.defaultschema"))
@@ -114,6 +112,17 @@ public record NameSettings(
 
     /** A setting whose key is in lower case, without hyphens and underscores. */
     private record Value(String key, String text, boolean ofProfile) {}
+
+    private static List<String> prefixes(List<Value> values) {
+        List<Value> set = matching(values, "mybatisplus\\.globalconfig\\.dbconfig\\.tableprefix").stream()
+                .filter(value -> value.text().matches("\\w++"))
+                .toList();
+        return Stream.concat(
+                        set.stream().sorted(Comparator.comparing(Value::ofProfile)).map(value -> value.text().toLowerCase(Locale.ROOT)),
+                        Stream.of("").filter(none -> !set.isEmpty() && set.stream().allMatch(Value::ofProfile)))
+                .distinct()
+                .toList();
+    }
 
     private static List<Value> hibernateFiles(InputLedger ledger) {
         InputLedger unreported = ledger.separate();

@@ -89,7 +89,7 @@ public final class RealNames {
     }
 
     private List<Created> matching(TableName declared, RealName assumed, List<Created> created) {
-        boolean ofEntity = declarations.entity(declared).isPresent();
+        boolean ofEntity = ofHibernate(declared).isPresent();
         List<Created> tables = assumed.schema()
                 .map(schema -> inSchema(declared, schema, created))
                 // Hibernate does not qualify such a name, so the connection's own schema applies.
@@ -119,7 +119,7 @@ public final class RealNames {
                 || settings.hibernateSchema()
                         .filter(schema.text()::equalsIgnoreCase)
                         .isPresent()
-                || declarations.entity(declared).flatMap(EntityName::schema).isEmpty();
+                || ofHibernate(declared).flatMap(EntityName::schema).isEmpty();
         return created.stream()
                 .filter(table -> table.schema().isEmpty()
                         && (mayBeDefault || table.name().hasPlaceholder()))
@@ -147,7 +147,7 @@ public final class RealNames {
     /** Returns the name that the application uses, as far as the declaration and the settings tell. */
     private RealName assumed(TableName declared, String dialect) {
         Spelling spelling = declarations.spelling(declared);
-        Optional<EntityName> entity = declarations.entity(declared);
+        Optional<EntityName> entity = ofHibernate(declared);
         List<NamingStrategy> likely = settings.naming(false, false).likely();
         Optional<NamingStrategy> strategy = entity.flatMap(name -> Stream.concat(
                         likely.stream(), Stream.of(NamingStrategy.SNAKE_CASE_7, NamingStrategy.SNAKE_CASE_6))
@@ -168,11 +168,14 @@ public final class RealNames {
     }
 
     private Optional<Identifier> mappedSchema(TableName declared) {
-        return declarations
-                .entity(declared)
+        return ofHibernate(declared)
                 .flatMap(name -> name.schema()
                         .or(() -> settings.hibernateSchema()
                                 .map(schema -> new Identifier(schema, !schema.matches("\\w+")))));
+    }
+
+    private Optional<EntityName> ofHibernate(TableName declared) {
+        return declarations.entity(declared).filter(name -> name.kind() != EntityName.Kind.PREFIXED);
     }
 
     private Identifier physical(NamingStrategy strategy, Identifier name) {

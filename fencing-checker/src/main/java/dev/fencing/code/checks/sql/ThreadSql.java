@@ -8,7 +8,10 @@ import dev.fencing.code.checks.paths.PathCheck;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.orm.EntityNames;
+import dev.fencing.code.paths.OpenType;
 import dev.fencing.code.paths.Write;
+import dev.fencing.code.paths.WrittenObjects;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.state.MethodState;
@@ -41,7 +44,7 @@ public record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, Fi
         if (use.is(SqlUse.Trait.CHECKED_ELSEWHERE) && orm.hasTransactionFence() && isNamedQuery(use)) {
             statements
                     .fenced(sql.inJob().check(body, use, text.atUse(), notation, Bindings.unknown()))
-                    .forEach(site -> record(use, site, Optional.empty(), Optional.empty(), text));
+                    .forEach(site -> record(body, use, site, Optional.empty(), Optional.empty(), text));
         }
         alone.sites().stream()
                 .filter(site -> new NonJobWriters(body.module()).allow(body, use, site))
@@ -58,10 +61,7 @@ public record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, Fi
             // A named query is a write where it is prepared.
             return use.is(SqlUse.Trait.BOUND_ELSEWHERE) ? statements.without(inJob, fenced) : alone;
         }
-        fenced.forEach(site -> record(
-                use,
-                site,
-                alone.findings().stream()
+        fenced.forEach(site -> record(body, use, site, alone.findings().stream()
                         .filter(each ->
                                 each.table().filter(site.table()::equals).isPresent())
                         .findFirst(),
@@ -87,16 +87,20 @@ public record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, Fi
                                         site.indirection()))));
     }
 
-    private void record(
-            SqlUse use, WriteSite site, Optional<Finding> alone, Optional<StatementDigest> digest, Alternative text) {
+    private void record(MethodState body, SqlUse use, WriteSite site, Optional<Finding> alone, Optional<StatementDigest> digest, Alternative text) {
         Mention at = writes.at(use.at()).orElseThrow();
+        // Only the repository that is called tells which entity #{#entityName} stands for.
+        Optional<OpenType> open = Optional.of(new EntityNames(body.module()).targets(use.text(), body.place()).stream()
+                        .filter(entity -> table(site).filter(orm.entities().ofBulkDelete(entity)::contains).isPresent())
+                        .toList())
+                .filter(entities -> !entities.isEmpty()  && site.indirection().isEmpty())
+                .map(entities -> new WrittenObjects(orm.graph()).saved(at.member(), at.at(), entities));
         table(site)
                 .ifPresent(table -> writes.add(
                         at.member(),
                         new Write(
                                         at.at(),
-                                        writes.reach(at, table),
-                                        alone.map(Finding::rule)
+                                        writes.reach(at, table).of(open), alone.map(Finding::rule)
                                                 .filter(Rule.IndirectWrite::equals)
                                                 .orElse(Rule.UnfencedWrite),
                                         subject(use, site),

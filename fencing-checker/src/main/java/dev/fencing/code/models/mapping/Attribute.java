@@ -94,9 +94,9 @@ public record Attribute(
             case SAVE -> SAVING;
             case MERGE -> MERGING;
             case NONE -> Set.of();
-            case DELETE -> DELETING;
+            case DELETE, BULK_DELETE -> DELETING;
         };
-        return (cascade == Cascade.DELETE && has("orphanRemoval", "true"))
+        return (types.equals(DELETING) && has("orphanRemoval", "true"))
                 || annotations.stream()
                         .flatMap(each -> constants(each, each.is("Cascade") ? "value" : "cascade").stream())
                         .anyMatch(types::contains);

@@ -1,6 +1,7 @@
 package dev.fencing.code.models.mapping;
 
 import dev.fencing.code.library.ManagedEntities;
+import java.util.List;
 
 /** Which associations an operation on an entity follows. */
 public enum Cascade {
@@ -10,15 +11,27 @@ public enum Cascade {
     MERGE,
     /** Persisting or flushing an entity that has no new children. */
     NONE,
-    DELETE;
+    DELETE,
+    /** Deleting with a query, which also empties the join tables that the other side of an association owns. */
+    BULK_DELETE;
+
+    /** Returns the events whose callbacks run, as the endings of the annotations' names. */
+    public List<String> events() {
+        return switch (this) {
+            case SAVE, MERGE -> List.of("Persist", "Update");
+            case NONE -> List.of("Persist");
+            case DELETE -> List.of("Remove");
+            case BULK_DELETE -> List.of();
+        };
+    }
 
     /** Returns the cascade of a method such as {@code save}. */
     public static Cascade of(String method) {
-        return ManagedEntities.deletes(method) ? DELETE : SAVE;
+        return ManagedEntities.deletesInBulk(method) ? BULK_DELETE : ManagedEntities.deletes(method) ? DELETE : SAVE;
     }
 
     /** Returns the cascade of such a method if the entity has no new children. */
     public static Cascade withoutNewChildren(String method) {
-        return ManagedEntities.deletes(method) ? DELETE : method.startsWith("persist") ? NONE : MERGE;
+        return ManagedEntities.deletes(method) ? of(method) : method.startsWith("persist") ? NONE : MERGE;
     }
 }

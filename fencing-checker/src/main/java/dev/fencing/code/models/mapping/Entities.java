@@ -54,7 +54,7 @@ public final class Entities {
 
     private final ProgramIndex module;
     private final EntityTables tables;
-    private final NamingStrategies strategies;
+    
     private final Map<String, Entity> entities = new LinkedHashMap<>();
     private final Map<String, List<Entity>> below = new HashMap<>();
     /** The entities that a file names, of the first {@code searched}. Those of the class path are found one by one. */
@@ -64,8 +64,7 @@ public final class Entities {
 
     private Entities(ProgramIndex module) {
         this.module = module;
-        this.tables = new EntityTables(module);
-        this.strategies = NamingStrategies.of(module);
+        this.tables = EntityTables.of(module);
     }
 
     public static Entities of(ProgramIndex module) {
@@ -174,9 +173,7 @@ public final class Entities {
                 .map(unmapped -> new Entity(
                         unmapped,
                         unmapped.type().name(),
-                        strategies.appliedTo(
-                                EntityTables.byDefault(unmapped.type().name())),
-                        strategies.appliedTo(tables.ofChildren(unmapped)),
+                        tables.rows(unmapped), tables.collections(unmapped),
                         false)));
     }
 
@@ -263,9 +260,7 @@ public final class Entities {
 
     private void add(Known known) {
         TypeDeclaration type = known.type();
-        boolean tracked = tables.has(known, EntityMapping::isEntity)
-                || module.mapped(type.qualifiedName()).isPresent();
-        if (tracked || tables.has(known, EntityMapping::isTable)) {
+        if (tables.isMapped(known)) {
             boolean readOnly = tables.has(known, EntityMapping::isReadOnly)
                     || module.mapped(type.qualifiedName())
                             .filter(MappedClass::readOnly)
@@ -273,9 +268,8 @@ public final class Entities {
             Entity entity = new Entity(
                     known,
                     tables.name(known),
-                    strategies.appliedTo(tables.ofRows(known)),
-                    strategies.appliedTo(tables.ofCollections(known)),
-                    tracked && !readOnly);
+                    tables.rows(known), tables.collections(known),
+                    tables.isEntity(known) && !readOnly);
             entities.put(type.qualifiedName(), entity);
             module.withSupertypes(type.qualifiedName())
                     .forEach(each -> below.computeIfAbsent(each, key -> new ArrayList<>())

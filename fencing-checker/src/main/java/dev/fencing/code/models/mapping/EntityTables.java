@@ -22,12 +22,16 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Determines the tables of an entity from its mapping and that of its superclasses. */
+/**
+ * Decides which tables a class is mapped to, for the checks, the survey and the migration. It reads the mapping of the
+ * class and of its superclasses, the build's settings, and the tables that the class declares.
+ */
 public final class EntityTables {
 
     /** How entities that extend each other share tables. */
@@ -42,13 +46,65 @@ public final class EntityTables {
 
     private final ProgramIndex module;
 
-    public EntityTables(ProgramIndex module) {
+    private final OwnTables own;
+
+    private EntityTables(ProgramIndex module) {
         this.module = module;
+        this.own = new OwnTables(module, this);
     }
 
-    /** Returns the primary and secondary tables. */
-    List<TableName> ofRows(Known entity) {
-        List<Known> line = line(entity);
+    public static EntityTables of(ProgramIndex module) {
+        return module.shared(EntityTables.class, "", () -> new EntityTables(module));
+    }
+
+    /** Returns the primary and secondary tables, under every name that they may have. */
+    List<TableName> rows(Known entity) {
+        return Stream.concat(mappedRows(entity).stream(), own.of(entity)).distinct().toList();
+    }
+
+    /** Returns the names under which an annotation may declare the primary table of an entity. */
+    public Stream<TableName> primaryNames(Known entity) {
+        return Stream.concat(
+                Stream.concat(Stream.of(provisionalName(entity)), primary(entity).possible().stream()).map(Names::table),
+                own.declaredBy(entity).stream());
+    }
+
+    /** Returns the declared tables of a class, if one of them may be its own and nothing tells which. */
+    public List<TableName> doubtful(Known type) {
+        return own.doubtful(type);
+    }
+
+    /** The same as {@link #rows}, without the names that only a declaration gives. */
+    List<TableName> mappedRows(Known entity) {
+        List<TableName> tables = NamingStrategies.of(module).appliedTo(asMapped(entity));
+        EntityName name = primary(entity);
+        if (name.kind() != EntityName.Kind.PREFIXED) {
+            return tables;
+        }
+        NameFacts facts = NameFacts.of(module);
+        List<String> prefixes = facts.prefixes().isEmpty() ? List.of("") : facts.prefixes();
+        Stream<TableName> prefixed = prefixes.stream()
+                .flatMap(prefix -> Stream.concat(
+                        tables.stream().map(each -> new TableName(each.schema(), prefix + each.name())),
+                        Stream.of(new TableName(tables.get(0).schema(), prefix + name.table().lowerCase()))));
+        // An option may declare the table without its prefix, unless that is the name of another table.
+        return Stream.concat(
+                        prefixed,
+                        tables.stream().filter(each -> !prefixes.contains("") && !facts.isCreated().test(each.name())))
+                .distinct()
+                .toList();
+    }
+
+    /** Leaves out the names that lack a configured prefix, where the same name with it is among them. */
+    public Stream<TableName> likely(List<TableName> tables) {
+        List<String> prefixes = NameFacts.of(module).prefixes();
+        return tables.stream()
+                .filter(table -> prefixes.contains("")
+                        || prefixes.stream().noneMatch(each -> tables.contains(new TableName(table.schema(), each + table.name()))));
+    }
+
+    private List<TableName> asMapped(Known entity) {
+        List<Known> line = isMapped(entity) || inheritsTable(entity).isPresent() ? line(entity) : List.of();
         Inheritance inheritance = inheritance(line);
         Set<TableName> tables = new LinkedHashSet<>();
         for (Known each : line) {
@@ -63,6 +119,9 @@ public final class EntityTables {
             boolean hasOwn = isEntity(each) && (inheritance != Inheritance.SINGLE_TABLE || isTopmost(each, line));
             tables.addAll(named.isEmpty() && hasOwn ? byDefault(name(each)) : named);
             tables.addAll(named(each, each.type().annotations(), EntityMapping::isSecondaryTable));
+            if (!isEntity(entity) && has(each, EntityMapping::isInheritedTable)) {
+                break;
+            }
         }
         return tables.isEmpty() ? byDefault(name(entity)) : List.copyOf(tables);
     }
@@ -78,19 +137,71 @@ public final class EntityTables {
                         .filter(this::isEntity)
                         .reduce((below, above) -> above)
                         .orElse(entity)
-                : entity;
-        Optional<Annotation> table = owner.type().annotations().stream()
+                : inheritsTable(entity).filter(any -> !isEntity(entity)).orElse(entity); Optional<Annotation> table = owner.type().annotations().stream()
                 .filter(each -> each.is("Table") || EntityMapping.isTable(type(owner, each)))
                 .findFirst();
+        Optional<String> written = table.flatMap(each -> text(each, "name", owner).or(() -> text(each, "value", owner)));
+        boolean isPrefixed = !isEntity(entity) && entity.type().annotations().stream().noneMatch(each -> each.is("Entity"))
+                && !isAbstract(entity)
+                && !hasAnywhere(entity, EntityMapping::excludesPrefix)
+                && (written.isEmpty() || Attribute.constants(table.orElseThrow(), "keepGlobalPrefix").contains("true"));
         return new EntityName(
                 table.flatMap(each -> text(each, "schema", owner)).map(Identifier::parse),
-                Identifier.parse(table.flatMap(each -> text(each, "name", owner).or(() -> text(each, "value", owner)))
-                        .orElseGet(() -> defaultName(owner))),
-                false);
+                Identifier.parse(written.orElseGet(() -> isPrefixed
+                        // MyBatis-Plus begins a word at each capital, so SMSCredit is s_m_s_credit.
+                        ? entity.type().name().replaceAll("(?<=.)(?=\\p{Lu})", "_").toLowerCase(Locale.ROOT)
+                        : defaultName(isEntity(entity) ? owner : entity))),
+                false,
+                isPrefixed ? EntityName.Kind.PREFIXED : isAbstract(entity) ? EntityName.Kind.ABSTRACT : EntityName.Kind.JPA);
+    }
+
+    /** Whether the rows of a class are all in the tables of its subclasses. Of a compiled root, that is assumed. */
+    boolean isAbstract(Known type) {
+        return has(type, EntityMapping::isMappedSuperclass)
+                || (isEntity(type)
+                        && inheritance(line(type)) == Inheritance.TABLE_PER_CLASS
+                        && (type.file().text().isEmpty() || type.isAbstract()));
+    }
+
+    /** Returns the declarations of a class without a table that name none, and so apply to the entities below it. */
+    public Stream<Annotation> declaresForEntities(Known type) {
+        return declarations(type.type().annotations(), type).filter(each -> text(each, "value", type).isEmpty() && isAbstract(type));
+    }
+
+    /** Returns the superclasses of an entity that has a table, the nearest first. */
+    public Stream<Known> above(Known entity) {
+        return isEntity(entity) && !(isAbstract(entity) && entity.isAbstract())
+                ? line(entity).stream().skip(1)
+                : Stream.empty();
+    }
+
+    /** Returns the nearest class whose table annotation applies to its subclasses. */
+    private Optional<Known> inheritsTable(Known type) {
+        return line(type).stream().filter(each -> has(each, EntityMapping::isInheritedTable)).findFirst();
+    }
+
+    /** Returns the {@code @FencedTable} and {@code @ClaimTable} annotations, without their containers. */
+    public Stream<Annotation> declarations(List<Annotation> annotations, Known in) {
+        return annotations.stream()
+                .flatMap(each -> each.type().endsWith("FencedTable.Tables") || each.type().endsWith("ClaimTable.Tables")
+                        ? each.value("value").stream().flatMap(value -> contained(value).stream())
+                        : Stream.of(each))
+                .filter(each -> module.names(in.file()).isOurs(each, "FencedTable")
+                        || module.names(in.file()).isOurs(each, "ClaimTable"));
+    }
+
+    /** Returns the name that a class declares if its annotation gives none, before a strategy or prefix applies. */
+    public String provisionalName(Known type) {
+        EntityName mapped = primary(type);
+        if (mapped.kind() == EntityName.Kind.PREFIXED && inheritsTable(type).isEmpty()) {
+            // Nothing shows that MyBatis-Plus maps this class.
+            return Names.snakeCase(type.type().name());
+        }
+        return isClassName(type, mapped) ? Names.snakeCase(mapped.table().text()) : mapped.table().toString();
     }
 
     /** Whether {@link #primary} is the name of a class, because no annotation names the table. */
-    public boolean isClassName(Known entity, EntityName name) {
+    private boolean isClassName(Known entity, EntityName name) {
         return line(entity).stream()
                 .anyMatch(each -> name.table().text().equals(each.type().name())
                         && each.type().annotations().stream()
@@ -111,29 +222,19 @@ public final class EntityTables {
     }
 
     /** Returns the collection and join tables. */
-    List<TableName> ofCollections(Known entity) {
-        Set<TableName> tables = new LinkedHashSet<>(ofChildren(entity));
-        for (Known each : line(entity)) {
+    List<TableName> collections(Known entity) { Set<TableName> tables = new LinkedHashSet<>(ofChildren(entity)); for (Known each : isMapped(entity) ? line(entity) : List.<Known>of()) {
             for (Field field : each.type().fields()) {
                 tables.addAll(named(each, field.annotations(), EntityMapping::isCollectionTable));
             }
             for (Method method : each.type().methods()) {
-                tables.addAll(named(each, method.annotations(), EntityMapping::isCollectionTable));
-            }
-        }
-        return List.copyOf(tables);
+                tables.addAll(named(each, method.annotations(), EntityMapping::isCollectionTable)); } } return NamingStrategies.of(module).appliedTo(List.copyOf(tables));
     }
 
     /**
      * Returns the tables of the objects in an aggregate of Spring Data JDBC, which rewrites them whenever it saves the
      * root.
      */
-    List<TableName> ofChildren(Known root) {
-        boolean isAggregate = !isEntity(root)
-                && (has(root, EntityMapping::marksAggregate)
-                        || fields(root)
-                                .anyMatch(each -> each.field().annotations().stream()
-                                        .anyMatch(mark -> EntityMapping.marksAggregate(type(each.in(), mark)))));
+    private List<TableName> ofChildren(Known root) { boolean isAggregate = !isEntity(root) && hasAnywhere(root, EntityMapping::marksAggregate);
         Set<TableName> tables = new LinkedHashSet<>();
         Set<String> seen = new HashSet<>();
         for (Deque<Known> pending = new ArrayDeque<>(isAggregate ? List.of(root) : List.of()); !pending.isEmpty(); ) {
@@ -148,7 +249,7 @@ public final class EntityTables {
                             pending.add(child);
                             if (attribute.annotations().stream()
                                     .noneMatch(each -> each.type().contains("Embedded"))) {
-                                tables.addAll(ofRows(child));
+                                tables.addAll(asMapped(child));
                             }
                         });
             }
@@ -156,15 +257,21 @@ public final class EntityTables {
         return List.copyOf(tables);
     }
 
+    /** Whether a class, a superclass or one of their fields has an annotation of a kind. */
+    private boolean hasAnywhere(Known type, Predicate<String> kind) {
+        return line(type).stream().anyMatch(each -> has(each, kind))
+                || fields(type).anyMatch(each -> each.field().annotations().stream().anyMatch(mark -> kind.test(type(each.in(), mark))));
+    }
+
     private Stream<KnownField> fields(Known type) {
         return line(type).stream().flatMap(in -> in.type().fields().stream().map(field -> new KnownField(in, field)));
     }
 
     /** Returns the entity and its mapped superclasses. */
-    private List<Known> line(Known entity) {
-        return module.withSupertypes(entity.type().qualifiedName()).stream()
-                .flatMap(type -> module.mappedType(type).stream())
-                .toList();
+    List<Known> line(Known entity) {
+        return Stream.concat(Stream.of(entity), module.withSupertypes(entity.type().qualifiedName()).stream().skip(1)
+    .flatMap(type -> module.mappedType(type).stream()))
+    .toList();
     }
 
     private Inheritance inheritance(List<Known> line) {
@@ -191,7 +298,12 @@ public final class EntityTables {
         return line.subList(line.indexOf(entity) + 1, line.size()).stream().noneMatch(this::isEntity);
     }
 
-    private boolean isEntity(Known known) {
+    /** Whether the class itself has a mapping. */
+    boolean isMapped(Known known) {
+        return isEntity(known) || has(known, EntityMapping::isTable);
+    }
+
+    boolean isEntity(Known known) {
         return has(known, EntityMapping::isEntity)
                 || module.mapped(known.type().qualifiedName()).isPresent();
     }
@@ -249,7 +361,7 @@ public final class EntityTables {
     }
 
     /** Returns the default table names under the usual naming strategies. */
-    static List<TableName> byDefault(String name) {
+    private static List<TableName> byDefault(String name) {
         return Stream.concat(
                         Stream.of(TableName.of(name), TableName.of(Names.snakeCase(name))),
                         underStrategies(Optional.empty(), name).stream())

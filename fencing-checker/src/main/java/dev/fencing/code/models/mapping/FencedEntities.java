@@ -1,5 +1,6 @@
 package dev.fencing.code.models.mapping;
 
+import dev.fencing.code.library.EntityLocking;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -37,6 +38,10 @@ public final class FencedEntities {
         WRITABLE
     }
 
+    /** An event of an entity, named like the end of its callbacks' annotations: Persist, Update or Remove. */
+    public record Event(String entity, String name) {}
+
+    private final Map<Event, Set<FencedTable>> callbacks;
     private final ProgramIndex module;
     private final Declarations declarations;
     private final Entities entities;
@@ -57,6 +62,12 @@ public final class FencedEntities {
     }
 
     public FencedEntities(ProgramIndex module, Declarations declarations, IndirectWrites indirect) {
+        this(module, declarations, indirect, Map.of());
+    }
+
+    /** {@code callbacks} holds the fenced tables that the lifecycle callbacks of each entity write. */
+    public FencedEntities(ProgramIndex module, Declarations declarations, IndirectWrites indirect, Map<Event, Set<FencedTable>> callbacks) {
+        this.callbacks = callbacks;
         this.indirect = new IndirectEntities(this, indirect);
         this.module = module;
         this.declarations = declarations;
@@ -230,8 +241,8 @@ public final class FencedEntities {
             // A custom update statement is checked where it is declared.
             if (has(entity.in(), "SQLUpdate")
                     || module.mapped(name(entity)).flatMap(MappedClass::update).isPresent()) {
-                tables.removeIf(FencedTable::hasEpochColumn);
-            }
+                tables.removeIf(FencedTable::hasEpochColumn); }
+            tables.addAll(callbacks.getOrDefault(new Event(name(entity), "Update"), Set.of()));
         }
         for (Attribute attribute : changed.map(List::of).orElseGet(() -> attributes(entity))) {
             tables.addAll(collectionTables(entity, attribute));
@@ -249,7 +260,35 @@ public final class FencedEntities {
     public Set<FencedTable> cascaded(Entity entity, Cascade cascade) {
         Set<FencedTable> tables = cascaded(attributes(entity), cascade);
         attributes(entity).forEach(attribute -> tables.addAll(collectionTables(entity, attribute)));
+        tables.addAll(cascade == Cascade.BULK_DELETE ? emptiedWith(entity) : ofCallbacks(entity, cascade));
         fenced(entity.tables()).forEach(tables::remove);
+        return tables;
+    }
+
+    /** Returns the tables that the lifecycle callbacks of an entity write. */
+    public List<FencedTable> ofCallbacks(Entity entity, Cascade cascade) {
+        return cascade.events().stream()
+                .flatMap(event -> callbacks.getOrDefault(new Event(name(entity), event), Set.of()).stream())
+                .toList();
+    }
+
+    /** Returns the tables that a JPQL DELETE of an entity writes. */
+    public List<FencedTable> ofBulkDelete(Entity entity) {
+        return Stream.of(fenced(entity.tables()), fenced(entities.ofSubclasses(entity)), emptiedWith(entity)).flatMap(List::stream).toList();
+    }
+
+    /** Returns the collection and join tables that such a statement empties, whichever side owns them. */
+    private List<FencedTable> emptiedWith(Entity entity) {
+        List<FencedTable> tables = new ArrayList<>();
+        for (Entity deleted : of(name(entity))) {
+            for (Attribute attribute : attributes(deleted)) {
+                tables.addAll(collectionTables(deleted, attribute));
+                text(attribute, "ManyToMany", "mappedBy").ifPresent(owning -> of(attribute.target())
+                        .forEach(owner -> attributes(owner).stream()
+                                .filter(each -> each.name().equals(owning))
+                                .forEach(each -> tables.addAll(collectionTables(owner, each)))));
+            }
+        }
         return tables;
     }
 
@@ -267,7 +306,7 @@ public final class FencedEntities {
             Attribute attribute = pending.pop();
             for (Entity target : of(attribute.target())) {
                 if (attribute.cascades(cascade) && visited.add(name(target))) {
-                    tables.addAll(fenced(target.tables()));
+                    tables.addAll(fenced(target.tables())); tables.addAll(ofCallbacks(target, cascade));
                     pending.addAll(attributes(target));
                 } else if (attribute.ownsTargetColumn()) {
                     tables.addAll(fenced(target.rows()));
@@ -323,6 +362,11 @@ public final class FencedEntities {
                                 && each.target().contains(".")));
     }
 
+    /** Returns the attribute with {@code @Version}. */
+    public Optional<Attribute> version(Entity entity) {
+        return attributes(entity).stream().filter(each -> each.annotation(EntityLocking.VERSION).isPresent()).findFirst();
+    }
+
     /** Whether an attribute maps the epoch or sequence column. */
     public boolean isEpoch(Attribute attribute, FencedTable table) {
         String column = text(attribute, "Column", "name").orElse(attribute.name());
@@ -359,7 +403,7 @@ public final class FencedEntities {
         return attribute
                 .annotation(annotation)
                 .flatMap(found -> module.signature(attribute.owner())
-                        .flatMap(in -> new EntityTables(module).text(found, element, in)));
+                        .flatMap(in -> EntityTables.of(module).text(found, element, in)));
     }
 
     private static String normalized(String sql) {

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 /**
  * Approximates a project's own naming strategy: it may remove or add each of its string literals as a prefix or suffix.
  */
-public final class NamingStrategies {
+final class NamingStrategies {
 
     private static final Pattern PART = Pattern.compile("[A-Za-z]\\w{0,19}");
     private static final int MAX_NESTED_PARTS = 12;
@@ -24,7 +24,11 @@ public final class NamingStrategies {
 
     private NamingStrategies() {}
 
-    public static NamingStrategies of(ProgramIndex module) {
+    static NamingStrategies of(ProgramIndex module) {
+        return module.shared(NamingStrategies.class, "", () -> in(module));
+    }
+
+    private static NamingStrategies in(ProgramIndex module) {
         NamingStrategies found = new NamingStrategies();
         for (SourceFile file : module.files()) {
             boolean names = file.types().stream()

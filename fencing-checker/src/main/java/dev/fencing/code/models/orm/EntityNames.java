@@ -1,12 +1,16 @@
 package dev.fencing.code.models.orm;
 
+import dev.fencing.code.execution.View;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.Generics;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.state.EnclosingMember;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.text.Alternative;
+import dev.fencing.text.Expansion;
+import dev.fencing.text.TextExpression;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -19,6 +23,7 @@ import java.util.stream.Stream;
 public record EntityNames(ProgramIndex module) {
 
     private static final Pattern ENTITY_NAME = Pattern.compile("#\\{\\s*+#entityName\\s*+}");
+    private static final Pattern AS_TARGET = Pattern.compile("(?i)\\s*+(?:(?:update|versioned|delete|from|insert|into)\\s++)++" + ENTITY_NAME);
 
     /**
      * Returns one copy of the query for each entity that the repository may store. A generic base repository may store
@@ -28,10 +33,7 @@ public record EntityNames(ProgramIndex module) {
         if (!query.atUse().text().contains("#entityName")) {
             return List.of(query);
         }
-        Optional<StaticType> rows = new Repositories(module).entity(StaticType.of(place.className()));
-        List<Alternative> all = rows.stream()
-                .flatMap(this::names)
-                .distinct()
+        List<Alternative> all = stored(place).map(Entities.Entity::name).distinct()
                 .map(name -> new Alternative(
                         query.atUse().replace(ENTITY_NAME, name),
                         query.atHome().replace(ENTITY_NAME, name),
@@ -41,12 +43,34 @@ public record EntityNames(ProgramIndex module) {
         return all.isEmpty() ? List.of(query) : all;
     }
 
-    private Stream<String> names(StaticType rows) {
+    /** Returns the entities that a query of a generic base repository may write, if the repository decides which. */
+    public List<Entities.Entity> targets(TextExpression query, EnclosingMember place) {
+        boolean isOpen = rows(place.className()).filter(StaticType::isVariable).isPresent()
+                && Expansion.of(query).stream().allMatch(each -> AS_TARGET.matcher(each.atUse().text()).lookingAt());
+        return isOpen ? stored(place).toList() : List.of();
+    }
+
+    private Stream<Entities.Entity> stored(EnclosingMember place) {
+        List<Entities.Entity> all = rows(place.className()).stream().flatMap(this::entities).toList();
+        // Under javac, a later module may extend a public repository for another entity.
+        boolean seesAll = View.of(module) == View.WHOLE_BUILD
+                || !SourceText.hasModifier(place.in().file(), place.in().type().span(), "public");
+        List<Entities.Entity> extended = module.implementations().named(place.className()).stream()
+                .flatMap(each -> rows(each.type().qualifiedName()).stream())
+                .flatMap(this::entities)
+                .filter(all::contains)
+                .toList();
+        return (seesAll && !extended.isEmpty() ? extended : all).stream();
+    }
+
+    private Optional<StaticType> rows(String repository) {
+        return new Repositories(module).entity(StaticType.of(repository));
+    }
+
+    private Stream<Entities.Entity> entities(StaticType rows) {
         Entities entities = Entities.of(module);
         return new Generics(module)
                 .possibleTypes(rows).stream()
-                        .flatMap(type ->
-                                !rows.isVariable() ? entities.ofRows(type).stream() : entities.below(type).stream())
-                        .map(Entities.Entity::name);
+                        .flatMap(type -> !rows.isVariable() ? entities.ofRows(type).stream() : entities.below(type).stream());
     }
 }

@@ -2,6 +2,7 @@ package dev.fencing.code.models.orm;
 
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.models.mapping.FencedEntities;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.JavaPlace;
@@ -89,26 +90,20 @@ public final class EntityQueries {
                 .filter(entity ->
                         entity.tables().stream().anyMatch(each -> each.name().equals(table)))
                 .map(entity -> TableName.of(entity.name()).name()));
-        return new EntityQueries(
-                entityTables(entities, Entity::rows, declared, today),
-                entityTables(
-                        entities,
-                        each -> Stream.concat(each.tables().stream(), entities.ofSubclasses(each).stream())
-                                .toList(),
-                        declared,
-                        today),
+        FencedEntities fenced = new FencedEntities(entities.module(), declared);
+        return new EntityQueries( entityTables(entities, each -> fenced.fenced(each.rows()), declared, today),
+    entityTables(entities, fenced::ofBulkDelete, declared, today),
                 parents.isEmpty() ? Optional.empty() : Optional.of(new SqlChecker(declared, today).knowing(parents)));
     }
 
     private static EntityTables entityTables(
-            Entities entities, Function<Entity, List<TableName>> tablesOf, Declarations declared, LocalDate today) {
+            Entities entities, Function<Entity, List<FencedTable>> tablesOf, Declarations declared, LocalDate today) {
         Map<TableName, FencedTable> tables = new LinkedHashMap<>();
         Map<TableName, String> epochs = new LinkedHashMap<>();
         Map<TableName, Wording> wordings = new HashMap<>();
         List<FencedTable> asTables = new ArrayList<>();
         for (Entity entity : entities.all()) {
             Optional<FencedTable> table = tablesOf.apply(entity).stream()
-                    .flatMap(each -> declared.fenced(each).stream())
                     .findFirst();
             TableName name = TableName.of(entity.name());
             if (table.isPresent() && tables.putIfAbsent(name, table.get()) == null) {

@@ -1,0 +1,73 @@
+package dev.fencing.code.entity;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.models.mapping.FencedEntities;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.table.FencedTable;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds the fenced tables that the callbacks and listeners of entities write by changing other entities. */
+record LifecycleCallbacks(CallGraph graph, FencedEntities entities, EntityChanges changes) {
+
+    /** Returns the tables for each event that has any. */
+    Map<FencedEntities.Event, Set<FencedTable>> tables() {
+        Map<FencedEntities.Event, Set<FencedTable>> found = new HashMap<>();
+        for (Entity entity : entities.all()) {
+            String name = entity.in().type().qualifiedName();
+            methods(name).forEach(method -> method.method().annotations().stream()
+                    .map(annotation -> Names.simple(annotation.type()))
+                    .filter(ManagedEntities::isWriteCallback)
+                    .forEach(annotation -> written(entity, method).forEach(table -> found.computeIfAbsent(
+                                    new FencedEntities.Event(name, annotation.replaceFirst("Pre|Post", "")),
+                                    key -> new LinkedHashSet<>())
+                            .add(table))));
+        }
+        return found;
+    }
+
+    /** Returns the methods of an entity, of its superclasses and of their listeners. */
+    private Stream<Member> methods(String entity) {
+        ProgramIndex module = graph.module();
+        return types(entity)
+                .flatMap(in -> Stream.concat(
+                        Stream.of(in),
+                        in.type().annotations().stream()
+                                .filter(each -> each.is(ManagedEntities.LISTENERS))
+                                .flatMap(each -> Attribute.constants(each, "value").stream())
+                                .flatMap(listener -> types(module.qualified(listener, in)))))
+                .flatMap(in -> in.type().methods().stream()
+                        .filter(method -> method.annotations().stream()
+                                .anyMatch(each -> ManagedEntities.isWriteCallback(Names.simple(each.type()))))
+                        .flatMap(method -> graph.declared(in.type().qualifiedName(), method.name()).stream()));
+    }
+
+    private Stream<Known> types(String type) {
+        return graph.module().withSupertypes(type).stream()
+                .filter(graph::isApplication)
+                .flatMap(each -> graph.module().signature(each).stream());
+    }
+
+    /** A change to an object that the callback loads is reported there, and one to the entity's own row adds nothing. */
+    private Stream<FencedTable> written(Entity entity, Member callback) {
+        return changes.in(callback).stream()
+                .filter(site -> changes.isLeftToCallers(callback, site))
+                .map(site -> site.origin().change())
+                .flatMap(change -> change.depth() == Change.Depth.SELF
+                        ? changes.affected(change).stream()
+                                .filter(entity::equals)
+                                .flatMap(same -> entities.changed(same, change.attribute()).stream())
+                                .filter(table -> !entities.fenced(entity.rows()).contains(table))
+                        : changes.affected(change).stream()
+                                .flatMap(other -> entities.changed(other, change.attribute()).stream()));
+    }
+}

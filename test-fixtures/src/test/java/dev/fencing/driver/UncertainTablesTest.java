@@ -1,0 +1,54 @@
+package dev.fencing.driver;
+import dev.fencing.rule.Rule;
+import dev.fencing.report.Report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A declaration on a class protects the class's table, or else the check says that it may not. */
+final class UncertainTablesTest {
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', nullValues = "none", textBlock = """
+            # the class                                | the created tables     | errors | warning
+            @Entity @FencedTable("t_wallet")           | none                   | 1      | none
+            @Entity @FencedTable("purses")             | purses                 | 1      | none
+            @Entity @FencedTable("old_wallet")         | wallet old_wallet      | 0      | none
+            @Entity @FencedTable("wallet_entry")       | wallet wallet_entry    | 0      | none
+            @Entity @FencedTable("purses")             | none                   | 0      | Cannot tell whether the rows of Wallet are in purses,
+            @Entity @FencedTable("a") @FencedTable("b")| a b                    | 0      | Cannot tell whether the rows of Wallet are in a or b,
+            @Entity @FencedTable                       | none                   | 1      | none
+            @Entity @FencedTable                       | other                  | 1      | none
+            @Entity @FencedTable                       | t_wallet               | 1      | No scanned file mentions the declared table wallet
+            @FencedTable                               | none                   | 0      | No scanned file mentions the declared table wallet
+            @MappedSuperclass @FencedTable             | none                   | 0      | No entity extends Wallet
+            """)
+    void theTableIsProtectedOrDoubted(String annotations, String created, int errors, String warning) throws IOException {
+        TemporaryProject project = new TemporaryProject(folder).with("src/main/java/Wallet.java", """
+                import dev.fencing.annotations.*;
+                import jakarta.persistence.*;
+                %s class Wallet { @Id long id; }
+                class Purge {
+                    EntityManager entities;
+                    void run(Wallet wallet) { %s }
+                }
+                """.formatted(annotations, annotations.contains("@Entity") ? "entities.remove(wallet);" : ""));
+        for (String table : created == null ? List.<String>of() : List.of(created.split(" "))) {
+            project.with("~/db/migration/R__" + table + ".sql", "CREATE TABLE " + table + " (id INT, writer_epoch BIGINT NOT NULL DEFAULT 0);");
+        }
+
+        Report report = CheckRun.of(project.config());
+
+        assertThat(report.findings()).filteredOn(each -> each.finding().rule() == Rule.UnfencedWrite).hasSize(errors);
+        assertThat(report.coverage().notes().stream().limit(1)).hasSize(warning == null ? 0 : 1).allMatch(note -> note.startsWith(warning));
+    }
+}
