@@ -11,15 +11,21 @@ import java.util.Optional;
  * @param start the offset in the file, in UTF-16 units from 0
  * @param note the allowance's reason if the write is allowed, the rule's id if it is a violation, otherwise empty
  * @param indirection the foreign keys and triggers through which it reaches the table, for internal use
+ * @param passesGuards whether it sets the epoch, or a non-job writer makes it, for internal use
  */
-public record WriteSite(
-        String table,
-        String kind,
-        String path,
-        int start,
-        Status status,
-        String note,
-        Optional<Indirection> indirection) {
+public record WriteSite(String table, String kind, String path, int start, Status status, String note, Optional<Indirection> indirection, boolean passesGuards) {
+
+    private static final String NON_JOB = "Not a job: ";
+
+/** Creates a write of which it is not known that guards accept it. */
+    public WriteSite(String table, String kind, String path, int start, Status status, String note, Optional<Indirection> indirection) {
+        this(table, kind, path, start, status, note, indirection, false);
+    }
+
+    /** Returns a copy with this value of {@link #passesGuards}. For internal use. */
+    public WriteSite passing(boolean passes) {
+        return new WriteSite(table, kind, path, start, status, note, indirection, passes);
+    }
 
     /** Creates a write whose statement names the table. */
     public WriteSite(String table, String kind, String path, int start, Status status, String note) {
@@ -28,12 +34,16 @@ public record WriteSite(
 
     /** Returns a copy with the status {@link Status#ALLOWED}, and with {@code reason} as its note. */
     public WriteSite allowed(String reason) {
-        return new WriteSite(table, kind, path, start, Status.ALLOWED, reason, indirection);
+        return new WriteSite(table, kind, path, start, Status.ALLOWED, reason, indirection, passesGuards);
     }
 
     /** Returns a copy that a non-job writer with this reason allows. For internal use. */
     public WriteSite ofNonJobWriter(String reason) {
-        return allowed("Not a job: " + reason);
+        return allowed(NON_JOB + reason); }
+
+    /** Whether a non-job writer allows this write. For internal use. */
+    public boolean isOfNonJobWriter() {
+        return status == Status.ALLOWED && note.startsWith(NON_JOB);
     }
 
     /** The status of a write. */

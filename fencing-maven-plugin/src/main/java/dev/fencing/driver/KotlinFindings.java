@@ -58,7 +58,7 @@ final class KotlinFindings {
                                         start(site.path(), site.start()),
                                         site.status(),
                                         site.note(),
-                                        site.indirection()))
+                                        site.indirection(), site.passesGuards()))
                                 .toList());
     }
 

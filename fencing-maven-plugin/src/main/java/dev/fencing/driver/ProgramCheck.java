@@ -135,10 +135,15 @@ final class ProgramCheck {
                         module, strings -> sources.checkLookedUp(strings, declarations, ofCode, today)),
                 (module, result) -> migrations(module, checker).inHistory(result));
         Map<LoadedModule, Found> found = new LinkedHashMap<>();
-        stages.apply(java.result().and(incomparableEpochs(java.result(), mappers)))
+        JavaSources.Checked counters = incomparableEpochs(java.result(), mappers);
+ CheckResult refused = new RefusedCode(program, group, statements().toList())
+                .in(Stream.concat(Stream.of(java.result()), mappers.stream().map(MapperCheck.Result::found))
+                        .flatMap(each -> each.sites().stream())
+                        .toList(), declarations);
+        stages.apply(java.result().and(counters.result()).and(refused))
                 .forEach((module, result) -> {
                     Set<String> paths = module.sourcePaths();
-                    List<EntryPoint> entryPoints = java.entryPoints().stream()
+                    List<EntryPoint> entryPoints = Stream.concat(java.entryPoints().stream(), counters.entryPoints().stream())
                             .filter(each -> paths.contains(each.path()))
                             .map(kotlin::moved)
                             .toList();
@@ -192,7 +197,7 @@ final class ProgramCheck {
         return new JavaSources.Checked(unseen.and(java.result()), java.entryPoints(), java.followed());
     }
 
-    private CheckResult incomparableEpochs(CheckResult java, List<MapperCheck.Result> mappers) {
+    private JavaSources.Checked incomparableEpochs(CheckResult java, List<MapperCheck.Result> mappers) {
         return sources.checkCounters(
                 declarations,
                 Stream.concat(Stream.of(java), mappers.stream().map(MapperCheck.Result::found))

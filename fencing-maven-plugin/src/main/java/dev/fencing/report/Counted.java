@@ -15,7 +15,7 @@ public final class Counted {
     }
 
     /** {@code a, b and 3 more}. */
-    static String list(List<?> items, int limit) {
+    public static String list(List<?> items, int limit) {
         return items.stream().limit(limit).map(String::valueOf).collect(Collectors.joining(", "))
                 + (items.size() > limit ? " and " + (items.size() - limit) + " more" : "");
     }

@@ -5,6 +5,7 @@ import dev.fencing.code.Module;
 import dev.fencing.code.Outside;
 import dev.fencing.code.ProjectChecker;
 import dev.fencing.code.Surroundings;
+import dev.fencing.code.checks.guards.MarkedSessions;
 import dev.fencing.code.checks.jobs.JobEffects;
 import dev.fencing.code.counters.CounterCheck;
 import dev.fencing.code.counters.SharedCounters;
@@ -267,18 +268,23 @@ public final class JavaSources {
         return SharedCounters.ofJobTables(index());
     }
 
-    /** Finds the tables that are written with epochs of different counters. */
-    public CheckResult checkCounters(
+    /** Finds the tables that are written with epochs of different counters, and the workers that write them. */
+    public Checked checkCounters(
             Declarations declarations,
             Stream<WriteSite> sites,
             Optional<String> leaseCounter,
             Supplier<Map<String, String>> mapperSql) {
         List<WriteSite> writes = sites.filter(CounterCheck::compares).toList();
-        return writes.isEmpty() || declarations.fenced().stream().noneMatch(FencedTable::hasEpochColumn)
-                ? CheckResult.empty()
-                : new CheckResult(
-                        new CounterCheck(index(), declarations, leaseCounter, mapperSql.get()).check(writes),
-                        List.of());
+        if (writes.isEmpty() || declarations.fenced().stream().noneMatch(FencedTable::hasEpochColumn)) {
+            return new Checked(CheckResult.empty(), List.of(), Set.of());
+        }
+        CounterCheck.Result found = new CounterCheck(index(), declarations, leaseCounter, mapperSql.get()).check(writes);
+        return new Checked(new CheckResult(found.findings(), List.of()), found.workers(), Set.of());
+    }
+
+    /** Returns what the code around some writes tells the guards. */
+    public MarkedSessions sessions(List<WriteSite> writes) {
+        return new MarkedSessions(index(), writes);
     }
 
     /** Whether only fenced jobs call a mapper's method, on the pool of their lease. */

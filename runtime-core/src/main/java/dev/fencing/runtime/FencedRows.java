@@ -10,7 +10,7 @@ import dev.fencing.runtime.internal.rows.Writers;
  * reads these rows to explain an update count of 0.
  *
  * <pre>{@code
- * FencedRows.of("inventory").where("sku = :sku")
+ * FencedRows.of("inventory").sharedCounter("job_epoch").where("sku = :sku")
  * }</pre>
  *
  * <p>The condition must be the statement's whole WHERE clause without the epoch predicate. Otherwise a row that the

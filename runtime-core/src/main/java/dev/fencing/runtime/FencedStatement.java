@@ -14,7 +14,7 @@ import java.util.List;
  *            SET reserved = reserved + :n, writer_epoch = :epoch
  *          WHERE sku = :sku AND writer_epoch < :epoch
  *         """,
- *         FencedRows.of("inventory").where("sku = :sku"));
+ *         FencedRows.of("inventory").sharedCounter("job_epoch").where("sku = :sku"));
  *
  * RESERVE.bind(token).set("n", 1).set("sku", sku).execute(connection).orThrow();
  * }</pre>

@@ -1,4 +1,5 @@
 package dev.fencing.runtime;
+import org.jspecify.annotations.Nullable;
 
 import dev.fencing.runtime.internal.claim.Cancellation;
 import dev.fencing.runtime.internal.claim.ClaimState;
@@ -89,7 +90,7 @@ public final class LeaseKeeper implements AutoCloseable {
      *     job in a transaction that rolled back
      * @throws Exception what the handler threw; the job stays claimed until its lease expires or the caller releases it
      */
-    public <R> R run(Claim claim, ExecutionHandler<R> handler) throws Exception {
+    public <R extends @Nullable Object> R run(Claim claim, ExecutionHandler<R> handler) throws Exception {
         return runWithin(claim, Optional.empty(), handler);
     }
 
@@ -100,7 +101,7 @@ public final class LeaseKeeper implements AutoCloseable {
      *
      * @throws IllegalArgumentException if the duration is not positive
      */
-    public <R> R run(Claim claim, Duration maxRunTime, ExecutionHandler<R> handler) throws Exception {
+    public <R extends @Nullable Object> R run(Claim claim, Duration maxRunTime, ExecutionHandler<R> handler) throws Exception {
         return runWithin(claim, Optional.of(requireRunTime(maxRunTime)), handler);
     }
 
@@ -111,7 +112,7 @@ public final class LeaseKeeper implements AutoCloseable {
         return maxRunTime;
     }
 
-    private <R> R runWithin(Claim claim, Optional<Duration> maxRunTime, ExecutionHandler<R> handler) throws Exception {
+    private <R extends @Nullable Object> R runWithin(Claim claim, Optional<Duration> maxRunTime, ExecutionHandler<R> handler) throws Exception {
         arbiter.epochs().requireOwn(claim.token());
         running.incrementAndGet();
         try {
@@ -159,7 +160,7 @@ public final class LeaseKeeper implements AutoCloseable {
         return arbiter;
     }
 
-    private <R> R execute(Claim claim, Optional<Duration> maxRunTime, ExecutionHandler<R> handler) throws Exception {
+    private <R extends @Nullable Object> R execute(Claim claim, Optional<Duration> maxRunTime, ExecutionHandler<R> handler) throws Exception {
         ClaimState state = ClaimState.of(claim.token());
         Renewals.Running run = renewals.begin(claim.issued());
         Cancellation cancellation = run.claim().cancellation();

@@ -5,12 +5,15 @@ import dev.fencing.code.checks.file.Suppressions;
 import dev.fencing.code.counters.EpochSources.Counter;
 import dev.fencing.code.counters.EpochSources.Source;
 import dev.fencing.code.execution.Roles;
+import dev.fencing.code.library.KotlinLibrary;
+import dev.fencing.code.paths.CodeSummaries;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
+import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
@@ -57,8 +60,15 @@ public final class CounterCheck {
                                 .anyMatch(rule -> rule.id().equals(site.note())));
     }
 
-    /** Returns at most one finding for each table of some writes that compare epochs. */
-    public List<Finding> check(List<WriteSite> writes) {
+    /**
+     * The result.
+     *
+     * @param workers the methods that take the claims under which the tables are written
+     */
+    public record Result(List<Finding> findings, List<EntryPoint> workers) {}
+
+    /** Checks the tables of some writes that compare epochs. */
+    public Result check(List<WriteSite> writes) {
         Roles roles = new Roles(graph.module());
         Map<Member, List<TableName>> marked = new LinkedHashMap<>();
         graph.module().files().stream()
@@ -68,22 +78,50 @@ public final class CounterCheck {
                 .forEach(member -> roles.fencedWrite(member).ifPresent(tables -> marked.put(member, tables)));
         Map<String, List<WriteSite>> byTable = writes.stream().collect(Collectors.groupingBy(WriteSite::table));
         List<Finding> findings = new ArrayList<>();
+        List<EntryPoint> workers = new ArrayList<>();
         for (FencedTable table : declarations.fenced()) {
             List<WriteSite> own = byTable.get(table.name().toString());
-            if (own != null && table.hasEpochColumn() && !isSettled(table)) {
-                check(
-                                table,
-                                marked.entrySet().stream()
-                                        .filter(each -> each.getValue().isEmpty()
-                                                ? declarations.fenced().size() == 1 || contains(each.getKey(), own)
-                                                : each.getValue().stream()
-                                                        .anyMatch(name -> declarations.isNamed(table.name(), name)))
-                                        .map(Map.Entry::getKey)
-                                        .toList())
-                        .ifPresent(findings::add);
+            if (own != null && table.hasEpochColumn()) {
+                List<Member> writers = marked.entrySet().stream()
+                        .filter(each -> each.getValue().isEmpty()
+                                ? declarations.fenced().size() == 1 || contains(each.getKey(), own)
+                                : each.getValue().stream().anyMatch(name -> declarations.isNamed(table.name(), name)))
+                        .map(Map.Entry::getKey)
+                        .toList();
+                Set<Source> found = sources.above(writers);
+                found.stream().map(each -> entryPoint(table, each.worker())).distinct().forEach(workers::add);
+                if (!isSettled(table)) {
+                    check(table, writers, found).ifPresent(findings::add);
+                }
+                withoutCounter(table).forEach(findings::add);
             }
         }
-        return findings;
+        return new Result(findings, workers);
+    }
+
+    private static EntryPoint entryPoint(FencedTable table, Member worker) {
+        return new EntryPoint(
+                table.name().toString(),
+                KotlinLibrary.sourceName(CodeSummaries.fullName(worker)),
+                "worker that takes a claim",
+                EntryPoint.Status.FENCED,
+                worker.in().file().path(),
+                worker.method().span().start());
+    }
+
+    /** The runtime refuses every token for rows that do not say whose epochs they hold. */
+    private Stream<Finding> withoutCounter(FencedTable table) {
+        return CounterSettings.of(graph).rowsOf(table.name())
+                .filter(rows -> rows.isBound() && rows.counter().isEmpty() && !rows.isOfOneJob())
+                .filter(rows -> !Suppressions.cover(graph.annotations(rows.member()), Rule.IncomparableEpochs))
+                .map(rows -> new Finding(
+                        Rule.IncomparableEpochs,
+                        rows.member().in().file().path(),
+                        rows.start().span().start(),
+                        rows.start().span().end(),
+                        Optional.of(table.name().toString()),
+                        "These rows of " + table.name() + " do not say which counter their epochs come from, so every use of them throws.",
+                        Optional.of("Add .sharedCounter(\"job_epoch\"), with the counter of the claims. If each row belongs to one job, add .ofOneJob() instead.")));
     }
 
     private boolean isSettled(FencedTable table) {
@@ -97,8 +135,7 @@ public final class CounterCheck {
                         && member.method().span().contains(new Span(site.start(), site.start())));
     }
 
-    private Optional<Finding> check(FencedTable table, List<Member> writers) {
-        Set<Source> found = sources.above(writers);
+    private Optional<Finding> check(FencedTable table, List<Member> writers, Set<Source> found) {
         List<Counter> counters = found.stream().map(Source::counter).distinct().toList();
         if ((counters.size() < 2 && counters.stream().noneMatch(Counter::isMany))
                 || writers.stream()

@@ -126,8 +126,12 @@ public final class BackgroundWork {
                 || type.endsWith("ScheduledTaskRegistrar")
                 || type.endsWith("LockingTaskExecutor")
                 || type.startsWith("org.springframework.scheduling.config.")
-                || type.startsWith("org.jobrunr.scheduling.")
-                || type.startsWith("com.github.kagkarlsson.scheduler.task.");
+                || storesCalls(type) || type.startsWith("com.github.kagkarlsson.scheduler.task.");
+    }
+
+    /** Whether a scheduler does not run the lambda that it is given, but stores the call in it. */
+    public static boolean storesCalls(String type) {
+        return type.startsWith("org.jobrunr.scheduling.");
     }
 
     /** Whether a scheduler passes an object of this type to its jobs. */

@@ -139,4 +139,19 @@ public final class FencingRuntime {
     public static boolean issuesClaim(String type, String method) {
         return ARBITERS.contains(type) && ISSUING.contains(method);
     }
+
+    /** Whether a call tells the guards that its session is a non-job writer. */
+    public static boolean marksNonJob(String type, String method) {
+        return type.equals("dev.fencing.runtime.NonJobWrite")
+                || (type.equals("dev.fencing.runtime.WriteScope") && method.equals("nonJob"))
+                || (type.equals(TRANSACTIONS) && method.equals("declareNonJobWrite"));
+    }
+
+    /** Whether a call presents an epoch to the guards, for its callback or for what follows. */
+    public static boolean presentsEpoch(String type, String method) {
+        return type.equals("dev.fencing.runtime.PresentedEpoch")
+                || type.equals(JOBS)
+                || (type.equals("dev.fencing.runtime.WriteScope") && method.equals("job"))
+                || (type.startsWith("dev.fencing.runtime.") && method.matches("(?:run|join)?(?:[iI]n)?Transaction|runFenced"));
+    }
 }

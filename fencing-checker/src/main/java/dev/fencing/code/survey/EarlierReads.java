@@ -7,6 +7,7 @@ import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.entity.RowLocks;
 import dev.fencing.code.execution.DeclaredTransactions;
+import dev.fencing.code.library.EntityLocking;
 import dev.fencing.code.library.Transactions;
 import dev.fencing.code.paths.Step;
 import dev.fencing.code.resolve.Member;
@@ -81,8 +82,9 @@ final class EarlierReads {
             Set<Guard> locks = EnumSet.noneOf(Guard.class);
             locks.addAll(before.locks());
             body.syntax().calls().stream()
-                    .filter(call -> call.span().end() < at.span().end() && isIn(transaction, call))
-                    .flatMap(call -> reads(body, call).stream())
+     .filter(call -> call.span().end() < at.span().end() && isIn(transaction, call))
+     .filter(call -> !Set.of(Read.PLAIN).containsAll(reads(body, call)) && !isLate(body, call, at, before))
+     .flatMap(call -> reads(body, call).stream())
                     .filter(read -> read != Read.PLAIN)
                     .forEach(read -> locks.add(read == Read.SKIPPING ? Guard.SKIP_LOCKED : Guard.ROW_LOCK));
             return new State(
@@ -92,6 +94,30 @@ final class EarlierReads {
                             ? source(body, body.syntax().asCall(at), before.source(), transaction)
                             : before.source());
         });
+    }
+
+    /**
+     * Whether a step uses a value that was read before a lock was taken. A read that only gives the key of a locking
+     * query does no harm, and neither does one of an entity that the lock loads again.
+     */
+    private boolean isLate(TypedBody body, Expression.Call lock, Expression at, State before) {
+        List<Expression> used = (at instanceof Expression.Call call ? body.syntax().pipeline(call).map(Expression.class::cast) : Stream.of(at))
+                .flatMap(body.syntax()::ingredients)
+                .toList();
+        boolean reselects = EntityLocking.reloads(lock.name()) || body.syntax().isUsed(lock);
+        List<Expression> keys = reselects ? ingredients(body, lock).toList() : List.of();
+        return used.stream()
+                .filter(part -> part.span().end() <= lock.span().start() && BodySyntax.position(keys, part) < 0)
+                .anyMatch(part -> reads(body, part).equals(Set.of(Read.PLAIN)))
+                || (before.source() != Source.OTHER
+                        && !reselects
+                        && used.stream().anyMatch(part -> isParameter(body, part)));
+    }
+
+    private static boolean isParameter(TypedBody body, Expression value) {
+        return body.syntax().variable(value)
+                .filter(each -> BodySyntax.position(body.member().method().parameters(), each.declaration()) >= 0)
+                .isPresent();
     }
 
     /** Returns the code of the transaction that a method itself runs around one of its expressions. */
@@ -147,14 +173,10 @@ final class EarlierReads {
     }
 
     private Source oldest(TypedBody body, Stream<Expression> parts, Source passed, Optional<Span> transaction) {
-        List<?> parameters = body.member().method().parameters();
+        
         return parts.map(part -> !reads(body, part).isEmpty()
                         ? isIn(transaction, part) ? Source.READ : Source.OLD_READ
-                        : body.syntax()
-                                .variable(part)
-                                .filter(each -> BodySyntax.position(parameters, each.declaration()) >= 0)
-                                .map(any -> passed)
-                                .orElse(Source.OTHER))
+                        : isParameter(body, part) ? passed : Source.OTHER)
                 .max(Source::compareTo)
                 .orElse(Source.OTHER);
     }

@@ -17,6 +17,7 @@ import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
@@ -87,14 +88,21 @@ final class JobList {
                         || name.endsWith("IfFree"))
                 .collect(Collectors.toSet());
         graph.members()
-                .filter(member -> member.method().body().isPresent())
-                .forEach(member -> whole(member)
+                .filter(member -> member.method().body().isPresent()) .forEach(member -> whole(member)
                         .or(() -> starting.contains(member)
                                         || paths.steps(member).stream()
                                                 .anyMatch(step -> step.start().isPresent())
                                 ? callbacks(member)
                                 : Optional.empty())
                         .ifPresent(this::add));
+        // JobRunr stores the one call that its lambda makes, so that method is the job.
+        graph.members()
+                .filter(member -> member.in().file().text().contains("jobrunr") && member.method().body().isPresent())
+                .flatMap(member -> Links.of(graph).from(member).stream())
+                .filter(link -> isStored(graph.body(link.caller()), link.call()) && callees(link).contains(link.callee()))
+                .map(Links.Link::callee)
+                .filter(callee -> !callee.isCompiled())
+                .forEach(callee -> add(new Job(callee, PathMessages.kind(Start.SCHEDULED), protection(callee, Protection.NONE), code -> true)));
         List<Run> runs = new ArrayList<>();
         while (!pending.isEmpty()) {
             runs.add(follow(pending.pop()));
@@ -136,14 +144,25 @@ final class JobList {
                         || Links.of(graph).from(member).stream()
                                 .anyMatch(link -> link.call().span().equals(call.span()))
                         || !BackgroundWork.maySchedule(call.name()))
-                .flatMap(call -> jobCode.at(body, call).stream())
-                .findFirst()
+                .filter(call -> !isStored(body, call) && !BackgroundWork.storesCalls(body.owner(call)))
+    .flatMap(call -> jobCode.at(body, call).stream()) .findFirst()
                 .map(kind -> new Job(
                         member,
                         kind == JobCode.Kind.SCHEDULED ? CALLBACK : PathMessages.kind(Start.of(kind)),
                         protection(member, Protection.NONE),
                         code -> jobCode.at(body, code).isPresent()))
                 .filter(job -> !isScheduler || !job.schedulesParameter());
+    }
+
+    /** Whether a call is the one that a lambda or method reference hands to JobRunr. */
+    private static boolean isStored(TypedBody body, Expression.Call call) {
+        BodySyntax syntax = body.syntax();
+        return syntax.consumer(call).filter(outer -> !syntax.isReference(call)).isEmpty()
+                && syntax.calls().stream()
+                        .anyMatch(outer -> outer.arguments().stream()
+                                        .anyMatch(each -> (each instanceof Expression.Lambda || each instanceof Expression.Reference)
+                                                && each.span().contains(call.span()))
+                                && BackgroundWork.storesCalls(body.owner(outer)));
     }
 
     private Protection protection(Member member, Protection inherited) {

@@ -6,17 +6,23 @@ import dev.fencing.code.checks.advice.WriterAdvice;
 import dev.fencing.code.entity.Change;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.library.MyBatisPlus;
+import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.VersionedEntities;
 import dev.fencing.code.paths.Step;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.rule.SurveyedJob.Form;
 import dev.fencing.rule.check.SqlForms;
 import dev.fencing.table.TableName;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Tells the survey the form of a write, apart from the row locks that its job holds. */
 final class WriteForms {
@@ -42,10 +48,49 @@ final class WriteForms {
                 .map(sql -> SqlForms.of(graph.module().sql().parse(sql), table))
                 .toList();
         Form form = ofSql.isEmpty() ? generated(write, source, hasLoaded) : SqlForms.riskiest(ofSql.stream());
-        if (form == Form.DELETES_BY_KEY && source != EarlierReads.Source.OTHER) {
+        if (write.at() instanceof Expression.Call call && form != Form.INSERTS && testsStateInWrapper(graph.body(write.member()), call)) {
+            return Form.CONDITIONAL;
+        } else if (form == Form.DELETES_BY_KEY && source != EarlierReads.Source.OTHER) {
             return source == EarlierReads.Source.RESELECTED ? Form.DELETES_RESELECTED : Form.DELETES_READ;
         }
         return form == Form.SAVES_LOADED && isVersioned(table) ? Form.VERSIONED : form;
+    }
+
+    /**
+     * The check keeps only those parts of a MyBatis-Plus wrapper that can prove a fence, so its SQL may lack a condition,
+     * or the columns that an entity argument assigns.
+     */
+    private static boolean testsStateInWrapper(TypedBody body, Expression.Call write) {
+        BodySyntax syntax = body.syntax();
+        List<Expression.Call> steps = syntax.pipeline(write)
+                .flatMap(syntax::ingredients)
+                .flatMap(each -> Stream.concat(
+                        Stream.of(each),
+                        syntax.variable(each).stream()
+                                .flatMap(variable -> syntax.uses(variable.declaration()).stream())
+                                .flatMap(use -> syntax.parent(use).stream())))
+                .filter(each -> each instanceof Expression.Call || each instanceof Expression.New)
+                .flatMap(each -> each instanceof Expression.Call call ? syntax.pipeline(call) : Stream.of(syntax.asCall(each)))
+                .toList();
+        if (steps.stream().flatMap(each -> body.operations(each).stream()).noneMatch(Operation.CreatesWrapper.class::isInstance)
+                || steps.stream().anyMatch(each -> each.name().equals("or"))) {
+            return false;
+        }
+        Set<String> assigned = steps.stream()
+                .filter(each -> each.name().startsWith("set"))
+                .map(each -> each.name().equals("set") ? column(each) : Names.property(each.name()))
+                .collect(Collectors.toSet());
+        return steps.stream()
+                .filter(each -> !column(each).isEmpty())
+                .anyMatch(each -> MyBatisPlus.testsState(each.name(), assigned.contains(column(each))));
+    }
+
+    /** Returns the attribute that a step names first. A step that begins with a flag is optional, and names none. */
+    private static String column(Expression.Call step) {
+        Expression first = step.arguments().isEmpty() ? step : step.arguments().get(0);
+        return first instanceof Expression.Reference getter
+                ? Names.property(getter.name())
+                : first instanceof Expression.Text name ? Entities.camelCase(name.text().text()) : "";
     }
 
     boolean isVersioned(TableName table) {

@@ -13,6 +13,7 @@ import dev.fencing.rule.context.ClaimTableEvidence;
 import dev.fencing.rule.context.ConfiguredTables;
 import dev.fencing.rule.context.DeclaredTables;
 import dev.fencing.rule.context.EpochBindings;
+import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.fix.FixAdvisor;
 import dev.fencing.rule.message.ClaimMessages;
@@ -49,7 +50,7 @@ final class ClaimRules {
 
     private final SqlOrigin origin;
     private final EpochBindings bindings;
-    private final ClaimTableEvidence evidence;
+    private final ClaimTableEvidence evidence; private final EpochCounters counters;
 
     /**
      * The row locks of the stored routine that was checked last, so that its body is searched once for all of its
@@ -57,8 +58,7 @@ final class ClaimRules {
      */
     private final Map<List<Object>, RoutineLocks> lastRoutine = new HashMap<>();
 
-    ClaimRules(SqlOrigin origin, EpochBindings bindings, ClaimTableEvidence evidence) {
-        this.origin = origin;
+    ClaimRules(SqlOrigin origin, EpochBindings bindings, ClaimTableEvidence evidence, EpochCounters counters) { this.counters = counters; this.origin = origin;
         this.bindings = bindings;
         this.evidence = evidence;
     }
@@ -95,7 +95,7 @@ final class ClaimRules {
                         && !(fixed.acknowledges() && omitsKey(corrected, table));
         Diagnostic diagnostic;
         if (verdict instanceof ClaimVerdict.UnfencedClaim claim) {
-            diagnostic = advisor.forClaimTable(
+            diagnostic = advisor.forClaimTable(counters, 
                     ClaimMessages.claim(table, write, claim.why(), wording), target, true, isSound);
         } else if (verdict instanceof ClaimVerdict.UnfencedAcknowledgement acknowledgement) {
             Diagnostic plain = ClaimMessages.acknowledgement(table, write, acknowledgement.why(), wording);
@@ -103,7 +103,7 @@ final class ClaimRules {
                     && !(origin instanceof SqlOrigin.Migration)
                     && declared.isTopLevel()
                     && ClaimProof.needsNoClaim(write, target, declared.proofRules(), setting);
-            Diagnostic fixed = advisor.forClaimTable(plain, target, false, isSound);
+            Diagnostic fixed = advisor.forClaimTable(counters, plain, target, false, isSound);
             diagnostic = mayBeRequest
                     ? ClaimMessages.orNonJobWriter(table, fixed)
                     : ClaimMessages.orCancellation(table, write, fixed, wording);

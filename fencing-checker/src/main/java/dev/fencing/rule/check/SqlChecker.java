@@ -137,7 +137,7 @@ public final class SqlChecker {
 
     /** Returns a checker that also knows these counters. */
     public SqlChecker withCounters(EpochCounters more) {
-        EpochCounters all = counters.and(more.names().stream());
+        EpochCounters all = counters.and(more);
         return all.equals(counters) ? this : new SqlChecker(tables, today, schema, all, indirect, evidence);
     }
 
@@ -267,7 +267,7 @@ public final class SqlChecker {
     }
 
     private ScriptChecker scriptChecker(ProtectionTimeline timeline, SqlOrigin origin, EpochBindings bindings) {
-        WriteChecker writes = new WriteChecker(tables, timeline.resolver(), origin, bindings, evidence.orElseThrow());
+        WriteChecker writes = new WriteChecker(tables, timeline.resolver(), origin, bindings, evidence.orElseThrow(), counters);
         return new ScriptChecker(tables, timeline, origin, writes, counters, schema, indirect);
     }
 

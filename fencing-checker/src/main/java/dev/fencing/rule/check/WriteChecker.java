@@ -7,6 +7,7 @@ import dev.fencing.rule.context.ClaimTableEvidence;
 import dev.fencing.rule.context.DeclaredTable;
 import dev.fencing.rule.context.DeclaredTables;
 import dev.fencing.rule.context.EpochBindings;
+import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.context.TableResolver;
@@ -21,6 +22,7 @@ import dev.fencing.schema.Table;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import dev.fencing.table.Wording;
+import dev.fencing.write.Assignment;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
 import dev.fencing.write.WriteScope;
@@ -62,15 +64,14 @@ final class WriteChecker {
             DeclaredTables tables,
             TableResolver resolver,
             SqlOrigin origin,
-            EpochBindings bindings,
-            ClaimTableEvidence evidence) {
+            EpochBindings bindings, ClaimTableEvidence evidence, EpochCounters counters) {
         this.tables = tables;
         this.resolver = resolver;
         this.origin = origin;
         this.unknownTargetRules = new UnknownTargetRules(tables, origin);
         this.claimCheckRules = new ClaimCheckRules(tables.declarations(), origin, bindings.withTickets());
         this.rowFenceRules = new RowFenceRules(tables.declarations(), origin, bindings, claimCheckRules);
-        this.claimRules = new ClaimRules(origin, bindings.withTickets(), evidence);
+        this.claimRules = new ClaimRules(origin, bindings.withTickets(), evidence, counters);
     }
 
     /**
@@ -102,7 +103,7 @@ final class WriteChecker {
                     .withWording(origin.wording(target.declared().name()));
             WriteOutcome outcome = check(new DeclaredWrite(step, write, target, schema, rules));
             TableName table = target.declared().name();
-            PendingResult pending = PendingResult.ofWrite(step, write, List.of(table), outcome.diagnostic());
+            PendingResult pending = PendingResult.ofWrite(step, write, List.of(table), outcome.diagnostic()).settingEpoch(setsEpoch(write, target));
             Result result = new Result(
                     write.writeScope().isTriggered() && !target.declared().hasEpochColumn()
                             ? pending.through(Indirection.ofLink(IndirectWrites.link(table, write)))
@@ -184,5 +185,16 @@ final class WriteChecker {
         ProofRules rules = write.writeScope().kind() == WriteScope.Kind.SCRIPT ? origin.rules() : ProofRules.ROUTINE;
         return rules.withWritesTakingTurns(step.script().dialect().writesTakeTurns())
                 .withClaimTables(tables.claimTableNames());
+    }
+
+    private static boolean setsEpoch(Write.ToTable write, WrittenTable target) {
+        if (!(write instanceof Write.Update update) || !(target.declared() instanceof DeclaredTable.Fenced fenced)) {
+            return false;
+        }
+        FencedTable table = target.rename(fenced.table());
+        return update.assignments().stream()
+                .map(Assignment::column)
+                .anyMatch(column -> column.equalsIgnoreCase(table.epochColumn())
+                        || table.sequenceColumn().filter(column::equalsIgnoreCase).isPresent());
     }
 }

@@ -3,10 +3,13 @@ package dev.fencing.rule.context;
 import dev.fencing.sql.Chars;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -16,18 +19,19 @@ import java.util.stream.Stream;
  * The sequences and one-row tables from which claims take their epochs.
  *
  * @param names in lower case and without schemas
+ * @param nextValues by the name of an epoch column, the expression with which claims take it from a sequence
  */
-public record EpochCounters(Set<String> names) {
+public record EpochCounters(Set<String> names, Map<String, String> nextValues) {
 
     /** The counter of the runtime's schema files. */
-    public static final EpochCounters DEFAULT = new EpochCounters(Set.of("job_epoch"));
+    public static final EpochCounters DEFAULT = new EpochCounters(Set.of("job_epoch"), Map.of());
 
     /** Matches what follows the epoch column in a claim that takes the next value of a sequence. */
     private static final Pattern NEXT_VALUE = Pattern.compile(
             "(?i)\\s*+=\\s*+(?:nextval\\s*+\\(\\s*+'?+([\\w.]++)|next\\s++value\\s++for\\s++([\\w.]++)|([\\w.]+)\\.nextval)");
 
     public EpochCounters {
-        names = Set.copyOf(names);
+        names = Set.copyOf(names); nextValues = Map.copyOf(nextValues);
     }
 
     public boolean has(TableName written) {
@@ -38,7 +42,13 @@ public record EpochCounters(Set<String> names) {
     public EpochCounters and(Stream<String> written) {
         Stream<String> more =
                 written.flatMap(name -> TableName.parse(name).stream()).map(TableName::name);
-        return new EpochCounters(Stream.concat(names.stream(), more).collect(Collectors.toSet()));
+        return new EpochCounters(Stream.concat(names.stream(), more).collect(Collectors.toSet()), nextValues); }
+
+    /** Adds other counters. */
+    public EpochCounters and(EpochCounters other) {
+        Map<String, String> both = new HashMap<>(other.nextValues);
+        both.putAll(nextValues);
+        return new EpochCounters(and(other.names.stream()).names, both);
     }
 
     /**
@@ -46,26 +56,40 @@ public record EpochCounters(Set<String> names) {
      * before any statement is checked.
      */
     public EpochCounters andOfClaims(List<? extends CharSequence> files, Declarations declarations) {
-        return and(ofClaims(files, declarations).stream());
+        Map<String, String> expressions = new HashMap<>();
+        Set<String> sequences = new HashSet<>();
+        search(files, declarations, (column, next) -> {
+            String name = sequence(next);
+            sequences.add(name);
+            expressions.putIfAbsent(
+                    column.toLowerCase(Locale.ROOT),
+                    next.start(1) >= 0 ? "nextval('" + name + "')" : next.start(2) >= 0 ? "NEXT VALUE FOR " + name : name + ".NEXTVAL");
+        });
+        return and(sequences.stream()).and(new EpochCounters(Set.of(), expressions));
     }
 
     /** Returns those sequences as they are written. */
     public static Set<String> ofClaims(List<? extends CharSequence> files, Declarations declarations) {
         Set<String> found = new HashSet<>();
-        declarations.claims().stream()
-                .flatMap(table ->
-                        Stream.of(table.epochColumn(), table.epochColumn().toUpperCase(Locale.ROOT)))
-                .distinct()
-                .forEach(column -> files.forEach(file -> addSequences(Chars.of(file), column, found)));
+        search(files, declarations, (column, next) -> found.add(sequence(next)));
         return found;
     }
 
-    private static void addSequences(Chars text, String column, Set<String> found) {
-        for (int at = text.indexOf(column, 0); at >= 0; at = text.indexOf(column, at + 1)) {
-            Matcher next = NEXT_VALUE.matcher(text).region(at + column.length(), text.length());
-            if (next.lookingAt()) {
-                found.add(next.group(next.start(1) >= 0 ? 1 : next.start(2) >= 0 ? 2 : 3));
-            }
-        }
+    private static void search(List<? extends CharSequence> files, Declarations declarations, BiConsumer<String, Matcher> found) {
+        declarations.claims().stream()
+                .flatMap(table -> Stream.of(table.epochColumn(), table.epochColumn().toUpperCase(Locale.ROOT)))
+                .distinct()
+                .forEach(column -> files.stream().map(Chars::of).forEach(text -> {
+                    for (int at = text.indexOf(column, 0); at >= 0; at = text.indexOf(column, at + 1)) {
+                        Matcher next = NEXT_VALUE.matcher(text).region(at + column.length(), text.length());
+                        if (next.lookingAt()) {
+                            found.accept(column, next);
+                        }
+                    }
+                }));
+    }
+
+    private static String sequence(Matcher next) {
+        return next.group(next.start(1) >= 0 ? 1 : next.start(2) >= 0 ? 2 : 3);
     }
 }

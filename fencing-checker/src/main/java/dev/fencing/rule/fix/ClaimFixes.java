@@ -7,6 +7,7 @@ import dev.fencing.write.Assignment;
 import dev.fencing.write.Write;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Generates candidate fixes that make a claim increment the epoch and return the new epoch to the worker. */
 final class ClaimFixes {
@@ -14,14 +15,15 @@ final class ClaimFixes {
     private final EpochClauses clauses;
     private final StatementLayout layout;
     private final Dialect dialect;
-    private final Tokens statement;
+    private final Tokens statement; private final Optional<String> nextValue;
 
     /**
      * Creates a generator for one claim.
      *
      * @param statement the whole statement that contains the claim, including any WITH clause or enclosing SELECT
+     * @param nextValue the expression with which the other claims take their epochs from a sequence
      */
-    ClaimFixes(EpochClauses clauses, Dialect dialect, Tokens statement) {
+    ClaimFixes(EpochClauses clauses, Dialect dialect, Tokens statement, Optional<String> nextValue) { this.nextValue = nextValue;
         this.statement = statement;
         this.clauses = clauses;
         this.layout = clauses.layout();
@@ -51,7 +53,7 @@ final class ClaimFixes {
     }
 
     private List<List<Edit>> increments(List<Assignment> assignments, String column) {
-        return clauses.stores(assignments, dialect.nextEpoch(column));
+        return clauses.stores(assignments, nextValue.orElseGet(() -> dialect.nextEpoch(column)));
     }
 
     private List<List<Edit>> forMerge(Write.Merge merge, String column) {

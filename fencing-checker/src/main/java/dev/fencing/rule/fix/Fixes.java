@@ -2,6 +2,7 @@ package dev.fencing.rule.fix;
 
 import dev.fencing.proof.fence.Verdict;
 import dev.fencing.rule.Edit;
+import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.message.ClaimWrites;
 import dev.fencing.sql.Dialect;
@@ -73,9 +74,7 @@ final class Fixes {
             Write.ToTable write,
             Tokens statement,
             ClaimTable table,
-            boolean isClaim,
-            SqlOrigin origin,
-            Dialect dialect) {
+            boolean isClaim, SqlOrigin origin, Dialect dialect, EpochCounters counters) {
         if (!VerifiedFix.mayBeShown(write)) {
             return List.of();
         }
@@ -85,7 +84,7 @@ final class Fixes {
         List<String> spellings = EpochSpelling.in(write, layout, table.epochColumn(), origin, Wording.PLAIN);
         if (isClaim) {
             String epoch = spellings.stream().findFirst().orElse(origin.placeholder());
-            return new ClaimFixes(clauses, dialect, statement).candidates(write, epoch);
+            return new ClaimFixes(clauses, dialect, statement, Optional.ofNullable(counters.nextValues().get(table.epochColumn()))).candidates(write, epoch);
         }
         if (ClaimWrites.hasNoCondition(write)) {
             return List.of();

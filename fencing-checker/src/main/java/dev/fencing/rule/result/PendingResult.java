@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param kind the statement kind, if it is a write
  * @param diagnostic the violation; empty if the write is correct
  * @param indirection the foreign keys and triggers that it concerns
+ * @param setsEpoch whether it is an update that assigns the table's epoch or sequence column
  */
 public record PendingResult(
         ParsedScript script,
@@ -33,7 +34,7 @@ public record PendingResult(
         List<TableName> tables,
         Optional<String> kind,
         Optional<Diagnostic> diagnostic,
-        Optional<Indirection> indirection) {
+        Optional<Indirection> indirection, boolean setsEpoch) {
 
     public PendingResult {
         extents = List.copyOf(extents);
@@ -56,9 +57,7 @@ public record PendingResult(
                 List.of(Extent.of(extent)),
                 tables,
                 kind,
-                diagnostic,
-                Optional.empty());
-    }
+                diagnostic, Optional.empty(), false); }
 
     /** Creates the result for a write. Its range runs from the verb to the end of the table name. */
     public static PendingResult ofWrite(
@@ -84,11 +83,14 @@ public record PendingResult(
     }
 
     public PendingResult with(Optional<String> newKind, Optional<Diagnostic> newDiagnostic) {
-        return new PendingResult(script, statement, start, end, extents, tables, newKind, newDiagnostic, indirection);
+        return new PendingResult(script, statement, start, end, extents, tables, newKind, newDiagnostic, indirection, setsEpoch);
     }
 
     public PendingResult through(Indirection other) {
-        return new PendingResult(script, statement, start, end, extents, tables, kind, diagnostic, Optional.of(other));
+        return new PendingResult(script, statement, start, end, extents, tables, kind, diagnostic, Optional.of(other), setsEpoch); }
+
+    public PendingResult settingEpoch(boolean sets) {
+        return new PendingResult(script, statement, start, end, extents, tables, kind, diagnostic, indirection, sets);
     }
 
     /**
@@ -110,7 +112,7 @@ public record PendingResult(
                 tables,
                 kind,
                 diagnostic,
-                Indirection.ofAll(Stream.of(indirection, other.indirection)));
+                Indirection.ofAll(Stream.of(indirection, other.indirection)), setsEpoch && other.setsEpoch);
     }
 
     /** Compares by identity, because two separate writes may have the same result. */

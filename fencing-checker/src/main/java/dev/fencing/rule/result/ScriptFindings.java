@@ -82,7 +82,7 @@ public final class ScriptFindings {
                 : result.tables().stream().map(TableName::toString).toList();
         return tables.stream()
                 .map(table ->
-                        new WriteSite(table, kind, script.path(), result.start(), status, note, result.indirection()))
+                        new WriteSite(table, kind, script.path(), result.start(), status, note, result.indirection(), result.setsEpoch()))
                 .toList();
     }
 }

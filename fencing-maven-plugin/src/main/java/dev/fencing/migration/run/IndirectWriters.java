@@ -11,37 +11,38 @@ import dev.fencing.report.ReportedFinding;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Indirection;
+import dev.fencing.rule.Rule;
 import dev.fencing.schema.Schema;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Names the code that new guards will refuse although its statements do not name a guarded table. */
+/** Names the code that new guards will refuse, also where its statements do not name a guarded table. */
 final class IndirectWriters {
 
     private IndirectWriters() {}
 
-    /** Returns a step for the user, unless all such code is in a fenced job or a non-job writer. */
-    static List<String> in(List<ModuleConfig> build, List<Loaded> checked) {
+    /** Returns the steps for the user. There are none if all such code is in a fenced job or a non-job writer. */
+ static List<String> in(List<ModuleConfig> build, List<Loaded> checked, boolean enforces) {
         List<LoadedModule> all = checked.stream().map(Loaded::module).toList();
-        // The whole check takes time, and few schemas need it here.
-        if (checked.stream().noneMatch(module -> hasParents(module, all))) {
+        // The whole check takes time, and few schemas need it while the guards observe.
+  if (!enforces && checked.stream().noneMatch(module -> hasParents(module, all))) {
             return List.of();
         }
         BuildRun run = BuildRun.of(build, line -> {});
-        List<String> lines = build.stream()
+        List<ReportedFinding> findings = build.stream()
                 .map(ModuleConfig::name)
                 .filter(run::hasReport)
                 .map(run::report)
-                .flatMap(IndirectWriters::findings)
-                .flatMap(each -> describe(each).stream())
-                .distinct()
-                .toList();
-        return lines.isEmpty()
-                ? List.of()
-                : List.of("This code writes a guarded table through a foreign key or a trigger, so enforcing guards can"
-                        + " refuse it. Annotate it as the check says:\n" + String.join("\n", lines));
+                .flatMap(IndirectWriters::findings).toList();
+  List<String> lines = findings.stream().flatMap(each -> describe(each).stream()).distinct().toList();
+  Stream<String> refused = findings.stream()
+        .map(ReportedFinding::finding)
+        .filter(each -> enforces && each.rule() == Rule.RefusedWrite && each.path().matches(".*\\.(?:java|kt)"))
+        .map(each -> each.message() + "\n" + each.remedy().orElse(""));
+  return Stream.concat(refused, lines.isEmpty() ? Stream.empty() : Stream.of("This code writes a guarded table through a foreign key or a trigger, so enforcing guards can"
+                        + " refuse it. Annotate it as the check says:\n" + String.join("\n", lines))).toList();
     }
 
     private static boolean hasParents(Loaded module, List<LoadedModule> all) {

@@ -9,6 +9,7 @@ import dev.fencing.driver.LoadedModule;
 import dev.fencing.driver.NamedCounters;
 import dev.fencing.driver.RefusedWrites;
 import dev.fencing.driver.Shown;
+import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.GuardedTable;
 import dev.fencing.guard.run.BuildModule;
 import dev.fencing.guard.run.RealTables;
@@ -150,7 +151,7 @@ public final class MigrationRun {
         run.brokenFiles.forEach(each -> run.steps.addAll(each.get()));
         if (!run.files.isEmpty() && !targets.isEmpty()) {
             run.steps.addAll(
-                    IndirectWriters.in(modules.stream().map(BuildModule::module).toList(), run.modules));
+                    IndirectWriters.in(modules.stream().map(BuildModule::module).toList(), run.modules, !options.modes().mode().equals(Optional.of(GuardMode.OBSERVE))));
         }
         return new Result(
                 List.copyOf(run.files.keySet()),

@@ -187,8 +187,7 @@ public final class PathCheck {
                         member.in().file().path(),
                         own.map(WriteSite::start).orElse(finding.start()),
                         WriteSite.Status.VIOLATING,
-                        finding.rule().id());
-                findings.add(allowance.map(each -> site.allowed(each.reason())).orElse(site));
+                        finding.rule().id()).passing(group.stream().allMatch(each -> each.step().reach().isCovered())); findings.add(allowance.map(each -> site.allowed(each.reason())).orElse(site));
             }
         }
         return allowed;

@@ -179,8 +179,7 @@ public record SqlCheck(
                 site.path(),
                 site.start(),
                 site.status(),
-                site.note(),
-                site.indirection());
+                site.note(), site.indirection(), site.passesGuards());
     }
 
     /** Checks SQL with the permissions that apply at its use. */

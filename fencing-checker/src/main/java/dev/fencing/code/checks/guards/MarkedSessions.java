@@ -1,0 +1,157 @@
+package dev.fencing.code.checks.guards;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.Components;
+import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.Placements;
+import dev.fencing.code.execution.Placements.Placement;
+import dev.fencing.code.execution.Roles;
+import dev.fencing.code.library.FencingRuntime;
+import dev.fencing.code.library.KotlinLibrary;
+import dev.fencing.code.paths.CodeSummaries;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Usages;
+import dev.fencing.rule.WriteSite;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Tells whether a write can reach the database in a session that has neither presented an epoch nor declared itself a
+ * non-job writer. It proves nothing: a mark anywhere in a method counts for all of that method. This type is internal.
+ */
+public final class MarkedSessions {
+
+    private static final Pattern NON_JOB = Pattern.compile("(?i)fencing[._]non_job");
+    private static final Pattern EPOCH = Pattern.compile("(?i)fencing[._]epoch");
+
+    private final CallGraph graph;
+    private final ProgramIndex module;
+    private final Map<String, SourceFile> files = new HashMap<>();
+    private final Set<Member> writing = new HashSet<>();
+    private final Map<Map.Entry<Member, Boolean>, Boolean> marking = new HashMap<>();
+
+    /** @param writes all writes of the program */
+    public MarkedSessions(ProgramIndex module, List<WriteSite> writes) {
+        this.module = module;
+        this.graph = CallGraph.of(module);
+        module.files().forEach(file -> files.put(file.path(), file));
+        writes.forEach(site -> around(site).forEach(writing::add));
+    }
+
+    /** A method that makes a write, and the position to show for it. */
+    public record Writer(String name, String path, int start) {}
+
+    /**
+     * Returns the method that makes a write, if it has a path without a mark.
+     *
+     * @param mapperMethod the qualified name of the method, if the write is in a mapper file
+     * @param epochIsEnough whether the guards accept it from a session that presents an epoch
+     */
+    public Optional<Writer> unmarked(WriteSite site, Optional<String> mapperMethod, boolean epochIsEnough) {
+        return mapperMethod
+                .map(id -> graph.declared(Names.parent(id), Names.simple(id)).stream().filter(each -> !each.isCompiled()))
+                .orElseGet(() -> around(site))
+                .filter(any -> !site.isOfNonJobWriter() || !hasProxies())
+                .filter(member -> (mapperMethod.isEmpty() && leavesThread(member, site)) || hasUnmarkedPath(member, epochIsEnough))
+                .findFirst()
+                .map(member -> new Writer(
+                        KotlinLibrary.sourceName(CodeSummaries.fullName(member)),
+                        member.in().file().path(),
+                        member.in().file().path().equals(site.path()) ? site.start() : member.method().span().start()));
+    }
+
+    private boolean hasUnmarkedPath(Member writer, boolean epochIsEnough) {
+        Deque<Member> pending = new ArrayDeque<>(List.of(writer));
+        Set<Member> seen = new HashSet<>(pending);
+        while (!pending.isEmpty()) {
+            Member next = pending.pop();
+            if (!isMarked(next, epochIsEnough)) {
+                List<Links.Link> callers = Links.of(graph).to(next);
+                if (callers.isEmpty() || JobCode.of(module).calledAs(next).isPresent()) {
+                    return true;
+                }
+                callers.stream().map(Links.Link::caller).filter(seen::add).forEach(pending::add);
+            }
+        }
+        return false;
+    }
+
+    /** Returns the method that contains a write or, for the SQL of a field, those that use the field. */
+    private Stream<Member> around(WriteSite site) {
+        SourceFile file = files.get(site.path());
+        Span at = new Span(site.start(), site.start());
+        if (file == null) {
+            return Stream.empty();
+        }
+        Optional<KnownField> field = Known.in(file).stream()
+                .flatMap(in -> in.type().fields().stream().map(each -> new KnownField(in, each)))
+                .filter(each -> each.field().span().contains(at))
+                .findFirst();
+        return field.map(each -> new Usages(module).reads(each).map(Mention::member))
+                .orElseGet(() -> graph.members(file).stream()
+                        .filter(member ->  member.method().span().contains(at)));
+    }
+
+    /** A mark belongs to a thread, so it does not apply to a task, unless the task sets its own. */
+    private boolean leavesThread(Member member, WriteSite site) {
+        return !setsMark(member, true)
+                && graph.body(member).syntax().calls().stream()
+                        .filter(call -> call.span().contains(new Span(site.start(), site.start())))
+                        .anyMatch(call -> Placements.of(graph).of(member, call).contains(Placement.ELSEWHERE))
+                && site.status() != WriteSite.Status.FENCED;
+    }
+
+    private boolean isMarked(Member member, boolean epochIsEnough) {
+        Roles roles = new Roles(module);
+        return (epochIsEnough && (EntryPoints.of(graph).isJob(member) || roles.takes(member, FencingRuntime.TRANSACTION)))
+                || (hasProxies() && !roles.nonJobTables(member).isEmpty() && Components.of(graph).mayIntercept(member))
+                || setsMark(member, epochIsEnough)
+                || Links.of(graph).from(member).stream()
+                        .map(Links.Link::callee)
+                        .anyMatch(helper -> !helper.isCompiled() && !writing.contains(helper) && setsMark(helper, epochIsEnough));
+    }
+
+    /** Only Fencing's runtime in Spring acts on {@code @NonJobWriter}. Without a class path, it is taken to be there. */
+    private boolean hasProxies() {
+        return Components.of(graph).areUsed()
+                && (!module.outside().exists("org.springframework.stereotype.Component") || module.outside().exists(FencingRuntime.TOKEN));
+    }
+
+    private boolean setsMark(Member member, boolean epochIsEnough) {
+        return marking.computeIfAbsent(Map.entry(member, epochIsEnough), key -> {
+            TypedBody body = graph.body(member);
+            Stream<Expression> constants = body.syntax().expressions().stream()
+                    .filter(each -> !Trees.nameOf(each).isEmpty())
+                    .flatMap(each -> body.field(each).stream())
+                    .flatMap(known -> known.field().initializer().stream());
+            return body.syntax().calls().stream()
+                            .anyMatch(call -> FencingRuntime.marksNonJob(body.owner(call), call.name())
+                                    || (epochIsEnough && FencingRuntime.presentsEpoch(body.owner(call), call.name())))
+                    || Stream.concat(
+                                    Trees.find(member.method(), Expression.Text.class),
+                                    constants.flatMap(each -> Trees.find(each, Expression.Text.class)))
+                            .map(each -> each.text().text())
+                            .anyMatch(sql -> NON_JOB.matcher(sql).find() || (epochIsEnough && EPOCH.matcher(sql).find()));
+        });
+    }
+}

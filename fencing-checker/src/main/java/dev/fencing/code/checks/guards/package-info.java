@@ -1,0 +1,6 @@
+/** What Java code tells the guards about its database sessions. */
+@NullMarked
+package dev.fencing.code.checks.guards;
+
+import org.jspecify.annotations.NullMarked;
+

@@ -1,0 +1,194 @@
+package dev.fencing.driver;
+
+import dev.fencing.baseline.BaselineEntry;
+import dev.fencing.code.checks.guards.MarkedSessions;
+import dev.fencing.guard.GuardMode;
+import dev.fencing.guard.GuardState;
+import dev.fencing.guard.GuardedTable;
+import dev.fencing.input.mybatis.MapperStatement;
+import dev.fencing.migration.GuardChanges;
+import dev.fencing.report.Counted;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteSite;
+import dev.fencing.sql.StatementDigest;
+import dev.fencing.table.Declarations;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Predicts the writes of Java and Kotlin code that the checks accept and the guards refuse. A write whose outcome
+ * depends on the stored epochs is left out.
+ */
+final class RefusedCode {
+
+    private static final int LISTED = 10;
+    private static final Set<String> UNCERTAIN = Set.of(
+            Rule.UnverifiableWrite.id(), Rule.UnverifiableSql.id(), Rule.UnparsableSql.id());
+
+    /** What lets a write pass. */
+    private enum Need {
+        NOTHING,
+        /** A presented epoch, or a non-job writer. */
+        MARK,
+        /** An epoch in the statement, or a non-job writer. */
+        NEW_EPOCH,
+        /** Nobody may truncate a table on PostgreSQL. */
+        DELETE
+    }
+
+    private record Refused(MarkedSessions.Writer writer, String kind, Need need) {}
+
+    private final Program program;
+    private final List<LoadedModule> group;
+    private final List<MapperStatement> statements;
+
+    /** @param group the modules that use the database; any of them may install the guards */
+    RefusedCode(Program program, List<LoadedModule> group, List<MapperStatement> statements) {
+        this.program = program;
+        this.group = group;
+        this.statements = statements;
+    }
+
+    /** Returns one warning for each table. A write that is an error already is not among them. */
+    CheckResult in(List<WriteSite> sites, Declarations declarations) {
+        List<GuardState> states = sites.isEmpty() ? List.of() : guards();
+        if (states.isEmpty()) {
+            return CheckResult.empty();
+        }
+        Set<String> baselined = baselinedTables();
+        Set<String> migrations = group.stream()
+                .flatMap(module -> module.inputs().histories().stream().flatMap(List::stream))
+                .flatMap(step -> step.javaFiles().stream())
+                .collect(Collectors.toSet());
+        Map<String, List<WriteSite>> byTable = sites.stream()
+                .filter(site -> !site.passesGuards() && !UNCERTAIN.contains(site.note()) && !migrations.contains(site.path()))
+                .filter(site -> site.status() != WriteSite.Status.VIOLATING || baselined.contains(site.table()))
+                .collect(Collectors.groupingBy(WriteSite::table));
+        MarkedSessions sessions = program.sources().sessions(sites);
+        List<Finding> findings = new ArrayList<>();
+        for (GuardedTable table : GuardedTable.of(declarations)) {
+            Set<Boolean> onPostgreSql = states.stream()
+                    .flatMap(state -> state.guards().stream())
+                    .filter(guard -> guard.exists() && table.name().matches(guard.table()))
+                    .map(guard -> guard.function().isPresent())
+                    .collect(Collectors.toCollection(TreeSet::new));
+            List<Refused> refused = new ArrayList<>();
+            for (WriteSite site : onPostgreSql.isEmpty() ? List.<WriteSite>of() : byTable.getOrDefault(table.name().toString(), List.of())) {
+                Need need = need(site, table.order(), onPostgreSql.contains(true));
+                if (need != Need.NOTHING) {
+                    sessions.unmarked(site, mapperMethod(site), need == Need.MARK)
+                            .ifPresent(writer -> refused.add(new Refused(writer, site.kind(), need)));
+                }
+            }
+            if (!refused.isEmpty()) {
+                boolean enforces = states.stream().anyMatch(state -> state.mode(table.name()).equals(Optional.of(GuardMode.ENFORCE)));
+                findings.add(finding(table.name().toString(), refused, onPostgreSql, enforces));
+            }
+        }
+        return new CheckResult(findings, List.of());
+    }
+
+    private static Need need(WriteSite site, GuardedTable.Order order, boolean onPostgreSql) {
+        String kind = site.kind();
+        if (order == GuardedTable.Order.COUNTER || site.note().equals("No caller in this module")) {
+            return Need.NOTHING;
+        } else if (kind.equals("TRUNCATE")) {
+            return onPostgreSql ? Need.DELETE : Need.NOTHING;
+        } else if (order == GuardedTable.Order.TRANSACTION) {
+            // The paths to a fenced write have been followed to their jobs, unless the statement checks the claim.
+            boolean isWrite = site.status() != WriteSite.Status.FENCED || kind.matches("INSERT|UPDATE|DELETE|UPSERT|MERGE");
+            return isWrite && !kind.matches("ALTER.*|CREATE.*|DROP.*") ? Need.MARK : Need.NOTHING;
+        } else if (kind.matches("DELETE|REPLACE|(?:delete|remove).*")) {
+            return Need.MARK;
+        }
+        // Only PostgreSQL can tell that an update of a reentrant table left the epoch out.
+        boolean isStrict = order == GuardedTable.Order.STRICT;
+        return (kind.equals("UPDATE") && (isStrict || onPostgreSql))
+                        || (isStrict && site.status() != WriteSite.Status.FENCED && kind.matches("DIRTY CHECK|update.*"))
+                ? Need.NEW_EPOCH
+                : Need.NOTHING;
+    }
+
+    private static Finding finding(String table, List<Refused> refused, Set<Boolean> onPostgreSql, boolean enforces) {
+        List<Refused> sorted = refused.stream()
+                .sorted(Comparator.comparing((Refused each) -> each.writer().path()).thenComparing(each -> each.writer().start()))
+                .toList();
+        List<String> writes = sorted.stream()
+                .map(each -> (each.kind().equals("CALL") ? "a call" : each.kind()) + " in " + each.writer().name())
+                .distinct()
+                .toList();
+        Set<Need> needs = sorted.stream().map(Refused::need).collect(Collectors.toSet());
+        List<String> remedy = new ArrayList<>();
+        if (needs.contains(Need.DELETE)) {
+            remedy.add("Write DELETE FROM " + table + " instead of TRUNCATE.");
+        }
+        if (needs.contains(Need.NEW_EPOCH)) {
+            remedy.add("In a job, an update must compare and set the epoch.");
+        }
+        if (needs.contains(Need.MARK)) {
+            remedy.add("In a job, write in a fenced transaction, or present the epoch first in the same transaction:");
+            onPostgreSql.forEach(each -> remedy.add(each ? "    SELECT set_config('fencing.epoch', CAST(? AS TEXT), true)"
+                    : "    SET @fencing_epoch = ?    -- and afterwards: SET @fencing_epoch = NULL"));
+        }
+        remedy.add("Outside a job, use a Spring bean with @NonJobWriter and Fencing's runtime, or execute this first in the same transaction:");
+        onPostgreSql.forEach(each -> remedy.add(each ? "    SELECT set_config('fencing.non_job', 'on', true)"
+                : "    SET @fencing_non_job = 1    -- and afterwards: SET @fencing_non_job = NULL"));
+        MarkedSessions.Writer first = sorted.get(0).writer();
+        return new Finding(
+                Rule.RefusedWrite,
+                first.path(),
+                first.start(),
+                first.start(),
+                Optional.of(table),
+                "The guards of " + table + " will refuse these writes" + (enforces ? "" : ", once they enforce") + ": "
+                        + Counted.list(writes, LISTED) + ".",
+                Optional.of(String.join("\n", remedy)),
+                List.of(),
+                // A baseline that accepts the warning does not accept a further write.
+                Optional.of(StatementDigest.of(writes.stream())));
+    }
+
+    private List<GuardState> guards() {
+        return group.stream()
+                .map(LoadedModule::inputs)
+                .flatMap(inputs -> Stream.concat(
+                        GuardChanges.after(inputs.histories()),
+                        inputs.scripts().stream().map(script -> GuardState.after(List.of(script)))))
+                .filter(state -> !state.guards().isEmpty())
+                .toList();
+    }
+
+    private Set<String> baselinedTables() {
+        try {
+            return program.checked().stream()
+                    .map(module -> Baselines.target(module.config()))
+                    .distinct()
+                    .flatMap(file -> Baselines.readMerged(file).entries().stream())
+                    .map(BaselineEntry::table)
+                    .collect(Collectors.toSet());
+        } catch (ConfigurationException unreadable) {
+            // A check has reported it already, and a new baseline replaces it.
+            return Set.of();
+        }
+    }
+
+    private Optional<String> mapperMethod(WriteSite site) {
+        return statements.stream()
+                .filter(each -> each.path().equals(site.path()) && start(each) <= site.start())
+                .max(Comparator.comparingInt(RefusedCode::start))
+                .map(MapperStatement::method);
+    }
+
+    private static int start(MapperStatement statement) {
+        return statement.variants().get(0).text().sourceOffset(0);
+    }
+}
