@@ -28,6 +28,7 @@ public final class YamlFile {
 
     private static final int MAX_ALIASED_NODES = 1_000_000;
     private static final SqlText EMPTY = SqlText.of("");
+    private static final Pattern NULL = Pattern.compile("|~|null|Null|NULL");
     private static final Pattern JSON = Pattern.compile("\\s*+[\\[{]");
 
     private final String text;
@@ -35,6 +36,7 @@ public final class YamlFile {
     private final YamlPositions positions;
     private final Iterator<Event> events;
     private final boolean hasComments;
+    private final boolean omitsNulls;
     private final Map<Anchor, Value> anchors = new HashMap<>();
     private long aliasedNodes;
 
@@ -46,7 +48,8 @@ public final class YamlFile {
      */
     private record Value(DocumentNode node, boolean isScalar, long size, int height) {}
 
-    private YamlFile(String text, SqlText parsed) {
+    private YamlFile(String text, SqlText parsed, boolean omitsNulls) {
+        this.omitsNulls = omitsNulls;
         this.text = text;
         this.parsed = parsed;
         this.positions = new YamlPositions(parsed.text());
@@ -56,7 +59,16 @@ public final class YamlFile {
 
     /** Parses a YAML file and returns the root node of each document in it (documents are separated by {@code ---}). */
     public static List<DocumentNode> read(String text) throws SyntaxException {
-        YamlFile file = new YamlFile(text, FilterTokens.hide(SqlText.of(text)));
+        return read(text, false);
+    }
+
+    /**
+     * Parses a YAML file in which null may matter.
+     *
+     * @param omitsNulls whether a key without a value, or with {@code null}, counts as absent and not as text
+     */
+    public static List<DocumentNode> read(String text, boolean omitsNulls) throws SyntaxException {
+        YamlFile file = new YamlFile(text, FilterTokens.hide(SqlText.of(text)), omitsNulls);
         List<DocumentNode> documents = new ArrayList<>();
         try {
             while (file.events.hasNext()) {
@@ -142,7 +154,15 @@ public final class YamlFile {
             Value value = value(event, depth);
             if (opening instanceof MappingStartEvent) {
                 String key = value.node().text().text();
-                value = value(events.next(), depth);
+                Event content = events.next();
+                value = value(content, depth);
+                if (omitsNulls
+                        && content instanceof ScalarEvent scalar
+                        && scalar.isPlain()
+                        && NULL.matcher(scalar.getValue()).matches()) {
+                    comments.append(comments(start(event)));
+                    continue;
+                }
                 if (key.equals("<<")) {
                     merged.add(value.node());
                 } else if (value.isScalar()) {

@@ -55,7 +55,7 @@ final class ChangelogParser {
             return unknown(file);
         }
         try {
-            List<DocumentNode> documents = YamlFile.read(file.text());
+            List<DocumentNode> documents = YamlFile.read(file.text(), true);
             if (documents.stream()
                     .anyMatch(document ->
                             document.sql(ROOT).isEmpty() && !document.children().isEmpty())) {

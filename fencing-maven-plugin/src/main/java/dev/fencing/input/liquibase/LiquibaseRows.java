@@ -13,6 +13,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Translates the Liquibase changes that write rows, such as {@code <update>} and {@code <delete>}, to SQL. */
 final class LiquibaseRows {
@@ -104,7 +105,15 @@ final class LiquibaseRows {
      * {@code 'a'}.
      */
     static Optional<String> assigned(DocumentNode column) {
-        return literal(column, "value");
+        // Liquibase also writes a column whose typed value is empty.
+        return literal(column, "value")
+                .or(() -> Stream.of("Numeric", "Date", "Computed", "SequenceNext", "SequenceCurrent")
+                        .flatMap(type -> column.sql("value" + type).stream())
+                        .findFirst()
+                        .map(empty -> "NULL"))
+                .or(() -> Optional.of(column.text().text().strip())
+                        .filter(text -> !text.isEmpty())
+                        .map(LiquibaseRows::quoted));
     }
 
     /**
@@ -113,15 +122,19 @@ final class LiquibaseRows {
      * on.
      */
     static Optional<String> literal(DocumentNode column, String prefix) {
-        return column.value(prefix)
-                .map(text -> "'" + text.replace("'", "''") + "'")
+        return column.sql(prefix)
+                .map(text -> quoted(text.text()))
                 .or(() -> column.value(prefix + "Numeric"))
                 .or(() -> column.value(prefix + "Boolean"))
                 .or(() -> column.value(prefix + "Computed"))
-                .or(() -> column.value(prefix + "Date").map(text -> "'" + text.replace("'", "''") + "'"))
+                .or(() -> column.value(prefix + "Date").map(LiquibaseRows::quoted))
                 .or(() -> column.value(prefix + "SequenceNext").map(name -> "nextval('" + name + "')"))
                 .or(() -> column.value(prefix + "SequenceCurrent").map(name -> "currval('" + name + "')"))
                 .or(() -> column.value(prefix + "BlobFile").map(name -> "'loaded'"))
                 .or(() -> column.value(prefix + "ClobFile").map(name -> "'loaded'"));
+    }
+
+    static String quoted(String text) {
+        return "'" + text.replace("'", "''") + "'";
     }
 }

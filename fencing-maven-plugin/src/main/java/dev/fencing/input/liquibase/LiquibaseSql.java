@@ -149,8 +149,10 @@ final class LiquibaseSql {
     private static List<SqlText> notNull(DocumentNode change) {
         String column = value(change, "columnName");
         List<SqlText> statements = new ArrayList<>();
-        change.value("defaultNullValue")
-                .map(value -> value.matches("-?\\d+") ? value : "'" + value.replace("'", "''") + "'")
+        change.sql("defaultNullValue")
+                .map(SqlText::text)
+                .filter(value -> !value.equalsIgnoreCase("null"))
+                .map(value -> value.matches("-?\\d+") ? value : LiquibaseRows.quoted(value))
                 .ifPresent(value -> statements.add(at(
                         change,
                         "UPDATE " + table(change) + " SET " + column + " = " + value + " WHERE " + column
