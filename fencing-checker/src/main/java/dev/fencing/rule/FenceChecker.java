@@ -4,6 +4,7 @@ import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.context.CommentStyle;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.rule.result.Results;
 import dev.fencing.schema.Schema;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
@@ -78,7 +79,8 @@ public final class FenceChecker {
      * its migration.
      */
     public CheckResult history(List<Migration> migrations) {
-        return engine.history(migrations);
+        return Results.filter(
+                engine.history(migrations), finding -> true, site -> site.status() != WriteSite.Status.OLD);
     }
 
     /**

@@ -31,6 +31,11 @@ public record WriteSite(
         return new WriteSite(table, kind, path, start, Status.ALLOWED, reason, indirection);
     }
 
+    /** Returns a copy that is exempt, because this later migration starts the protection. For internal use. */
+    public WriteSite old(String migration) {
+        return new WriteSite(table, kind, path, start, Status.OLD, "Protection starts with " + migration, indirection);
+    }
+
     /** Returns a copy that a non-job writer with this reason allows. For internal use. */
     public WriteSite ofNonJobWriter(String reason) {
         return allowed("Not a job: " + reason);
@@ -40,6 +45,8 @@ public record WriteSite(
     public enum Status {
         FENCED,
         ALLOWED,
-        VIOLATING
+        VIOLATING,
+        /** In a migration that ran before the table was protected. For internal use: no public check returns it. */
+        OLD
     }
 }

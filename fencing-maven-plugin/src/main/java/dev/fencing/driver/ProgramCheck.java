@@ -153,11 +153,11 @@ final class ProgramCheck {
         Inputs inputs = module.inputs().withoutScripts(module.overrides().excludedPaths());
         List<CheckResult> results = new ArrayList<>();
         progress.now("checking migrations");
-        results.add(migrations(module, checker).sql());
-        results.add(ScriptCheck.of(
-                inputs.scripts(),
-                afterwards,
-                progress.counting("script", inputs.scripts().size())));
+        results.add(migrations(module, checker)
+                .sql(ScriptCheck.of(
+                        inputs.scripts(),
+                        afterwards,
+                        progress.counting("script", inputs.scripts().size()))));
         progress.now("checking mappers and queries");
         results.add(mappers);
         results.add(sources.checkQueries(inputs.entityWrites(), declarations, today));

@@ -1,7 +1,7 @@
 package dev.fencing.input;
 
 import dev.fencing.input.config.ConfigSources;
-import dev.fencing.input.config.ConfiguredLocations;
+import dev.fencing.input.config.InitScripts;
 import dev.fencing.input.config.Setting;
 import dev.fencing.input.config.Settings;
 import dev.fencing.input.file.FileTree;
@@ -15,6 +15,7 @@ import dev.fencing.input.file.Step;
 import dev.fencing.input.flyway.FlywayReader;
 import dev.fencing.input.format.DialectChoice;
 import dev.fencing.input.format.TextFile;
+import dev.fencing.input.liquibase.FormattedSql;
 import dev.fencing.input.liquibase.LiquibaseHistories;
 import dev.fencing.input.mybatis.MapperFiles;
 import dev.fencing.input.mybatis.MapperStatement;
@@ -40,6 +41,7 @@ import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -124,11 +126,11 @@ public final class InputReader {
 
     private Inputs inputs() {
         ConfigSources.Result sources = ConfigSources.read(found.keySet(), ledger);
-        List<Map<String, Setting>> config = sources.documents();
+        List<Map<String, Setting>> config = sources.configurations();
         FlywayReader flyway = new FlywayReader(config, ledger, dialects);
         flyway.configuredFiles().forEach(file -> add(file, Origin.IN_NAMED_FOLDER));
-        List<Path> initScripts = ConfiguredLocations.initScripts(config, ledger);
-        initScripts.forEach(file -> add(file, Origin.NAMED));
+        InitScripts init = new InitScripts(config, ledger);
+        init.named().forEach(file -> add(file, Origin.NAMED));
         found.forEach((file, origin) -> classify(file, origin, flyway));
 
         LiquibaseHistories.Result liquibase =
@@ -142,11 +144,11 @@ public final class InputReader {
         MigrationTools tools = new MigrationTools(
                 flyway.layout(sqlAndJava, List.copyOf(histories)),
                 liquibase.roots(),
-                Settings.of("fencing.runtime", config).get(0).option("leaseTable"),
-                Settings.of("fencing.runtime", config).get(0).option("sharedCounter"),
-                initScripts.stream().map(ledger::path).toList());
+                runtimeSetting("leaseTable", config),
+                runtimeSetting("sharedCounter", config),
+                init.named().stream().map(ledger::path).toList());
         histories.addAll(liquibase.histories());
-        List<SqlSource> scripts = scripts(histories, flyway);
+        List<SqlSource> scripts = scripts(histories, flyway, init);
 
         List<MapperStatement> statements =
                 new ArrayList<>(MapperFiles.statements(of(FileKind.MAPPER), ledger, dialects));
@@ -201,6 +203,12 @@ public final class InputReader {
                 NameSettings.of(sources, ledger));
     }
 
+    private static Optional<Setting> runtimeSetting(String name, List<Map<String, Setting>> config) {
+        return Settings.of("fencing.runtime", config).stream()
+                .flatMap(settings -> settings.option(name).stream())
+                .findFirst();
+    }
+
     private void classify(Path path, Origin origin, FlywayReader flyway) {
         boolean isMigration = flyway.isSql(String.valueOf(path.getFileName()));
         boolean namedAsSql = origin == Origin.NAMED && !UnsupportedFiles.isScript(path);
@@ -214,7 +222,9 @@ public final class InputReader {
                 MapperTemplates.record(file, ledger);
                 return;
             }
-            if (kind == FileKind.OTHER && namedAsSql) {
+            // Liquibase's comments mean nothing to Flyway. If a changelog includes the file, it is read there.
+            boolean isFlywayFile = kind == FileKind.CHANGELOG && isMigration && FormattedSql.hasHeader(file.chars());
+            if (isFlywayFile || (kind == FileKind.OTHER && namedAsSql)) {
                 kind = FileKind.SQL;
             }
             if (kind == FileKind.OTHER) {
@@ -233,7 +243,7 @@ public final class InputReader {
      * Returns the SQL that is not part of a Flyway or Liquibase migration: plain SQL files, SQL inside other scripts,
      * and the files that commands such as psql's {@code \i} or {@code psql -f} run.
      */
-    private List<SqlSource> scripts(List<List<Step>> histories, FlywayReader flyway) {
+    private List<SqlSource> scripts(List<List<Step>> histories, FlywayReader flyway, InitScripts init) {
         Deque<SqlSource> pending = new ArrayDeque<>();
         histories.stream()
                 .flatMap(List::stream)
@@ -246,11 +256,19 @@ public final class InputReader {
             if (executed.add(file.path())) {
                 ledger.analysed(file);
                 List<SqlSource> callback = flyway.callback(file);
-                List<SqlSource> sources = callback.isEmpty() ? List.of(source(file)) : callback;
+                List<SqlSource> sources = callback.isEmpty() ? sources(file, init) : callback;
                 scripts.addAll(sources);
                 pending.addAll(sources);
             }
         };
+        // These run again and again, even if a migration has also run them once.
+        for (Path path : Stream.concat(init.running().stream(), flyway.callbackFiles().stream())
+                .distinct()
+                .toList()) {
+            if (executed.remove(ledger.path(path))) {
+                ledger.load(path).ifPresent(addScript);
+            }
+        }
         of(FileKind.SQL).forEach(addScript);
         ScriptIncludes includes = new ScriptIncludes(ledger);
         for (TextFile file : of(FileKind.SHELL)) {
@@ -290,8 +308,9 @@ public final class InputReader {
         return files.getOrDefault(kind, List.of());
     }
 
-    private SqlSource source(TextFile file) {
-        SqlText text = ledger.project().filter(file.file(), SqlText.of(file.chars()));
-        return new SqlSource(file.path(), text, dialects.of(file.path(), text));
+    private List<SqlSource> sources(TextFile file, InitScripts init) {
+        return init.withSemicolons(file.file(), ledger.project().filter(file.file(), SqlText.of(file.chars()))).stream()
+                .map(text -> new SqlSource(file.path(), text, dialects.of(file.path(), text)))
+                .toList();
     }
 }

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,9 +37,13 @@ public final class LiquibaseTarget implements MigrationTarget {
     /** Generated changelogs that the master does not include yet. */
     private final List<RootChangelog> pending;
 
+    /** The master, and the other top-level changelogs that share a file with it and may thus run the new one. */
+    private final List<RootChangelog> related;
+
     private final Path root;
 
-    private LiquibaseTarget(RootChangelog master, List<RootChangelog> pending, Path root) {
+    private LiquibaseTarget(RootChangelog master, List<RootChangelog> pending, List<RootChangelog> related, Path root) {
+        this.related = related;
         this.master = master;
         this.pending = pending;
         this.root = root;
@@ -61,6 +66,12 @@ public final class LiquibaseTarget implements MigrationTarget {
                                 .filter(each -> each.file()
                                         .file()
                                         .startsWith(folder(master.file().file())))
+                                .toList(),
+                        masters.stream()
+                                .filter(other -> other.equals(master)
+                                        || !Collections.disjoint(
+                                                other.unlisted().keySet(),
+                                                master.unlisted().keySet()))
                                 .toList(),
                         root))
                 .toList();
@@ -157,7 +168,7 @@ public final class LiquibaseTarget implements MigrationTarget {
     /** The number in the ids keeps them unique when the changeSets of several runs are moved into one file. */
     private String text(List<Changes> changes) {
         int number = histories().get(0).size() + 1;
-        StringBuilder text = new StringBuilder(FIRST_LINES);
+        StringBuilder text = new StringBuilder(FIRST_LINES + oldChangeSets(number));
         for (Changes each : changes) {
             String changeSet =
                     "\n--changeset fencing:" + number + "-%s-" + each.dialect() + " dbms:" + each.dialect() + " %s\n";
@@ -189,6 +200,18 @@ public final class LiquibaseTarget implements MigrationTarget {
         return text.toString();
     }
 
+    /** Lists the changeSets that exist now. Any other is new, even if it stands before the generated ones. */
+    private String oldChangeSets(int number) {
+        String start = "-- fencing:old " + number;
+        String lines = related.stream()
+                .flatMap(each -> each.unlisted().entrySet().stream())
+                .map(file -> start + " " + file.getKey() + " " + String.join(" ", file.getValue()) + "\n")
+                .distinct()
+                .collect(Collectors.joining());
+        return "-- Only the changeSets that are listed here, or in an earlier generated changelog, can be old.\n"
+                + (lines.isEmpty() ? start + "\n" : lines);
+    }
+
     private String includeStep(Path file) {
         String name = ReportPath.of(folder(path()), file);
         String where = ReportPath.of(root, path());
@@ -201,7 +224,7 @@ public final class LiquibaseTarget implements MigrationTarget {
             // Only commercial editions of Liquibase can include a file in an SQL changelog.
             default ->
                 "Append " + ReportPath.of(root, file) + ", from its first --changeset line on, to " + where
-                        + ". Then delete it.";
+                        + ". Copy its fencing:old lines to line 2 of that file. Then delete it.";
         };
     }
 

@@ -187,7 +187,7 @@ public record Report(
     public Map<WriteStatus, Long> writes() {
         WriteVerdicts verdicts = new WriteVerdicts(this);
         Map<WriteStatus, Long> counts = new EnumMap<>(WriteStatus.class);
-        WriteStatus worst = WriteStatus.FENCED;
+        WriteStatus worst = WriteStatus.OLD;
         for (int i = 0; i < sites.size(); i++) {
             WriteSite site = sites.get(i).site();
             WriteStatus status = verdicts.of(site).status();
@@ -195,7 +195,7 @@ public record Report(
             WriteSite next = i + 1 < sites.size() ? sites.get(i + 1).site() : null;
             if (next == null || next.start() != site.start() || !next.path().equals(site.path())) {
                 counts.merge(worst, 1L, Long::sum);
-                worst = WriteStatus.FENCED;
+                worst = WriteStatus.OLD;
             }
         }
         return counts;

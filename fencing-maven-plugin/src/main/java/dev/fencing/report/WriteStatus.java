@@ -4,6 +4,7 @@ import java.util.Locale;
 
 /** How reports classify a write, from best to worst. */
 public enum WriteStatus {
+    OLD("in a migration from before the protection"),
     FENCED("proved safe from stale workers"),
     ALLOWED("exempted in the source"),
     BASELINED("accepted in the baseline"),

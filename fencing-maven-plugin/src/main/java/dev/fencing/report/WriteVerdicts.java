@@ -56,6 +56,7 @@ final class WriteVerdicts {
                         ? new Verdict(WriteStatus.UNVERIFIED, NO_EPOCH_COLUMN)
                         : new Verdict(WriteStatus.FENCED, site.note());
             case ALLOWED -> new Verdict(WriteStatus.ALLOWED, site.note());
+            case OLD -> new Verdict(WriteStatus.OLD, site.note());
             case VIOLATING -> violation(site);
         };
     }

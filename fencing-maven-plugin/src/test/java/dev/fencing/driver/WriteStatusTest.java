@@ -31,7 +31,7 @@ class WriteStatusTest extends CheckedFolder {
                 "CREATE TABLE inventory (sku INT, quantity INT);\nINSERT INTO inventory (sku) VALUES (1);\n" + STALE);
         write("db/V2__fence.sql", "ALTER TABLE inventory ADD writer_epoch BIGINT NOT NULL DEFAULT 0;");
 
-        assertThat(CheckRun.of(config()).writes()).isEmpty();
+        assertThat(CheckRun.of(config()).writes()).isEqualTo(Map.of(WriteStatus.OLD, 2L));
     }
 
     @Test

@@ -1,11 +1,14 @@
 package dev.fencing.rule.check;
 
+import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.context.DeclaredTable;
 import dev.fencing.rule.context.DeclaredTables;
 import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.rule.context.ProtectionTimeline;
 import dev.fencing.rule.context.SqlOrigin;
+import dev.fencing.rule.context.WrittenTable;
+import dev.fencing.rule.message.WriteKindNames;
 import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.rule.parse.ParsedScript.Step;
 import dev.fencing.rule.result.PendingResult;
@@ -14,10 +17,13 @@ import dev.fencing.schema.Schema;
 import dev.fencing.schema.SchemaBuilder;
 import dev.fencing.schema.SchemaChange;
 import dev.fencing.sql.Tokens;
+import dev.fencing.write.Target;
 import dev.fencing.write.Write;
 import dev.fencing.write.WriteScope;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +56,7 @@ final class ScriptChecker {
     private final StoredRoutines routines = new StoredRoutines();
     private final PendingResults writeResults = new PendingResults();
     private final List<PendingResult> resetResults = new ArrayList<>();
+    private final Map<DeclaredTable, List<WriteSite>> oldWrites = new LinkedHashMap<>();
 
     ScriptChecker(
             DeclaredTables tables,
@@ -94,6 +101,11 @@ final class ScriptChecker {
             results.addAll(schemaChecker.endHistory(schema()));
         }
         return results;
+    }
+
+    /** Returns the writes that were not checked, because they name a table that is not protected yet. */
+    Map<DeclaredTable, List<WriteSite>> oldWrites() {
+        return oldWrites;
     }
 
     /** Returns the schema after the statements checked so far. */
@@ -155,6 +167,7 @@ final class ScriptChecker {
     }
 
     private void checkWrite(Step step, Write write, Predicate<DeclaredTable> isProtected) {
+        recordIfOld(step, write, isProtected);
         List<WriteChecker.Result> results = writeChecker.check(step, write, schema(), isProtected);
         if (results.isEmpty()) {
             limitRules
@@ -176,6 +189,26 @@ final class ScriptChecker {
                 .indirect()
                 .check(step, write, schema(), indirect, isProtected)
                 .forEach(pending -> writeResults.add(pending, write.writeScope().boundElsewhere()));
+    }
+
+    private void recordIfOld(Step step, Write write, Predicate<DeclaredTable> isProtected) {
+        if (origin instanceof SqlOrigin.Migration
+                && write instanceof Write.ToTable toTable
+                && toTable.target().name() instanceof Target.Name.Known known) {
+            for (WrittenTable target : timeline.resolver().written(known.table(), schema())) {
+                if (!isProtected.test(target.declared())) {
+                    oldWrites
+                            .computeIfAbsent(target.declared(), table -> new ArrayList<>())
+                            .add(new WriteSite(
+                                    target.declared().name().toString(),
+                                    WriteKindNames.of(toTable),
+                                    step.script().path(),
+                                    ParsedScript.start(write.at()),
+                                    WriteSite.Status.OLD,
+                                    ""));
+                }
+            }
+        }
     }
 
     private void endMigration() {

@@ -185,9 +185,13 @@ public final class SqlChecker {
         return standalone(path, sql, origin, true);
     }
 
-    /** Checks migrations in execution order, and then their undo scripts. */
+    /** Checks migrations in execution order, and then their undo scripts. The result also lists the old writes. */
     public CheckResult history(List<Migration> migrations) {
         return acrossStatements(checker -> checker.checkHistory(migrations));
+    }
+
+    public ProtectionTimeline timeline(List<Migration> migrations) {
+        return ProtectionTimeline.forHistory(tables, migrations, HistoryLoader.load(migrations, relevantNames), schema);
     }
 
     /**
@@ -195,8 +199,7 @@ public final class SqlChecker {
      * {@link ProtectionTimeline}).
      */
     public List<Set<TableName>> protectedTables(List<Migration> migrations) {
-        ProtectionTimeline timeline = ProtectionTimeline.forHistory(
-                tables, migrations, HistoryLoader.load(migrations, relevantNames), schema);
+        ProtectionTimeline timeline = timeline(migrations);
         return IntStream.range(0, migrations.size())
                 .mapToObj(migration -> tables.all().stream()
                         .filter(table -> timeline.isProtectedDuring(table, migration))
@@ -220,11 +223,20 @@ public final class SqlChecker {
         ScriptChecker checker = scriptChecker(timeline, origin, EpochBindings.unknown());
         List<CheckResult> results = new ArrayList<>();
         results.add(report(scripts, checker.check(scripts), origin, true));
+        checker.oldWrites().forEach((table, writes) -> {
+            String start =
+                    migrations.get(timeline.starts().getOrDefault(table, 0)).name();
+            results.add(new CheckResult(
+                    List.of(), writes.stream().map(write -> write.old(start)).toList()));
+        });
         SqlChecker afterwards = withSchema(checker.schema());
         for (int i = 0; i < migrations.size(); i++) {
             int migration = i;
             for (SqlSource undo : migrations.get(i).undoing()) {
-                results.add(afterwards.undoScript(undo, table -> timeline.isProtectedAfter(table, migration)));
+                results.add(afterwards.undoScript(
+                        undo,
+                        table -> timeline.isProtectedAfter(table, migration)
+                                || timeline.isProtectedDuring(table, migration)));
             }
         }
         return ResultMerger.all(results);

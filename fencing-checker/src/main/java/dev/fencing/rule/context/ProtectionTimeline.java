@@ -8,7 +8,9 @@ import dev.fencing.schema.SchemaChange;
 import dev.fencing.schema.Table;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,8 +24,9 @@ import java.util.function.Predicate;
  * fenced.
  *
  * <p>Protection starts at the end of the migration that adds the epoch column. For a table that is declared without an
- * epoch column, it starts at the end of the migration that creates the table. If there is no such migration, the table
- * is protected from the start.
+ * epoch column, it starts with the migration that installs its guards, or else at the end of the one that creates it.
+ * If there is no such migration, the table is protected from the start. {@link #isProtectedDuring} alone decides
+ * whether a migration is old.
  */
 public final class ProtectionTimeline {
 
@@ -43,6 +46,9 @@ public final class ProtectionTimeline {
 
     /** For each table, the index of the migration at whose end its protection starts. */
     private final Map<DeclaredTable, Integer> startedIn = new HashMap<>();
+
+    /** The tables whose protection starts with their guards, and so already in the migration that installs them. */
+    private final Set<DeclaredTable> startedByGuards = new HashSet<>();
 
     private final List<Migration.Timing> timings = new ArrayList<>();
     private final Map<DeclaredTable, Creation> created = new LinkedHashMap<>();
@@ -113,7 +119,7 @@ public final class ProtectionTimeline {
 
     /** Whether the migration with this index can run while the table is protected. */
     public boolean isProtectedDuring(DeclaredTable table, int migration) {
-        if (isProtectedAfter(table, migration - 1)) {
+        if (isProtectedAfter(table, startedByGuards.contains(table) ? migration : migration - 1)) {
             return true;
         }
         return switch (timings.isEmpty() ? Migration.Timing.IN_ORDER : timings.get(migration)) {
@@ -136,6 +142,11 @@ public final class ProtectionTimeline {
         return protectedAtStart
                 .map(isProtected -> isProtected.test(table))
                 .orElseGet(() -> migration >= startedIn.getOrDefault(table, FROM_THE_START));
+    }
+
+    /** Returns the index of the migration that starts each table's protection, if one does. */
+    public Map<DeclaredTable, Integer> starts() {
+        return Collections.unmodifiableMap(startedIn);
     }
 
     /** Whether the table is protected after the last statement, when stored routines and triggers run. */
@@ -167,10 +178,12 @@ public final class ProtectionTimeline {
                     .filter(table -> !table.hasEpochColumn())
                     .forEach(table -> guardedIn.putIfAbsent(table, script.migration()));
         }
-        // Do not postpone protection if the migration just before the guard trigger can run out of order, because it
-        // may then run after the trigger is installed.
-        guardedIn.values().removeIf(at -> at > 0 && timings.get(at - 1) == Migration.Timing.OUT_OF_ORDER);
-        guardedIn.forEach((table, migration) -> startedIn.merge(table, migration - 1, Math::max));
+        guardedIn.forEach((table, migration) -> {
+            if (migration > startedIn.getOrDefault(table, FROM_THE_START)) {
+                startedIn.put(table, migration);
+                startedByGuards.add(table);
+            }
+        });
     }
 
     private void findStarts(List<ParsedScript> scripts, Schema initial) {

@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Follows the migrations and scripts of a module on a database with guards, each in a session of its own. */
 public final class GuardedRuns {
@@ -38,7 +37,6 @@ public final class GuardedRuns {
     private final List<WriteSite> javaWrites;
     private final GuardedSession.Tables tables;
     private final TableNamePrefilter relevant;
-    private final Set<String> versioned;
     private final IdentityHashMap<SqlSource, Optional<ParsedScript>> parsed = new IdentityHashMap<>();
 
     /** @param javaWrites the writes that Java sources are allowed to make */
@@ -49,9 +47,6 @@ public final class GuardedRuns {
         names.addAll(List.of("trigger", "function", "commit"));
         this.inputs = inputs;
         this.javaWrites = javaWrites;
-        this.versioned = inputs.tools().flyway().versions().keySet().stream()
-                .map(file -> String.valueOf(file.getFileName()))
-                .collect(Collectors.toSet());
         this.tables = GuardedSession.Tables.of(declarations, schema);
         this.relevant = TableNamePrefilter.forNames(names);
     }
@@ -81,9 +76,8 @@ public final class GuardedRuns {
                 .toList();
     }
 
-    /** A Flyway migration without a version is a repeatable one. */
     public boolean repeats(Step step) {
-        return step.isChangeSet() ? step.timing() == Migration.Timing.REPEATED : !versioned.contains(step.name());
+        return step.timing() == Migration.Timing.REPEATED;
     }
 
     /** Runs callbacks, seed data and other scripts, except those whose path names another database. */

@@ -4,6 +4,7 @@ import dev.fencing.input.file.FileTree;
 import dev.fencing.input.file.IncludedFiles;
 import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Region;
+import dev.fencing.input.format.TextFile;
 import dev.fencing.sql.SqlText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,26 +18,37 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Collects a project's settings for Flyway and Liquibase from Spring Boot's configuration, from files such as
+ * Collects a project's settings for Flyway and Liquibase from the application's configuration, from files such as
  * {@code flyway.conf}, and from the POM. Each file, YAML document or Maven plugin configuration gives one map of
  * settings, called a document.
  */
 public final class ConfigSources {
 
-    private static final Pattern NAME = Pattern.compile(
-            "application(?:-.+)?\\.(?:properties|ya?ml)|flyway.*\\.(?:conf|toml|properties)|liquibase.*\\.properties");
-    private static final Pattern REFERENCE = Pattern.compile("\\$\\{([\\w.-]++)(?::[^{}]*+)?}");
+    private static final Pattern NAME =
+            Pattern.compile("(?:application|microprofile-config)(?:-(.+))?\\.(?:properties|ya?ml)"
+                    + "|flyway.*\\.(?:conf|toml|properties)|liquibase.*\\.properties");
 
-    /** The settings that name further configuration files. */
+    /** Quarkus puts the profiles before a key: {@code %dev,prod.quarkus.flyway.locations}. */
+    private static final Pattern KEY_OF_PROFILES = Pattern.compile("%([^.]++)\\.(.+)");
+
+    /** The settings that name further configuration files of a tool. */
+    private static final List<String> TOOL_FILES =
+            List.of("flyway.configFiles", "flyway.configFile", "liquibase.propertyFile");
+
+    /** The settings that import a file with its variants for profiles. Its values override the importer's. */
     private static final List<String> IMPORTS =
-            List.of("flyway.configFiles", "flyway.configFile", "liquibase.propertyFile", "spring.config.import");
+            List.of("spring.config.import", "quarkus.config.locations", "micronaut.config.import");
 
     private final InputLedger ledger;
-    private final Set<Path> seen = new HashSet<>();
+    private final Map<Path, List<Map<String, Setting>>> parsed = new HashMap<>();
+    private final Set<List<Object>> seen = new HashSet<>();
+    private final List<Profiles.Document> ofProfiles = new ArrayList<>();
     private final List<Map<String, Setting>> documents = new ArrayList<>();
 
     private final List<String> unreadable = new ArrayList<>();
@@ -44,9 +56,12 @@ public final class ConfigSources {
     /**
      * A project's settings.
      *
+     * @param documents the settings of each document alone
+     * @param configurations the settings of each document, completed with the others that apply in its profile
      * @param unreadable the files that cannot be parsed, each as {@code path:line: reason}
      */
-    public record Result(List<Map<String, Setting>> documents, List<String> unreadable) {}
+    public record Result(
+            List<Map<String, Setting>> documents, List<Map<String, Setting>> configurations, List<String> unreadable) {}
 
     private ConfigSources(InputLedger ledger) {
         this.ledger = ledger;
@@ -58,20 +73,25 @@ public final class ConfigSources {
      */
     public static Result read(Collection<Path> discovered, InputLedger ledger) {
         ConfigSources sources = new ConfigSources(ledger);
-        Stream.concat(discovered.stream(), Stream.of("", "conf", "config").flatMap(sources::filesIn))
+        Stream.concat(
+                        discovered.stream(),
+                        Stream.of("", "conf", "config")
+                                .map(ledger.project().folder()::resolve)
+                                .flatMap(sources::filesIn))
                 .filter(file -> NAME.matcher(name(file)).matches())
                 .sorted(Comparator.comparing((Path file) -> name(file).contains("-"))
                         .thenComparing(Path::toString))
-                .forEach(file -> sources.add(file, name(file).startsWith("liquibase")));
+                .forEach(file -> sources.add(
+                        file,
+                        name(file).startsWith("liquibase"),
+                        NAME.matcher(name(file)).replaceFirst("$1"),
+                        Optional.empty()));
         sources.addPom();
-        for (int i = 0; i < sources.documents.size(); i++) {
-            sources.addImports(sources.documents.get(i));
-        }
-        return new Result(sources.resolved(), List.copyOf(sources.unreadable));
+        List<Map<String, Setting>> configurations = Profiles.configurations(sources.ofProfiles);
+        return new Result(sources.resolved(), configurations, List.copyOf(sources.unreadable));
     }
 
-    private Stream<Path> filesIn(String name) {
-        Path folder = ledger.project().folder().resolve(name);
+    private Stream<Path> filesIn(Path folder) {
         if (!Files.isDirectory(folder)) {
             return Stream.empty();
         }
@@ -84,23 +104,72 @@ public final class ConfigSources {
     }
 
     /**
-     * Reads the settings in a configuration file, unless it was read before.
+     * Adds the settings in a configuration file to a profile, unless it has them already.
      *
      * @param isLiquibaseFile whether it is Liquibase's own file, whose keys may omit the prefix {@code liquibase.}
      */
-    private void add(Path path, boolean isLiquibaseFile) {
-        if (!seen.add(path)) {
+    private void add(Path path, boolean isLiquibaseFile, String profile, Optional<Profiles.Document> importer) {
+        if (!seen.add(List.of(path, profile))) {
             return;
         }
+        for (Map<String, Setting> document : parsed.computeIfAbsent(path, any -> parse(path, isLiquibaseFile))) {
+            List<String> activated = Stream.of("spring.config.activate.on-profile", "spring.profiles")
+                    .flatMap(key -> Stream.ofNullable(document.get(key)))
+                    .flatMap(setting -> setting.items().stream())
+                    .toList();
+            Map<String, Map<String, Setting>> byProfile = new TreeMap<>();
+            document.forEach((key, value) -> {
+                Matcher limited = KEY_OF_PROFILES.matcher(key);
+                boolean isLimited = limited.matches();
+                // Quarkus runs only its tests in the profile "test", and their resources are not read.
+                Stream<String> names = isLimited
+                        ? Stream.of(limited.group(1).split(",", -1)).filter(name -> !name.equals("test"))
+                        : activated.isEmpty() ? Stream.of(profile) : activated.stream();
+                names.forEach(name -> byProfile
+                        .computeIfAbsent(name, any -> new HashMap<>())
+                        .put(isLimited ? limited.group(2) : key, value));
+            });
+            byProfile.forEach((name, settings) -> addDocument(name, settings, importer));
+        }
+    }
+
+    private List<Map<String, Setting>> parse(Path path, boolean isLiquibaseFile) {
+        List<Map<String, Setting>> own = new ArrayList<>();
         ledger.load(path).ifPresent(file -> {
             ledger.analysed(file);
             for (Map<String, Setting> document : ConfigFile.read(file, ledger, unreadable::add)) {
                 Map<String, Setting> prefixed = new HashMap<>();
                 document.forEach((key, value) ->
                         prefixed.put(isLiquibaseFile && !key.contains("liquibase.") ? "liquibase." + key : key, value));
-                documents.add(prefixed);
+                own.add(prefixed);
             }
         });
+        documents.addAll(own);
+        return own;
+    }
+
+    private void addDocument(String profile, Map<String, Setting> settings, Optional<Profiles.Document> importer) {
+        Profiles.Document document = importer.filter(each -> each.profile().equals(profile))
+                .orElseGet(() -> {
+                    ofProfiles.add(new Profiles.Document(profile, new HashMap<>()));
+                    return ofProfiles.get(ofProfiles.size() - 1);
+                });
+        document.settings().putAll(settings);
+        for (String key : TOOL_FILES) {
+            named(settings, key).forEach(file -> add(file, key.startsWith("liquibase"), profile, Optional.empty()));
+        }
+        for (Path file :
+                IMPORTS.stream().flatMap(key -> named(settings, key).stream()).toList()) {
+            add(file, false, profile, Optional.of(document));
+            Pattern variant = Pattern.compile(Pattern.quote(name(file).replaceFirst("\\.[^.]*$", "")) + "-(.+)\\."
+                    + Pattern.quote(TextFile.extension(name(file))));
+            for (Path other : filesIn(file.resolveSibling("")).sorted().toList()) {
+                Matcher name = variant.matcher(name(other));
+                if (name.matches()) {
+                    add(other, false, name.group(1), Optional.of(document));
+                }
+            }
+        }
     }
 
     private void addPom() {
@@ -120,28 +189,27 @@ public final class ConfigSources {
                                             || pom.text().contains("<subprojects>")));
                 });
                 documents.add(document);
+                addDocument("", document, Optional.empty());
             });
         }
     }
 
     /**
-     * Reads the files that settings such as {@code spring.config.import} name. A missing file causes no finding: such
-     * files usually hold credentials and are kept out of version control.
+     * Returns the files that a setting such as {@code spring.config.import} names. A missing file causes no finding:
+     * such files usually hold credentials and are kept out of version control.
      */
-    private void addImports(Map<String, Setting> document) {
-        IncludedFiles files = new IncludedFiles(ledger, List.of());
-        for (String key : IMPORTS) {
-            for (String name :
-                    Optional.ofNullable(document.get(key)).map(Setting::items).orElse(List.of())) {
-                List<Path> found = files.configured(name).stream()
-                        .filter(Files::isRegularFile)
-                        .toList();
-                found.forEach(file -> add(file, key.startsWith("liquibase")));
-                if (found.isEmpty()) {
-                    ledger.exclude(key, "configuration from outside the project");
-                }
+    private List<Path> named(Map<String, Setting> document, String key) {
+        List<Path> all = new ArrayList<>();
+        for (String name :
+                Optional.ofNullable(document.get(key)).map(Setting::items).orElse(List.of())) {
+            List<Path> found = new IncludedFiles(ledger, List.of())
+                    .configured(name).stream().filter(Files::isRegularFile).toList();
+            all.addAll(found);
+            if (found.isEmpty()) {
+                ledger.exclude(key, "configuration from outside the project");
             }
         }
+        return all;
     }
 
     /**
@@ -155,7 +223,7 @@ public final class ConfigSources {
         documents.forEach(document ->
                 document.replaceAll((key, setting) -> setting.withValue(SqlText.of(setting.value())
                         .replace(
-                                REFERENCE,
+                                Profiles.REFERENCE,
                                 reference -> Optional.ofNullable(values.get(reference.group(1)))
                                         .filter(all -> all.size() == 1)
                                         .map(all -> all.iterator().next()))

@@ -9,8 +9,6 @@ import dev.fencing.input.file.ReportPath;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -19,24 +17,7 @@ import java.util.stream.Stream;
  */
 public final class ConfiguredLocations {
 
-    /**
-     * Matches a variable that follows a folder name in a path, as in <code>db/${database}/schema.sql</code>. Its value
-     * is unknown, so it is replaced by the wildcard {@code *} and all matching scripts are read.
-     */
-    private static final Pattern VARIABLE_IN_FOLDER = Pattern.compile("(?<=\\w/)\\$\\{[^{}]*+}");
-
     private ConfiguredLocations() {}
-
-    /** Returns the SQL scripts that Spring Boot runs at startup, as listed in the {@code spring.sql.init} settings. */
-    public static List<Path> initScripts(List<Map<String, Setting>> documents, InputLedger ledger) {
-        return Settings.of("sql.init", ledger.project().exists() ? documents : List.of()).stream()
-                .flatMap(settings ->
-                        Stream.of("schemaLocations", "dataLocations").flatMap(name -> settings.option(name).stream()))
-                .map(setting -> setting.withValue(
-                        VARIABLE_IN_FOLDER.matcher(setting.withDefaults()).replaceAll("*")))
-                .flatMap(setting -> files(setting, ledger).stream())
-                .toList();
-    }
 
     /**
      * Returns the files in the locations that a setting lists. Wildcards are expanded, and Spring Boot's
@@ -69,7 +50,13 @@ public final class ConfiguredLocations {
      * {@code classpath:db/{vendor}} gives the folder {@code db}.
      */
     public static List<Path> folders(String location, InputLedger ledger) {
-        IncludedFiles resolver = new IncludedFiles(ledger, ledger.project().sourceRoots());
+        List<Path> roots = ledger.project().sourceRoots();
+        // The command line is given a folder such as src/main, and the packages begin further down.
+        Stream<Path> nested = ledger.project().resources().stream()
+                .map(directory -> directory.path().resolveSibling("java"))
+                .filter(java -> roots.stream().anyMatch(java::startsWith));
+        IncludedFiles resolver = new IncludedFiles(
+                ledger, Stream.concat(roots.stream(), nested).distinct().toList());
         String base = base(location);
         List<Path> found = resolver.configured(base);
         // A class path location may be written as a package name: db.migration for db/migration.

@@ -1,54 +1,73 @@
 package dev.fencing.input.config;
 
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/**
- * One configuration of Flyway or Liquibase, taken from a Spring profile, a Maven plugin execution or a configuration
- * file.
- */
+/** One configuration of Flyway or Liquibase, taken from a profile, a Maven plugin execution or a configuration file. */
 public final class Settings {
 
-    private static final Pattern PLACEHOLDER =
-            Pattern.compile("(?:placeholders|parameters?|expressionVar(?:iable)?s)\\.(.+)");
+    /** The names under which the frameworks keep Flyway's placeholders and Liquibase's parameters. */
+    private static final String PLACEHOLDERS =
+            "(?:placeholders|(?i:change-?log-?)?[pP]arameters?|expressionVar(?:iable)?s)\\.";
 
+    private static final Pattern PLACEHOLDER = Pattern.compile(PLACEHOLDERS + "(.+)");
+
+    /** What precedes an option's own name, with {@code %s} for the tool and a group for the data source's name. */
+    private static final List<String> PREFIXES = List.of(
+            // Micronaut
+            "%s\\.datasources\\.(?:default|([^.]+))\\.(?:properties\\.flyway\\.)?",
+            // Quarkus
+            "quarkus\\.%s\\.(?:(?!" + PLACEHOLDERS + ")\"?([^.\"]+)\"?\\.)?",
+            // Spring Boot, and the tools' own files and plugins
+            "(?:spring\\.)?%s\\.(?:command\\.)?()");
+
+    private final String dataSource;
     private final Map<String, Setting> options = new HashMap<>();
     private final Map<String, Setting> placeholders = new HashMap<>();
 
-    private Settings() {}
+    private Settings(String dataSource) {
+        this.dataSource = dataSource;
+    }
 
     /**
-     * Returns one configuration for each document (such as a properties file) that has settings for a tool, or a single
-     * empty configuration if no document has any. A setting that a document lacks is inherited from the first document
-     * that has it, as a Spring profile inherits from {@code application.properties}.
+     * Returns the different configurations of a tool: one for each profile and data source. There is at least one.
      *
      * @param tool the prefix of the tool's keys, such as {@code flyway}
+     * @param configurations see {@link ConfigSources.Result}
      */
-    public static List<Settings> of(String tool, List<Map<String, Setting>> documents) {
-        Pattern prefix = Pattern.compile("(?:spring\\.)?" + tool + "\\.(?:command\\.)?(.+)");
-        List<Settings> all = new ArrayList<>();
-        Settings defaults = new Settings();
-        for (Map<String, Setting> document : documents) {
-            Settings settings = new Settings();
-            document.forEach((key, value) -> {
-                Matcher name = prefix.matcher(key);
-                if (name.matches()) {
-                    settings.put(name.group(1), value);
-                }
-            });
-            if (!settings.options.isEmpty() || !settings.placeholders.isEmpty()) {
-                all.add(settings);
-                defaults.inherit(settings);
+    public static List<Settings> of(String tool, List<Map<String, Setting>> configurations) {
+        List<Pattern> patterns = PREFIXES.stream()
+                .map(prefix -> Pattern.compile(prefix.formatted(tool) + "(.+)"))
+                .toList();
+        Map<List<Object>, Settings> all = new LinkedHashMap<>();
+        for (Map<String, Setting> configuration : configurations) {
+            Map<String, Settings> bySource = new TreeMap<>();
+            configuration.forEach((key, value) -> patterns.stream()
+                    .map(pattern -> pattern.matcher(key))
+                    .filter(Matcher::matches)
+                    .findFirst()
+                    .ifPresent(name -> bySource.computeIfAbsent(Objects.toString(name.group(1), ""), Settings::new)
+                            .put(name.group(2), value)));
+            if (bySource.isEmpty()) {
+                bySource.put("", new Settings(""));
             }
+            bySource.values().forEach(each -> all.putIfAbsent(each.key(), each));
         }
-        all.forEach(settings -> settings.inherit(defaults));
-        return all.isEmpty() ? List.of(defaults) : all;
+        return all.isEmpty() ? List.of(new Settings("")) : List.copyOf(all.values());
+    }
+
+    /** Whether these are the settings of a further data source, which has a name. */
+    public boolean isOfNamedDataSource() {
+        return !dataSource.isEmpty();
     }
 
     /**
@@ -77,9 +96,14 @@ public final class Settings {
         }
     }
 
-    private void inherit(Settings other) {
-        other.options.forEach(options::putIfAbsent);
-        other.placeholders.forEach(placeholders::putIfAbsent);
+    private List<Object> key() {
+        return List.of(dataSource, values(options), values(placeholders));
+    }
+
+    private static Map<String, String> values(Map<String, Setting> settings) {
+        return settings.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, each -> each.getValue().value()));
     }
 
     private static String normalized(String name) {

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param javaFiles the paths of the Java sources that it runs
  * @param databases the databases that it is limited to, in the syntax of Liquibase's {@code dbms}
  * @param transactional whether its tool runs it in a transaction
+ * @param overtaking present if it can have run before migrations that a fresh database runs first
  */
 public record Step(
         String name,
@@ -25,7 +26,16 @@ public record Step(
         Migration.Timing timing,
         List<String> javaFiles,
         Optional<String> databases,
-        boolean transactional) {
+        boolean transactional,
+        Optional<Overtaking> overtaking) {
+
+    /**
+     * Why an existing database can run a migration before some that stand before it, which were added later.
+     *
+     * @param known whether the history lists those migrations after it; otherwise they may be any of the earlier ones
+     * @param reason a sentence for the findings in them
+     */
+    public record Overtaking(boolean known, String reason, String remedy) {}
 
     public Step {
         texts = List.copyOf(texts);
@@ -36,6 +46,10 @@ public record Step(
     /** Whether this is a Liquibase changeSet, whose name has the form {@code path::author:id}. */
     public boolean isChangeSet() {
         return name.contains("::");
+    }
+
+    public Step with(Overtaking other) {
+        return new Step(name, texts, undoing, timing, javaFiles, databases, transactional, Optional.of(other));
     }
 
     public Migration migration() {

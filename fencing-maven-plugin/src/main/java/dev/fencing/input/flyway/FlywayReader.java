@@ -44,27 +44,52 @@ public final class FlywayReader {
     private static final FlywayConfig JAVA_NAMING =
             new FlywayConfig(Settings.of("flyway", List.of()).get(0));
 
+    private static final Step.Overtaking REPEATABLE_RUNS_LAST = new Step.Overtaking(
+            false,
+            "A repeatable migration starts the protection, so an existing database runs new versions afterwards.",
+            "If every database ran this migration before, add this finding to the baseline. Otherwise start the"
+                    + " protection in a versioned migration before it.");
+
     private final InputLedger ledger;
     private final DialectChoice dialects;
 
     /** The files in each configuration's {@code flyway.locations}. The set is empty if that option is not set. */
     private final Map<FlywayConfig, Set<Path>> locations = new LinkedHashMap<>();
 
+    private final Set<Path> inCallbackLocations = new LinkedHashSet<>();
+
+    /** The Java migrations with their names. {@link #histories} finds them. */
+    private final Map<Path, FlywayName> javaNames = new HashMap<>();
+
     public FlywayReader(List<Map<String, Setting>> documents, InputLedger ledger, DialectChoice dialects) {
         this.ledger = ledger;
         this.dialects = dialects;
         for (Settings settings : Settings.of("flyway", documents)) {
-            List<Path> files = settings.option("locations")
-                    .filter(setting -> ledger.project().exists())
-                    .map(setting -> ConfiguredLocations.files(setting, ledger))
-                    .orElse(List.of());
-            locations.put(new FlywayConfig(settings), new LinkedHashSet<>(files));
+            locations.put(new FlywayConfig(settings), new LinkedHashSet<>(files(settings, "locations")));
+            inCallbackLocations.addAll(files(settings, "callbackLocations"));
         }
     }
 
-    /** Returns the files in the configured locations. */
+    private List<Path> files(Settings settings, String option) {
+        return settings.option(option)
+                .filter(setting -> ledger.project().exists())
+                .map(setting -> ConfiguredLocations.files(setting, ledger))
+                .orElse(List.of());
+    }
+
+    /** Returns the files in the configured locations of migrations and callbacks. */
     public List<Path> configuredFiles() {
-        return locations.values().stream().flatMap(Set::stream).distinct().toList();
+        return Stream.concat(locations.values().stream().flatMap(Set::stream), inCallbackLocations.stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the callbacks among them. */
+    public List<Path> callbackFiles() {
+        return configuredFiles().stream()
+                .filter(file ->
+                        CALLBACK.matcher(String.valueOf(file.getFileName())).matches())
+                .toList();
     }
 
     /**
@@ -90,18 +115,26 @@ public final class FlywayReader {
         return config.name(stem).isPresent() || CALLBACK.matcher(stem).matches();
     }
 
-    /**
-     * Picks the Flyway migrations from these SQL and Java files, and returns each sequence in which they may run.
-     * Migrations outside every configured location form separate sequences, since code may configure further Flyway
-     * instances.
-     */
-    public List<List<Step>> histories(List<TextFile> files) {
+    /** Picks the Flyway migrations from these SQL and Java files, and returns each sequence in which they may run. */
+    public List<List<Step>> histories(List<TextFile> all) {
+        List<TextFile> sources = all.stream().filter(FlywayReader::isJava).toList();
+        FlywayInJava java = new FlywayInJava(sources);
         Set<Path> configured = new HashSet<>(configuredFiles());
+        for (TextFile file : sources) {
+            JAVA_NAMING
+                    .name(FlywayInJava.className(file))
+                    .filter(name -> java.isMigration(
+                            file, configured.contains(file.file()) || FlywayInstances.IN_DEFAULT_LOCATION.test(file)))
+                    .ifPresent(name -> javaNames.put(file.file(), name));
+        }
+        List<TextFile> files = all.stream()
+                .filter(file -> locations.keySet().stream()
+                        .anyMatch(config -> name(config, file).isPresent()))
+                .toList();
         List<List<Step>> histories = new ArrayList<>();
-        locations.forEach((config, own) -> {
-            histories.addAll(histories(config, files.stream().filter(file -> own.contains(file.file()))));
-            histories.addAll(histories(config, files.stream().filter(file -> !configured.contains(file.file()))));
-        });
+        FlywayInstances.of(files, locations, java)
+                .forEach((config, groups) ->
+                        groups.forEach(group -> histories.addAll(histories(config, group.stream()))));
         return Step.distinct(histories);
     }
 
@@ -167,18 +200,18 @@ public final class FlywayReader {
                 : List.of();
     }
 
-    private static Optional<FlywayName> name(FlywayConfig config, TextFile file) {
-        if (!isJava(file)) {
-            return config.stem(file.name()).flatMap(config::name);
-        }
-        return JAVA_NAMING
-                .name(file.name().replaceFirst("\\.java$", ""))
-                .filter(name ->
-                        file.text().contains("JavaMigration") || file.text().contains("org.flywaydb"));
+    private Optional<FlywayName> name(FlywayConfig config, TextFile file) {
+        return isJava(file)
+                ? Optional.ofNullable(javaNames.get(file.file()))
+                : config.stem(file.name()).flatMap(config::name);
     }
 
     private Step step(FlywayConfig config, FlywayHistories.Run run) {
         Optional<TextFile> java = run.file().filter(FlywayReader::isJava);
+        boolean repeatable = run.file()
+                .flatMap(file -> name(config, file))
+                .filter(name -> name.kind() == FlywayName.Kind.REPEATABLE)
+                .isPresent();
         return new Step(
                 run.file().map(TextFile::name).orElse("undo"),
                 java.map(this::tableDefinitions)
@@ -188,14 +221,17 @@ public final class FlywayReader {
                         .filter(file -> !isJava(file))
                         .map(file -> source(config, file))
                         .toList(),
-                config.outOfOrder() ? Migration.Timing.OUT_OF_ORDER : Migration.Timing.IN_ORDER,
+                repeatable
+                        ? Migration.Timing.REPEATED
+                        : config.outOfOrder() ? Migration.Timing.OUT_OF_ORDER : Migration.Timing.IN_ORDER,
                 java.map(TextFile::path).stream().toList(),
                 run.file().flatMap(file -> FlywayLayout.database(file.folder())),
                 run.file()
                         .map(file -> scriptSettings(file).get("executeInTransaction"))
                         .or(() -> config.settings().value("executeInTransaction"))
                         .filter("false"::equalsIgnoreCase)
-                        .isEmpty());
+                        .isEmpty(),
+                Optional.of(REPEATABLE_RUNS_LAST).filter(any -> repeatable));
     }
 
     /**

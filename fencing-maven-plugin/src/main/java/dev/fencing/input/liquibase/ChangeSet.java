@@ -6,6 +6,7 @@ import dev.fencing.input.format.TextFile;
 import dev.fencing.rule.Migration;
 import dev.fencing.sql.SqlText;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -15,6 +16,9 @@ import java.util.stream.Stream;
  * @param ignored whether the changeSet, or an include that leads to it, has {@code ignore="true"}
  * @param ordered false if its place in the execution order is unknown, because it is included by an {@code includeAll}
  *     that sorts files with a custom {@code resourceComparator}
+ * @param logicalPath the {@code logicalFilePath} by which Liquibase records it, if it has one
+ * @param position its place among the changeSets, before {@code runOrder} is applied
+ * @param inFirstInclude false if its changelog has been included before
  */
 record ChangeSet(
         TextFile file,
@@ -23,7 +27,10 @@ record ChangeSet(
         ChangelogProperties properties,
         boolean ignored,
         boolean ordered,
-        ObjectQuoting quoting) {
+        ObjectQuoting quoting,
+        Optional<String> logicalPath,
+        int position,
+        boolean inFirstInclude) {
 
     String id() {
         return node.value("author").orElse("") + ":" + node.value("id").orElse("");
@@ -43,8 +50,10 @@ record ChangeSet(
     }
 
     Migration.Timing timing() {
-        if (Stream.of("runAlways", "alwaysRun", "runOnChange")
-                .anyMatch(flag -> node.value(flag).isPresent() && !node.isFalse(flag))) {
+        // Liquibase does not record a changeSet whose failure it ignores, and runs all of it again the next time.
+        if (node.isFalse("failOnError")
+                || Stream.of("runAlways", "alwaysRun", "runOnChange")
+                        .anyMatch(flag -> node.value(flag).isPresent() && !node.isFalse(flag))) {
             return Migration.Timing.REPEATED;
         }
 

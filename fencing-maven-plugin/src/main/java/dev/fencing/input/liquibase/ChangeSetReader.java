@@ -79,7 +79,8 @@ final class ChangeSetReader {
                     set.timing(),
                     java,
                     set.node().value("dbms"),
-                    !set.node().isFalse("runInTransaction")));
+                    !set.node().isFalse("runInTransaction"),
+                    Optional.empty()));
         }
         return steps;
     }

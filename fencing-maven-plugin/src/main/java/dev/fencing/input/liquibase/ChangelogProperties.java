@@ -4,6 +4,7 @@ import dev.fencing.input.config.Setting;
 import dev.fencing.input.config.Settings;
 import dev.fencing.sql.SqlText;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -71,6 +72,12 @@ final class ChangelogProperties {
         }
         (applies ? global : fallback).putIfAbsent(key, bounded);
         return this;
+    }
+
+    /** Returns a value that is equal for two states of one walk if they expand every text alike. */
+    List<Object> state() {
+        // Global properties are only ever added, and the local ones of an instance never change.
+        return List.of(global.size(), fallback.size(), local);
     }
 
     SqlText expand(SqlText text) {

@@ -19,10 +19,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -35,6 +37,9 @@ final class ChangelogWalk {
 
     private static final int MAX_DEPTH = 200;
 
+    /** Templates that include each other twice would otherwise be read an exponential number of times. */
+    private static final int MAX_REPEATED_INCLUDES = 2_000;
+
     private final InputLedger ledger;
     private final ChangelogParser parser;
     private final IncludedFiles resolver;
@@ -43,6 +48,14 @@ final class ChangelogWalk {
 
     /** Maps the path of each visited changelog to whether every include that led to it had {@code ignore="true"}. */
     private final Map<String, Boolean> visited = new HashMap<>();
+
+    /** Each changelog with everything that its changeSets can depend on. Reading it so again would add nothing. */
+    private final Set<List<Object>> visits = new HashSet<>();
+
+    /** The changelogs that are being read. An include of one of them is a cycle. */
+    private final Set<String> open = new HashSet<>();
+
+    private final Set<List<Object>> distinctChangeSets = new HashSet<>();
 
     /**
      * The parts of the changelogs that could not be analysed. They are not reported yet: another changelog may turn out
@@ -58,7 +71,14 @@ final class ChangelogWalk {
      * and the nesting depth.
      */
     private record Scope(
-            TextFile file, SqlText comments, boolean ignored, boolean ordered, int depth, ObjectQuoting quoting) {
+            TextFile file,
+            SqlText comments,
+            boolean ignored,
+            boolean ordered,
+            int depth,
+            ObjectQuoting quoting,
+            Optional<String> logicalPath,
+            boolean firstInclude) {
 
         Region region(DocumentNode node) {
             return new Region(
@@ -80,7 +100,7 @@ final class ChangelogWalk {
         this.parser = parser;
         this.resolver = resolver;
         this.environment = environment;
-        visit(root, new ChangelogProperties(settings), false, true, 0);
+        visit(root, new ChangelogProperties(settings), false, true, 0, Optional.empty());
     }
 
     /** Returns the changeSets in execution order. */
@@ -94,30 +114,49 @@ final class ChangelogWalk {
         return visited.keySet();
     }
 
-    RootChangelog describe(TextFile root, boolean configured, List<List<Step>> histories) {
-        return new RootChangelog(root, configured, histories, List.copyOf(rootIncludes), rootEndsWithInclude);
+    RootChangelog describe(
+            TextFile root, boolean configured, List<List<Step>> histories, Map<String, Set<String>> unlisted) {
+        return new RootChangelog(root, configured, histories, unlisted, List.copyOf(rootIncludes), rootEndsWithInclude);
     }
 
     List<UnreadPart> unread() {
         return unread;
     }
 
-    private void visit(TextFile file, ChangelogProperties properties, boolean ignored, boolean ordered, int depth) {
-        Boolean wasIgnored = visited.get(file.path());
-        if (wasIgnored == null || (wasIgnored && !ignored)) {
-            visited.put(file.path(), ignored);
-            parser.parse(file)
-                    .ifPresent(root -> entries(
-                            root,
-                            new Scope(
-                                    file,
-                                    root.comments(),
-                                    ignored,
-                                    ordered,
-                                    depth,
-                                    ObjectQuoting.of(root, ObjectQuoting.LEGACY)),
-                            properties));
+    /** Reads a changelog, also if it has been included before with other properties, as a template is. */
+    private void visit(
+            TextFile file,
+            ChangelogProperties properties,
+            boolean ignored,
+            boolean ordered,
+            int depth,
+            Optional<String> logicalPath) {
+        if (open.contains(file.path()) || !visits.add(List.of(file.path(), properties.state(), ignored, logicalPath))) {
+            return;
         }
+        boolean first = visited.getOrDefault(file.path(), true);
+        visited.merge(file.path(), ignored, Boolean::logicalAnd);
+        open.add(file.path());
+        parser.parse(file)
+                .ifPresent(root -> entries(
+                        root,
+                        new Scope(
+                                file,
+                                root.comments(),
+                                ignored,
+                                ordered,
+                                depth,
+                                ObjectQuoting.of(root, ObjectQuoting.LEGACY),
+                                logicalPath(root, properties).or(() -> logicalPath),
+                                first),
+                        properties));
+        open.remove(file.path());
+    }
+
+    private static Optional<String> logicalPath(DocumentNode node, ChangelogProperties properties) {
+        return node.value("logicalFilePath")
+                .map(path -> properties.expand(SqlText.of(path)).text().replace('\\', '/'))
+                .map(path -> path.replaceFirst("^(?:classpath:)?(?:\\.?/)*+", ""));
     }
 
     private void entries(DocumentNode parent, Scope scope, ChangelogProperties inherited) {
@@ -173,25 +212,38 @@ final class ChangelogWalk {
 
     private void add(DocumentNode node, Scope scope, ChangelogProperties properties) {
         rootEndsWithInclude &= scope.depth() > 0;
-        changeSets.add(new ChangeSet(
+        ChangeSet set = new ChangeSet(
                 scope.file(),
                 node,
                 scope.comments(),
                 properties,
                 scope.ignored() || node.is("ignore"),
                 scope.ordered(),
-                ObjectQuoting.of(node, scope.quoting())));
+                ObjectQuoting.of(node, scope.quoting()),
+                logicalPath(node, properties).or(scope::logicalPath),
+                changeSets.size(),
+                scope.firstInclude());
+        // A changeSet that a second include repeats without any difference runs once.
+        List<String> values = node.descendants()
+                .flatMap(each -> Stream.concat(each.attributes().values().stream(), Stream.of(each.text())))
+                .map(SqlText::text)
+                .toList();
+        if (distinctChangeSets.add(List.of(set.name(), node.start(), set.logicalPath(), set.ignored(), values))) {
+            changeSets.add(set);
+        }
     }
 
     private void include(DocumentNode node, Scope scope, ChangelogProperties properties, List<Path> targets) {
         boolean ignored = scope.ignored() || node.is("ignore");
         String key = node.name().equals("include") ? "file" : "path";
         String name = node.value(key).orElse("");
-        if (scope.depth() >= MAX_DEPTH) {
+        if (scope.depth() >= MAX_DEPTH || visits.size() - visited.size() > MAX_REPEATED_INCLUDES) {
             unread.add(scope.region(node)
                     .unread(
                             UnreadPart.Kind.EXECUTED,
-                            "This include is nested more than " + MAX_DEPTH + " levels deep.",
+                            scope.depth() >= MAX_DEPTH
+                                    ? "This include is nested more than " + MAX_DEPTH + " levels deep."
+                                    : "Changelogs are included again more than " + MAX_REPEATED_INCLUDES + " times.",
                             "Include the file from the master changelog."));
             return;
         }
@@ -209,8 +261,9 @@ final class ChangelogWalk {
         if (scope.depth() == 0 && !ignored) {
             recordRootInclude(node, scope, targets);
         }
-        targets.forEach(target ->
-                ledger.load(target).ifPresent(file -> visit(file, properties, ignored, ordered, scope.depth() + 1)));
+        targets.forEach(target -> ledger.load(target)
+                .ifPresent(file ->
+                        visit(file, properties, ignored, ordered, scope.depth() + 1, logicalPath(node, properties))));
     }
 
     private void recordRootInclude(DocumentNode node, Scope scope, List<Path> targets) {

@@ -6,9 +6,11 @@ import dev.fencing.input.format.TextFile;
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlText;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,7 +24,7 @@ import java.util.regex.Pattern;
 public final class FormattedSql {
 
     private static final SqlText EMPTY = SqlText.of("");
-    private static final Pattern HEADER = Pattern.compile("(?i)\\s*+--[ \\t]*+liquibase[ \\t]*+formatted");
+    private static final Pattern HEADER = Pattern.compile("(?i)\\s*+--[ \\t]*+liquibase[ \\t]*+formatted.*+");
     private static final Pattern LINE = Pattern.compile("[^\\r\\n]*+(?:\\r\\n|[\\r\\n])|[^\\r\\n]++");
     private static final Pattern DIRECTIVE = Pattern.compile("(?i)\\s*+--\\s*+([a-z-]++)[ \\t]++([^\\r\\n]*+)\\s*+");
     private static final Pattern CHANGE_SET = Pattern.compile("(\"[^\"]++\"|[^:]++):\\s*+(\"[^\"]++\"|\\S++)");
@@ -55,7 +57,11 @@ public final class FormattedSql {
 
     static DocumentNode read(TextFile file, InputLedger ledger) {
         FormattedSql reader = new FormattedSql(file.chars());
-        if (hasHeader(file.chars())) {
+        Map<String, SqlText> attributes = new HashMap<>();
+        Matcher header = HEADER.matcher(file.chars());
+        if (header.lookingAt()) {
+            Optional.ofNullable(attributes(reader.whole.slice(0, header.end())).get("logicalFilePath"))
+                    .ifPresent(path -> attributes.put("logicalFilePath", path));
             reader.lines(file, ledger);
         } else {
             reader.entries.add(new DocumentNode(
@@ -69,7 +75,7 @@ public final class FormattedSql {
         }
         return new DocumentNode(
                 "databaseChangeLog",
-                Map.of(),
+                attributes,
                 reader.entries,
                 EMPTY,
                 reader.fileComments.build(),
@@ -130,6 +136,8 @@ public final class FormattedSql {
         Matcher changeSet = CHANGE_SET.matcher(rest.text());
         if (name.equals("changeset") && changeSet.lookingAt()) {
             close(line.sourceOffset(0));
+            // Liquibase reads this attribute only in its other formats.
+            attributes.remove("runOrder");
             attributes.put("author", unquoted(rest, changeSet, 1));
             attributes.put("id", unquoted(rest, changeSet, 2));
             current = new OpenChangeSet(attributes, takePending(), line.sourceOffset(0));

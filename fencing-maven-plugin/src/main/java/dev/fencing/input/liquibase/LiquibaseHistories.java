@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -110,6 +111,8 @@ public final class LiquibaseHistories {
 
     private Root root(TextFile file, List<TextFile> javaSources) {
         List<List<Step>> histories = new ArrayList<>();
+        List<List<Step>> deployed = new ArrayList<>();
+        Map<String, Set<String>> unlisted = new LinkedHashMap<>();
         Set<String> files = new HashSet<>();
         List<UnreadPart> unread = new ArrayList<>();
         List<ChangelogWalk> walks = new ArrayList<>();
@@ -121,7 +124,14 @@ public final class LiquibaseHistories {
                 ChangelogWalk walk = new ChangelogWalk(file, settings, environment, parser, resolver, ledger);
                 ChangeSetReader reader = new ChangeSetReader(environment, resolver, ledger, dialects, javaSources);
                 walks.add(walk);
-                histories.add(reader.steps(walk.changeSets()));
+                List<Step> steps = reader.steps(walk.changeSets());
+                OldChangeSets old = new OldChangeSets(
+                        walk.changeSets().stream().filter(set -> !set.ignored()).toList(), ledger);
+                histories.add(old.fresh(steps));
+                old.deployed(steps).ifPresent(deployed::add);
+                old.unlisted()
+                        .forEach((path, ids) -> unlisted.computeIfAbsent(path, any -> new TreeSet<>())
+                                .addAll(ids));
                 files.addAll(walk.changelogs());
                 files.addAll(reader.files());
                 unread.addAll(walk.unread());
@@ -129,8 +139,9 @@ public final class LiquibaseHistories {
                 environment.conditions().stream().filter(seen::add).forEach(conditions::add);
             }
         }
+        histories.addAll(deployed);
         return new Root(
-                walks.get(0).describe(file, configured.containsKey(file.path()), Step.distinct(histories)),
+                walks.get(0).describe(file, configured.containsKey(file.path()), Step.distinct(histories), unlisted),
                 files,
                 unread);
     }

@@ -4,13 +4,16 @@ import dev.fencing.input.file.Step;
 import dev.fencing.input.format.TextFile;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A top-level Liquibase changelog: one that the configuration names, or that no other changelog includes.
  *
  * @param histories its changeSets in execution order, once for each configuration, database, context or label that
- *     changes their SQL
+ *     changes their SQL; then the orders in which an existing database runs them, if they differ
+ * @param unlisted the ids of the changeSets that no generated changelog lists as old yet, by the path of their file
  * @param includes its {@code <include>} and {@code <includeAll>} entries, in order
  * @param endsWithInclude whether it has such an entry, and no changeSet follows the last one
  */
@@ -18,6 +21,7 @@ public record RootChangelog(
         TextFile file,
         boolean configured,
         List<List<Step>> histories,
+        Map<String, Set<String>> unlisted,
         List<Include> includes,
         boolean endsWithInclude) {
 

@@ -60,6 +60,9 @@ public record NameSettings(
                     + "(?:\"\\s++value=\"|\"\\s*+>\\s*+|[ \\t]*+[=:][ \\t]*+)([^\"<\\s]++)",
             Pattern.DOTALL);
 
+    /** What precedes a migration tool's options for the main data source. */
+    private static final String TOOL = "(?:spring\\.|quarkus\\.)?%s\\.(?:command\\.|datasources\\.default\\.)?";
+
     private static final Pattern CURRENT_SCHEMA = Pattern.compile("(?i)[?&;](?:current)?schema=([^&;,]++)");
 
     public static NameSettings of(ConfigSources.Result config, InputLedger ledger) {
@@ -79,10 +82,10 @@ public record NameSettings(
                 values.stream().anyMatch(value -> value.key().startsWith("spring.")), prefixes(values),
                 texts(values, ".*hibernate\\.globallyquotedidentifiers").anyMatch("true"::equalsIgnoreCase),
                 only(texts(values, ".*hibernate\\.defaultschema")),
-                only(texts(values, "(?:spring\\.)?flyway\\.defaultschema"))
-                        .or(() -> only(texts(values, "(?:spring\\.)?flyway\\.schemas")
+                only(texts(values, TOOL.formatted("flyway") + "defaultschema"))
+                        .or(() -> only(texts(values, TOOL.formatted("flyway") + "schemas")
                                 .map(list -> list.split(",", 2)[0].strip()))),
-                only(texts(values, "(?:spring\\.)?liquibase\\.(?:command\\.)?defaultschema(?:name)?")),
+                only(texts(values, TOOL.formatted("liquibase") + "defaultschema(?:name)?")),
                 only(texts(values, "spring\\.datasource\\.hikari\\.schema"))
                         .or(() -> only(texts(values, "spring\\.datasource\\.url")
                                 .map(CURRENT_SCHEMA::matcher)

@@ -38,7 +38,14 @@ public final class RealNames {
     public static List<List<Step>> asHistories(List<SqlSource> scripts) {
         return scripts.stream()
                 .map(script -> List.of(new Step(
-                        "", List.of(script), List.of(), Migration.Timing.IN_ORDER, List.of(), Optional.empty(), true)))
+                        "",
+                        List.of(script),
+                        List.of(),
+                        Migration.Timing.IN_ORDER,
+                        List.of(),
+                        Optional.empty(),
+                        true,
+                        Optional.empty())))
                 .toList();
     }
 

@@ -2,16 +2,21 @@ package dev.fencing.migration.check;
 
 import dev.fencing.input.Inputs;
 import dev.fencing.input.file.Step;
+import dev.fencing.input.file.Step.Overtaking;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
+import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.Migration;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.Severity;
 import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.result.Results;
 import dev.fencing.schema.Schema;
 import dev.fencing.sql.Chars;
+import dev.fencing.sql.SqlSource;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -22,8 +27,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks migration histories, and places Java migrations in them. */
@@ -66,41 +73,65 @@ public final class MigrationCheck {
     public Schema after(Schema before) {
         Schema schema = before;
         for (List<Step> history : inputs.histories()) {
-            schema = checker.knowing(schema).schemaAfter(migrations(history));
+            // Another order of the same migrations leaves the same schema.
+            if (reordering(history).isEmpty()) {
+                schema = checker.knowing(schema).schemaAfter(migrations(history));
+            }
         }
         return schema;
     }
 
-    /** Checks the SQL. A statement in several histories is reported once. */
-    public CheckResult sql() {
-        List<Finding> findings = new ArrayList<>();
-        List<WriteSite> sites = new ArrayList<>();
-        Set<String> reported = new HashSet<>();
+    /**
+     * Checks the SQL. A statement in several histories, or also in a script, is reported once.
+     *
+     * @param ofScripts the result of the module's scripts, which is included
+     */
+    public CheckResult sql(CheckResult ofScripts) {
+        HistoryResults results = new HistoryResults();
         for (List<Step> history : inputs.histories()) {
             CheckResult result = check(history);
-            result.findings().stream()
-                    .filter(finding -> !reported.contains(key(finding)))
-                    .forEach(findings::add);
-            result.findings().forEach(finding -> reported.add(key(finding)));
-            sites.addAll(result.sites());
+            Stream<SqlSource> texts =
+                    history.stream().flatMap(step -> Stream.concat(step.texts().stream(), step.undoing().stream()));
+            results.add(
+                    texts,
+                    result,
+                    finding -> reordering(history)
+                            .map(why -> explained(finding, why))
+                            .orElse(finding));
+        }
+        results.add(inputs.scripts().stream(), ofScripts, finding -> finding);
+        for (List<Step> history : inputs.histories()) {
+            Map<String, Overtaking> doubts = doubts(history);
+            if (!doubts.isEmpty()) {
+                results.addDoubts(
+                        engine().history(history.stream()
+                                .map(step -> new Migration(
+                                        step.name(), step.texts(), List.of(), Migration.Timing.OUT_OF_ORDER))
+                                .toList()),
+                        finding -> doubted(finding, doubts));
+            }
         }
         // The Java analysis reports the DDL in Java migrations itself.
-        findings.removeIf(finding -> finding.path().endsWith(".java") && finding.rule() != Rule.EpochColumnMissing);
-        return new CheckResult(findings, sites);
+        return Results.filter(
+                results.merged(),
+                finding -> !finding.path().endsWith(".java") || finding.rule() == Rule.EpochColumnMissing);
     }
 
     /**
-     * Removes from the result of the Java analysis the writes of migrations that run before their table is protected.
+     * Exempts, in the result of the Java analysis, the writes of migrations that run before their table is protected.
      */
     public CheckResult inHistory(CheckResult java) {
         Map<String, Set<String>> protectedIn = new HashMap<>();
+        Map<String, Map<String, Step>> startsFor = new HashMap<>();
         for (List<Step> history : inputs.histories()) {
             if (history.stream().allMatch(step -> step.javaFiles().isEmpty())) {
                 continue;
             }
             List<Set<TableName>> tables = checker.protectedTables(migrations(history));
+            Map<String, Step> starts = starts(history);
             for (int i = 0; i < history.size(); i++) {
                 for (String path : history.get(i).javaFiles()) {
+                    startsFor.putIfAbsent(path, starts);
                     protectedIn
                             .computeIfAbsent(path, p -> new HashSet<>())
                             .addAll(tables.get(i).stream()
@@ -113,22 +144,88 @@ public final class MigrationCheck {
                 .keySet()
                 .removeIf(path -> LASTING.matcher(inputs.texts().getOrDefault(path, Chars.of("")))
                         .find());
-        return Results.filter(
-                java,
-                finding -> !(OF_WRITES.contains(finding.rule())
-                                || finding.indirection()
-                                        .filter(Indirection::isWrite)
-                                        .isPresent())
-                        || counts(
-                                protectedIn.get(finding.path()),
-                                finding.table().filter(table -> finding.rule() != Rule.UnverifiableWrite)),
-                site -> counts(
-                        protectedIn.get(site.path()), Optional.of(site.table()).filter(table -> !table.equals("*"))));
+        List<Finding> findings = new ArrayList<>();
+        for (Finding finding : java.findings()) {
+            boolean isWrite = OF_WRITES.contains(finding.rule())
+                    || finding.indirection().filter(Indirection::isWrite).isPresent();
+            Optional<String> table = finding.table().filter(any -> finding.rule() != Rule.UnverifiableWrite);
+            if (!isWrite || counts(protectedIn.get(finding.path()), table)) {
+                findings.add(finding);
+            } else {
+                doubted(finding, doubts(startsFor.getOrDefault(finding.path(), Map.of())))
+                        .ifPresent(findings::add);
+            }
+        }
+        List<WriteSite> sites = new ArrayList<>();
+        for (WriteSite site : java.sites()) {
+            if (counts(protectedIn.get(site.path()), Optional.of(site.table()).filter(table -> !table.equals("*")))) {
+                sites.add(site);
+            } else {
+                Optional.ofNullable(
+                                startsFor.getOrDefault(site.path(), Map.of()).get(site.table()))
+                        .ifPresent(start -> sites.add(site.old(start.name())));
+            }
+        }
+        return new CheckResult(findings, sites);
+    }
+
+    /** Returns the migration that starts each table's protection, if one does. */
+    private Map<String, Step> starts(List<Step> history) {
+        Map<String, Step> starts = new HashMap<>();
+        engine().timeline(migrations(history))
+                .starts()
+                .forEach((table, index) -> starts.put(table.name().toString(), history.get(index)));
+        return starts;
+    }
+
+    /** Returns the tables whose protection may have started before any of the earlier migrations was added. */
+    private Map<String, Overtaking> doubts(List<Step> history) {
+        return history.stream().allMatch(step -> step.overtaking().isEmpty()) ? Map.of() : doubts(starts(history));
+    }
+
+    private static Map<String, Overtaking> doubts(Map<String, Step> starts) {
+        Map<String, Overtaking> doubts = new TreeMap<>();
+        starts.forEach((table, start) ->
+                start.overtaking().filter(why -> !why.known()).ifPresent(why -> doubts.put(table, why)));
+        return doubts;
+    }
+
+    /** Returns the warning for an old write that would be this error if it were new. */
+    private static Optional<Finding> doubted(Finding finding, Map<String, Overtaking> doubts) {
+        return finding.table()
+                .map(table -> Optional.ofNullable(doubts.get(table)))
+                .orElseGet(() -> doubts.values().stream().findFirst())
+                .filter(any -> finding.rule().defaultSeverity() == Severity.ERROR)
+                .map(why -> finding.as(Rule.UnverifiableMigration)
+                        .saying(
+                                "This write"
+                                        + finding.table().map(" to "::concat).orElse("") + " may not be old. "
+                                        + why.reason(),
+                                why.remedy()));
+    }
+
+    /** Returns why a history is not in the order of a fresh database, if that is so. */
+    private static Optional<Overtaking> reordering(List<Step> history) {
+        return history.stream()
+                .flatMap(step -> step.overtaking().stream())
+                .filter(Overtaking::known)
+                .reduce((earlier, later) -> later);
+    }
+
+    private static Finding explained(Finding finding, Overtaking why) {
+        return finding.saying(
+                        finding.message() + " " + why.reason(),
+                        finding.remedy().map(remedy -> remedy + "\n").orElse("") + why.remedy())
+                .fixedBy(finding.fixKind());
+    }
+
+    private SqlChecker engine() {
+        return InternalAccess.engine(checker);
     }
 
     /** The epoch column is added only for the configured database, so the folders of the others need not have it. */
     private CheckResult check(List<Step> history) {
-        CheckResult result = checker.history(migrations(history));
+        CheckResult result = engine().history(migrations(history));
         Set<String> folders = vendorFolders(history);
         boolean ofAnother = !folders.isEmpty()
                 && !folders.contains(dialect)
@@ -146,10 +243,6 @@ public final class MigrationCheck {
 
     private static boolean counts(@Nullable Set<String> protectedTables, Optional<String> written) {
         return protectedTables == null || written.map(protectedTables::contains).orElse(!protectedTables.isEmpty());
-    }
-
-    private static String key(Finding finding) {
-        return finding.rule() + " " + finding.table() + " " + finding.start() + " " + finding.path();
     }
 
     private static List<Migration> migrations(List<Step> history) {
