@@ -33,6 +33,9 @@ import java.util.stream.Stream;
  */
 public final class Pools {
 
+    /** The values that a field is given, which all writes through it ask for. */
+    private record Assigned(List<Mention> values) {}
+
     private final CallGraph graph;
     private final Beans beans;
 
@@ -223,7 +226,18 @@ public final class Pools {
         if (DataSources.holdsConnection(known.field().type())) {
             return Optional.empty();
         }
-        List<Mention> assigned = Stream.concat(
+        List<Mention> assigned = graph.module().shared(Assigned.class, known.in().file().path() + "#" + known.in().type().qualifiedName() + "." + known.field().name(), () -> new Assigned(assigned(known))).values();
+        return assigned.isEmpty()
+                ? beans.injected(
+                        known.in(),
+                        known.field().type(),
+                        known.field().name(),
+                        known.field().annotations())
+                : Optional.of(assigned.stream());
+    }
+
+    private List<Mention> assigned(KnownField known) {
+        return Stream.concat(
                         known.field().initializer().map(value -> new Mention(Member.of(known), value)).stream(),
                         Stream.concat(
                                 new Usages(graph.module()).writes(known).stream(),
@@ -233,13 +247,6 @@ public final class Pools {
                                                 .flatMap(this::addedBy)
                                         : Stream.empty()))
                 .toList();
-        return assigned.isEmpty()
-                ? beans.injected(
-                        known.in(),
-                        known.field().type(),
-                        known.field().name(),
-                        known.field().annotations())
-                : Optional.of(assigned.stream());
     }
 
     private Optional<Stream<Mention>> ofVariable(Mention use) {

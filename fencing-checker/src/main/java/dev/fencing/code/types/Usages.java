@@ -26,6 +26,9 @@ import java.util.stream.Stream;
 
 /** Finds the uses of a method or field. A use that cannot be resolved counts if its name matches. */
 public record Usages(ProgramIndex module) {
+
+    /** The uses of a name that change its variable or field. */
+    private record Changes(List<Mention> uses) {}
     /**
      * Returns the calls of a method, or of one that it overrides, and the references to them, except in the method
      * itself.
@@ -48,7 +51,11 @@ public record Usages(ProgramIndex module) {
 
     /** Returns the reads and writes of a field. */
     public Stream<Mention> accesses(KnownField field) {
-        return find(field.field().name(), field.in(), field.field().isPrivate())
+        return accesses(field, find(field.field().name(), field.in(), field.field().isPrivate()));
+    }
+
+    private Stream<Mention> accesses(KnownField field, Stream<Mention> namesakes) {
+        return namesakes
                 .filter(use -> !Trees.nameOf(use.at()).isEmpty()
                         && types(use).syntax().variable(use.at()).isEmpty())
                 .filter(use -> types(use)
@@ -93,7 +100,13 @@ public record Usages(ProgramIndex module) {
 
     /** Returns the assignments, increments and decrements of a field. */
     public List<Mention> writes(KnownField field) {
-        return accesses(field)
+        String name = field.field().name();
+        // Many classes can have a field of one name, and nearly all of its uses are reads.
+        Stream<Mention> others = field.field().isPrivate()
+                ? Stream.empty()
+                : module.shared(Changes.class, name, () -> new Changes(module.mentions().find(name)
+                        .filter(use -> change(use).isPresent()).toList())).uses().stream();
+        return accesses(field, ownFileFirst(name, field.in(), others))
                 .flatMap(use -> change(use).map(at -> new Mention(use.member(), at)).stream())
                 .toList();
     }
@@ -170,11 +183,13 @@ public record Usages(ProgramIndex module) {
 
     /** Searches the declaring file first, so that a search for any use seldom needs the others. */
     private Stream<Mention> find(String name, Known in, boolean isPrivate) {
-        Stream<Mention> others = Stream.of(name)
-                .filter(any -> !isPrivate)
-                .flatMap(module.mentions()::find)
-                .filter(use -> !use.member().in().file().path().equals(in.file().path()));
-        return Stream.concat(module.mentions().find(name, in.file()), others);
+        return ownFileFirst(name, in, Stream.of(name).filter(any -> !isPrivate).flatMap(module.mentions()::find));
+    }
+
+    private Stream<Mention> ownFileFirst(String name, Known in, Stream<Mention> anywhere) {
+        return Stream.concat(
+                module.mentions().find(name, in.file()),
+                anywhere.filter(use -> !use.member().in().file().path().equals(in.file().path())));
     }
 
     private BodyTypes types(Mention use) {
