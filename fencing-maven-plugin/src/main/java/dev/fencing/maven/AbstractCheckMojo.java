@@ -176,6 +176,15 @@ abstract class AbstractCheckMojo extends AbstractFencingMojo {
                 run.requireSomething();
             }
             Report report = run.report(own.name());
+            if (!allowsEmpty() && report.coverage().tables().isEmpty() && report.coverage().analysedAny()) {
+                // Only a module with pom packaging gets here in the life cycle. A later one may still generate a table.
+                if (reactor().modules().size() == 1) {
+                    run.requireSomething();
+                } else if (project().getPackaging().equals("pom")) {
+                    getLog().warn("No table is declared for " + project().getArtifactId()
+                            + ", so its SQL is not checked. Declare one in fencing.tables, or set fencing.allowEmpty.");
+                }
+            }
             if (project().getFile() != null) {
                 if (shared.generated().isEmpty()) {
                     SessionState.atEnd(

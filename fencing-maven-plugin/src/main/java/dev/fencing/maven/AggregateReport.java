@@ -1,5 +1,6 @@
 package dev.fencing.maven;
 
+import java.util.Objects;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.Outputs;
 import dev.fencing.input.file.ReportPath;
@@ -50,7 +51,7 @@ final class AggregateReport {
         return session.getAllProjects().stream()
                 .filter(each -> each.getFile() != null && !each.getModules().isEmpty())
                 .filter(each -> each.isExecutionRoot()
-                        || each.getFile().equals(session.getRequest().getPom()))
+                        || Objects.equals(each.getModel().getPomFile(), session.getRequest().getPom()))
                 .findFirst();
     }
 

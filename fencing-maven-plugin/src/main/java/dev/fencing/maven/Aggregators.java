@@ -22,10 +22,10 @@ final class Aggregators {
 
     /** The outermost POM that lists the project as a module, directly or not; the project's own if none does. */
     static Path outermost(MavenProject project) {
-        Path root = project.getFile().toPath().toAbsolutePath().normalize();
+        Path root = new ModulePom(project).file();
         Set<Path> candidates = new LinkedHashSet<>();
         for (MavenProject at = project; at != null && at.getFile() != null; at = at.getParent()) {
-            Path pom = at.getFile().toPath().toAbsolutePath().normalize();
+            Path pom = new ModulePom(at).file();
             candidates.add(pom);
             for (Path folder = pom.getParent(); folder != null; folder = folder.getParent()) {
                 candidates.add(folder.resolve("pom.xml"));

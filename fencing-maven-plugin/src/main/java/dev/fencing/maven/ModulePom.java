@@ -56,8 +56,14 @@ record ModulePom(MavenProject project) {
         }
     }
 
+    /** Returns the file that Maven has read. The flatten and shade plugins replace the project's own with another. */
+    Path file() {
+        return Objects.requireNonNullElse(project.getModel().getPomFile(), project.getFile())
+                .toPath().toAbsolutePath().normalize();
+    }
+
     Path folder() {
-        return project.getBasedir().toPath().toAbsolutePath().normalize();
+        return file().resolveSibling("");
     }
 
     Path buildFolder() {

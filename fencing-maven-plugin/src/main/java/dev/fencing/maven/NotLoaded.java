@@ -1,5 +1,6 @@
 package dev.fencing.maven;
 
+import java.util.function.Predicate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,6 +28,8 @@ final class NotLoaded {
             "(?s)<((?:fencing\\.)?(?:tables|claimTables))\\b.*?</\\1>|Fencing:(?:Claim)?Tables=[^\\s<]++");
 
     private static final Pattern SKIPS = Pattern.compile("<fencing\\.skip>\\s*true");
+
+    private static final Pattern CODE_ELSEWHERE = Pattern.compile("<(?:module|sourceDirectory|sources)>|[tT]ables>");
 
     private NotLoaded() {}
 
@@ -68,6 +71,16 @@ final class NotLoaded {
 
     /** Returns the modules that only inactive profiles list, apart from those that opt out or have only tests. */
     static List<String> modules(List<MavenProject> loaded) {
+        return modules(loaded, NotLoaded::needsCheck);
+    }
+
+    /** Whether such a module may declare a table or call a write. One that opts out can still do both. */
+    static boolean mayHaveCode(List<MavenProject> loaded) {
+        return !modules(loaded, pom -> needsCheck(pom) || Files.exists(pom.resolveSibling("src/main"))
+                || CODE_ELSEWHERE.matcher(text(pom)).find()).isEmpty();
+    }
+
+    private static List<String> modules(List<MavenProject> loaded, Predicate<Path> wanted) {
         List<Path> known =
                 loaded.stream().map(each -> new ModulePom(each).folder()).toList();
         List<String> names = new ArrayList<>();
@@ -79,7 +92,7 @@ final class NotLoaded {
                             .resolve(name.replace('\\', '/'))
                             .normalize();
                     Path pom = Files.isDirectory(listed) ? listed.resolve("pom.xml") : listed;
-                    if (!known.contains(pom.getParent()) && needsCheck(pom)) {
+                    if (!known.contains(pom.getParent()) && wanted.test(pom)) {
                         names.add(name + " (-P" + profile.getId() + ")");
                     }
                 }
@@ -108,9 +121,10 @@ final class NotLoaded {
     private static String tableOptions(Reactor reactor) {
         return reactor.modules().stream()
                 .flatMap(module -> Stream.iterate(module, Objects::nonNull, MavenProject::getParent))
-                .flatMap(pom -> Stream.ofNullable(pom.getFile()))
+                .filter(pom -> pom.getFile() != null)
+                .map(pom -> new ModulePom(pom).file())
                 .distinct()
-                .flatMap(file -> VALUE.matcher(text(file.toPath())).results())
+                .flatMap(file -> VALUE.matcher(text(file)).results())
                 .map(MatchResult::group)
                 .collect(Collectors.joining());
     }

@@ -30,14 +30,13 @@ record ProjectLayout(Path root, Path folder, Path output, List<Path> usualPlaces
     static final String HTML = "index.html";
 
     static ProjectLayout of(MavenProject project, MavenSession session) {
-        File pom = project.getFile();
-        if (pom == null) {
+        if (project.getFile() == null) {
             Path folder = Path.of(session.getExecutionRootDirectory())
                     .toAbsolutePath()
                     .normalize();
             return new ProjectLayout(folder, folder, folder.resolve("target/fencing"), List.of(), false);
         }
-        Path folder = project.getBasedir().toPath().toAbsolutePath().normalize();
+        Path folder = new ModulePom(project).folder();
         return new ProjectLayout(
                 root(folder, project),
                 folder,
@@ -72,10 +71,8 @@ record ProjectLayout(Path root, Path folder, Path output, List<Path> usualPlaces
     private static Path root(Path folder, MavenProject project) {
         Path root = folder;
         for (@Nullable MavenProject at = project; at != null; at = at.getParent()) {
-            File basedir = at.getBasedir();
-            if (basedir != null
-                    && root.startsWith(basedir.toPath().toAbsolutePath().normalize())) {
-                root = basedir.toPath().toAbsolutePath().normalize();
+            if (at.getFile() != null && root.startsWith(new ModulePom(at).folder())) {
+                root = new ModulePom(at).folder();
             }
         }
         for (Optional<Path> up = above(root); up.isPresent(); up = above(root)) {

@@ -35,7 +35,7 @@ final class Reactor {
         Map<String, MavenProject> byName = new TreeMap<>();
         projects.stream().filter(each -> each.getFile() != null).forEach(each -> byName.putIfAbsent(name(each), each));
         this.modules = List.copyOf(byName.values());
-        this.lacksModules = lacksModules(modules);
+        this.lacksModules = NotLoaded.mayHaveCode(modules);
     }
 
     /** @param search whether to load the modules that Maven itself has not loaded */
@@ -59,7 +59,7 @@ final class Reactor {
         Path root = Aggregators.outermost(session.getTopLevelProject());
         boolean loaded = session.getAllProjects().stream()
                 .anyMatch(each ->
-                        each.getFile().toPath().toAbsolutePath().normalize().equals(root));
+                        new ModulePom(each).file().equals(root));
         if (loaded && session.getRequest().isRecursive()) {
             return List.of();
         }
@@ -80,25 +80,9 @@ final class Reactor {
                 + "): fix the POM, or leave them out with -Dfencing.searchModules=false.");
     }
 
-    /** Whether a profile lists a module that is not among these. */
+    /** Whether a profile lists a module that is not among these, and that may have code. */
     boolean lacksModules() {
         return lacksModules;
-    }
-
-    private static boolean lacksModules(List<MavenProject> loaded) {
-        Set<Path> known = loaded.stream()
-                .map(each -> each.getFile().toPath().toAbsolutePath().normalize())
-                .flatMap(pom -> Stream.of(pom, pom.getParent()))
-                .collect(Collectors.toSet());
-        return loaded.stream()
-                .anyMatch(parent -> parent.getModel().getProfiles().stream()
-                        .flatMap(profile -> profile.getModules().stream())
-                        .map(name -> parent.getBasedir()
-                                .toPath()
-                                .resolve(name)
-                                .toAbsolutePath()
-                                .normalize())
-                        .anyMatch(each -> !known.contains(each)));
     }
 
     static String name(MavenProject module) {
