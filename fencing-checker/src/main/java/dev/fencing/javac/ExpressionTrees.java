@@ -39,6 +39,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,8 @@ final class ExpressionTrees {
 
     /** Deeper than this no person nests; a bound for the stack. */
     private static final int DEEPEST = 100;
+
+    private static final Pattern NUMBER = Pattern.compile("-?[\\d.][\\w.+-]*");
 
     private final Positions positions;
     private final Symbols symbols;
@@ -214,7 +217,10 @@ final class ExpressionTrees {
                             .appendAt(String.valueOf(character), span.start())
                             .build());
         }
-        return new Expression.Value(span, String.valueOf(value));
+        // The plugin has only the text, such as 1L, and a baseline's fingerprint must be the same for both.
+        String written = positions.source().substring(span.start(), span.end());
+        return new Expression.Value(
+                span, value instanceof Number && NUMBER.matcher(written).matches() ? written : String.valueOf(value));
     }
 
     private Expression select(MemberSelectTree select, Span span) {
