@@ -171,6 +171,17 @@ final class ReactorTest {
     }
 
     @Test
+    void aFlattenedPomDoesNotHideTheEnclosingBuild() throws Exception {
+        MavenProject root = module("root", "<modules><module>app</module></modules>");
+        MavenProject app = module("root/app", "");
+        app.getModel().setPomFile(app.getFile());
+        app.setFile(write("root/app/target/dependency-reduced-pom.xml", "<project/>").toFile());
+
+        assertThat(Aggregators.outermost(app)).isEqualTo(root.getFile().toPath());
+        assertThat(new ModulePom(app).folder()).isEqualTo(folder.resolve("root/app"));
+    }
+
+    @Test
     void aNestedModuleTakesOverItsFolderWithoutBuildOutput() throws Exception {
         MavenProject root = module("root", "");
         MavenProject schema = module("root/db/schema", "");
