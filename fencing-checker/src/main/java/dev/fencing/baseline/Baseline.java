@@ -14,6 +14,7 @@ public record Baseline(List<BaselineEntry> entries) {
     private static final Comparator<BaselineEntry> ORDER = Comparator.comparing(BaselineEntry::path)
             .thenComparing(each -> each.owner().job())
             .thenComparing(each -> each.owner().writer())
+            .thenComparing(each -> each.owner().source())
             .thenComparing(BaselineEntry::rule)
             .thenComparing(BaselineEntry::fingerprint)
             .thenComparingInt(BaselineEntry::version);

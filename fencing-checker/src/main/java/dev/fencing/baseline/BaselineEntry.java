@@ -1,7 +1,6 @@
 package dev.fencing.baseline;
 
 import dev.fencing.rule.Rule;
-import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -17,7 +16,10 @@ import java.util.regex.Pattern;
 public record BaselineEntry(
         String path, String rule, String fingerprint, int count, String text, int version, String table, Owner owner) {
 
-    public static final int CURRENT = 3;
+    public static final int CURRENT = 4;
+
+    /** The first version with owners. Its lines mean the same in today's files, so git can merge the two. */
+    static final int WITH_OWNERS = 3;
 
     private static final int LONGEST_TEXT = 120;
 
@@ -29,9 +31,9 @@ public record BaselineEntry(
     /**
      * Who makes a write.
      *
-     * @param job the job that reaches it, {@link #NO_JOB} or {@link #ANY_CALLER}
+     * @param job the job that reaches it, {@link #NO_JOB}, {@link #ANY_CALLER} or {@link #LISTED_JOBS}
      * @param evidence a hash by which the job is recognised under another name
-     * @param writer the member that contains the write; empty outside Java and Kotlin
+     * @param writer the member or changeSet that contains the write; empty in other files, and for a job's entity
      * @param source the file that contains the statement; empty for compiled code
      */
     public record Owner(String job, String evidence, String writer, String source) {
@@ -42,10 +44,18 @@ public record BaselineEntry(
         /** The finding does not depend on who runs its code. */
         public static final String ANY_CALLER = "*";
 
+        /** The same, but each job that may run the code has an entry of its own. */
+        public static final String LISTED_JOBS = "listed";
+
         static final Owner NONE = new Owner(ANY_CALLER, "", "", "");
 
         public boolean isJob() {
-            return !job.equals(NO_JOB) && !job.equals(ANY_CALLER);
+            return !job.equals(NO_JOB) && !isOfFinding();
+        }
+
+        /** Whether the entry stands for a finding itself, and not for a path to a write. */
+        public boolean isOfFinding() {
+            return job.equals(ANY_CALLER) || job.equals(LISTED_JOBS);
         }
 
         /** Returns the method that is the job or registers it, such as {@code Nightly.run}. */
@@ -60,22 +70,50 @@ public record BaselineEntry(
     }
 
     /** Entries with the same key are counted together. */
-    record Key(String path, String job, String writer, String rule, String fingerprint, int version) {}
+    record Key(String path, String job, String writer, String source, String rule, String fingerprint, int version) {}
+
+    /**
+     * What is written, wherever that is. Only entries and occurrences of one identity can match.
+     *
+     * @param rule empty for a path, whose rule depends on where its finding is shown
+     * @param caller empty for any job
+     */
+    record Identity(String fingerprint, String rule, String caller) {
+        static Identity ofJobs(String fingerprint) {
+            return new Identity(fingerprint, "", "");
+        }
+    }
+
+    /** A job, or all other code in a file. */
+    record Caller(String path, String job) {}
+
+    /** A statement in its member, whoever runs it. */
+    record Write(String fingerprint, String source, String writer) {}
 
     Key key() {
-        return new Key(path, owner.job(), owner.writer(), rule, fingerprint, version);
+        return new Key(path, owner.job(), owner.writer(), owner.source(), rule, fingerprint, version);
+    }
+
+    Identity identity() {
+        return new Identity(fingerprint, owner.isOfFinding() ? rule : "", owner.isJob() ? "" : owner.job());
+    }
+
+    Caller caller() {
+        return new Caller(path, owner.job());
+    }
+
+    Write write() {
+        return new Write(fingerprint, owner.source(), owner.writer());
     }
 
     /** Whether it is of version 1 or 2. */
     public boolean isLegacy() {
-        return version < CURRENT;
+        return version < WITH_OWNERS;
     }
 
-    /**
-     * Returns what is written. The rule of a finding about paths is left out, because it depends on where it is shown.
-     */
-    List<String> identity() {
-        return List.of(fingerprint, owner.job().equals(Owner.ANY_CALLER) ? rule : "", String.valueOf(owner.isJob()));
+    /** Whether it stands for all of a job's saves, say, of one entity, which can be in any file. */
+    public boolean isOfEntity() {
+        return owner.isJob() && owner.writer().isEmpty() && owner.source().equals(path);
     }
 
     /** Whether it is only about the warning that a caller is unknown, which does not do for an error. */
@@ -112,5 +150,9 @@ public record BaselineEntry(
 
     BaselineEntry withRule(String newRule) {
         return new BaselineEntry(path, newRule, fingerprint, count, text, version, table, owner);
+    }
+
+    BaselineEntry withVersion(int newVersion) {
+        return new BaselineEntry(path, rule, fingerprint, count, text, newVersion, table, owner);
     }
 }

@@ -195,15 +195,16 @@ public final class BaselineFile {
                 .orElseThrow(() -> json.error("an entry has no \"" + name + "\""));
         String path = required.apply("path");
         int version = numbers.getOrDefault("version", fileVersion);
+        boolean isLegacy = version < BaselineEntry.WITH_OWNERS;
         return new BaselineEntry(
                 path,
                 required.apply("rule"),
                 required.apply("fingerprint"),
                 numbers.getOrDefault("count", 1),
                 strings.getOrDefault("text", ""),
-                version,
+                isLegacy ? version : BaselineEntry.CURRENT,
                 strings.getOrDefault("table", ""),
-                version < BaselineEntry.CURRENT
+                isLegacy
                         ? Owner.NONE
                         : new Owner(
                                 required.apply("job"),

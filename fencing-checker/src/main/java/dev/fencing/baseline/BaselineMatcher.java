@@ -1,5 +1,6 @@
 package dev.fencing.baseline;
 
+import dev.fencing.baseline.Pairing.Pair;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.Finding;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * Matches the findings of one run against a baseline. A finding is accepted if each of its {@linkplain Occurrence
- * occurrences} is.
+ * occurrences} is. {@link #accept} lists the ways, in their order.
  */
 public final class BaselineMatcher {
 
@@ -32,13 +33,22 @@ public final class BaselineMatcher {
     private final Occurrences occurrences;
     private final Pairing pairing;
     private final LegacyMatcher legacy;
-    private final Map<List<String>, List<BaselineEntry>> byJobAndTable;
-    private final Map<List<String>, List<BaselineEntry>> byWriter;
+    private final Reclassified reclassified;
+    private final OutOfView outOfView;
 
-    /** The entries that were trusted although their statement or job is out of view. */
-    private final Set<BaselineEntry.Key> trusted = new HashSet<>();
+    /** The occurrences that entries of versions 1 and 2 accept. */
+    private final Map<Occurrence.Id, Occurrence> ofLegacy = new HashMap<>();
 
-    private final List<Occurrence> ofLegacy = new ArrayList<>();
+    /** The occurrences that an entry in an older form accepts, each with that entry. */
+    private final Map<Occurrence.Id, Pair> inherited = new HashMap<>();
+
+    private final Set<Occurrence.Id> formers = new HashSet<>();
+
+    /** The entries that accept findings which now have another rule or place. */
+    private final Set<BaselineEntry> superseded = new HashSet<>();
+
+    /** The occurrences that are accepted by entries of other callers, with each of those. */
+    private final List<Pair> borrowed = new ArrayList<>();
 
     /** What is not accepted of each finding that has been matched. */
     private final IdentityHashMap<Finding, List<Occurrence>> open = new IdentityHashMap<>();
@@ -52,9 +62,9 @@ public final class BaselineMatcher {
         this.view = view;
         this.occurrences = new Occurrences(names);
         this.pairing = new Pairing(current, view);
-        this.legacy = new LegacyMatcher(baseline.filter(BaselineEntry::isLegacy), names, occurrences::file);
-        this.byWriter = current.stream().collect(Collectors.groupingBy(BaselineMatcher::writer));
-        this.byJobAndTable = current.stream().collect(Collectors.groupingBy(BaselineMatcher::jobAndTable));
+        this.legacy = new LegacyMatcher(baseline.filter(BaselineEntry::isLegacy), names, occurrences::file, view);
+        this.reclassified = new Reclassified(baseline, this::unused);
+        this.outOfView = new OutOfView(current, pairing, view);
     }
 
     /** Returns the findings that the baseline does not accept. Each finding must be passed only once. */
@@ -65,9 +75,14 @@ public final class BaselineMatcher {
         List<Fingerprint> all = findings.stream().map(fingerprints).toList();
         List<List<Occurrence>> parts =
                 all.stream().map(each -> occurrences.of(each).toList()).toList();
+        List<Occurrence> every = parts.stream().flatMap(List::stream).toList();
         legacy.match(all);
-        List<Occurrence> distinct = Occurrences.distinct(parts.stream().flatMap(List::stream));
-        pairing.pair(distinct, each -> !legacy.accepts(each));
+        every.stream().filter(legacy::accepts).forEach(each -> ofLegacy.merge(each.id(), each, this::toConvert));
+        pairing.pair(every, each -> !legacy.accepts(each));
+        every.forEach(this::inherit);
+        every.stream()
+                .filter(each -> !legacy.accepts(each) && entry(each).isEmpty())
+                .forEach(this::reclassify);
         List<T> remaining = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {
             List<Occurrence> own =
@@ -83,84 +98,77 @@ public final class BaselineMatcher {
         return remaining;
     }
 
-    private boolean accept(Occurrence occurrence) {
-        if (legacy.accepts(occurrence)) {
-            return ofLegacy.add(occurrence);
+    private Occurrence toConvert(Occurrence one, Occurrence other) {
+        return legacy.isConvertible(other) && (one.entry().isWarning() || !legacy.isConvertible(one)) ? other : one;
+    }
+
+    private void inherit(Occurrence occurrence) {
+        occurrence
+                .former()
+                .ifPresent(former -> pairing.entry(former).ifPresent(entry -> {
+                    formers.add(former.id());
+                    inherited.merge(
+                            occurrence.id(),
+                            new Pair(occurrence, entry),
+                            (one, other) -> one.entry().isWarning() ? other : one);
+                }));
+    }
+
+    private void reclassify(Occurrence occurrence) {
+        for (BaselineEntry entry : reclassified.entries(occurrence)) {
+            superseded.add(entry);
+            inherited.put(occurrence.id(), new Pair(occurrence, entry));
         }
+    }
+
+    private Optional<BaselineEntry> entry(Occurrence occurrence) {
+        return pairing.entry(occurrence)
+                .or(() -> Optional.ofNullable(inherited.get(occurrence.id())).map(Pair::entry));
+    }
+
+    private int unused(BaselineEntry entry) {
+        return entry.isLegacy() ? legacy.unused(entry) : pairing.unused(entry);
+    }
+
+    private boolean accept(Occurrence occurrence) {
         Predicate<BaselineEntry> covers =
                 entry -> !entry.isWarning() || occurrence.entry().isWarning();
-        Optional<BaselineEntry> own = pairing.entry(occurrence);
-        if (own.isPresent()) {
-            return covers.test(own.get());
+        if (legacy.accepts(occurrence)
+                || hasLegacyEntryForEntity(occurrence, covers)
+                || entry(occurrence).filter(covers).isPresent()) {
+            return true;
         }
-        List<BaselineEntry> wider = occurrence.path().stream()
-                .flatMap(path -> ofWiderView(occurrence.entry(), path))
-                .filter(covers)
-                .toList();
-        wider.forEach(each -> trusted.add(each.key()));
-        return !wider.isEmpty();
+        List<BaselineEntry> ofOthers =
+                outOfView.entries(occurrence).stream().filter(covers).toList();
+        ofOthers.forEach(each -> borrowed.add(new Pair(occurrence, each)));
+        return !ofOthers.isEmpty();
     }
 
-    /** A run may see only one end of a path whose entry was recorded for the whole build. The other end is trusted. */
-    private Stream<BaselineEntry> ofWiderView(BaselineEntry found, PathIdentity path) {
-        boolean callersUnseen = path.entry().origin() == CallPaths.Origin.UNSEEN;
-        // A part of the statement, and thus its fingerprint, may come from a caller in another module.
-        boolean partUnseen = (callersUnseen || found.isWarning())
-                && path.write().sql().filter(sql -> !sql.complete()).isPresent()
-                && view.isUnread(found.owner().source());
-        Stream<BaselineEntry> ofCallers = byWriter.getOrDefault(writer(found), List.of()).stream()
-                .filter(each -> partUnseen
-                        ? each.text().equals(found.text())
-                        : callersUnseen
-                                && each.owner().isJob()
-                                && each.fingerprint().equals(found.fingerprint()));
-        Optional<CodeSummary> opaque = path.write().write().at().code().filter(CodeSummary::opaque);
-        if (opaque.isEmpty()) {
-            return ofCallers;
-        }
-        boolean isGuess = !opaque.get().sql().isEmpty();
-        // Bytecode may show the write in another method of its class.
-        Set<String> classes = path.write().calls().stream()
-                .filter(CallPaths.Place::isCompiled)
-                .map(each -> className(each.member()))
-                .collect(Collectors.toSet());
-        Stream<BaselineEntry> ofStatements = byJobAndTable.getOrDefault(jobAndTable(found), List.of()).stream()
-                .filter(each -> each.owner().writer().equals(found.owner().writer())
-                        || classes.contains(className(each.owner().writer())))
-                .filter(each -> !each.owner().source().isEmpty()
-                        && (isGuess
-                                || !each.owner().source().equals(found.owner().source()))
-                        && view.isUnread(each.owner().source()));
-        return Stream.concat(ofCallers, ofStatements);
-    }
-
-    private static List<String> writer(BaselineEntry entry) {
-        return List.of(entry.owner().source(), entry.owner().writer(), entry.table());
-    }
-
-    private static String className(String member) {
-        return member.replaceFirst("\\..*", "");
-    }
-
-    private static List<String> jobAndTable(BaselineEntry entry) {
-        return List.of(entry.owner().isJob() ? entry.path() : "", entry.owner().job(), entry.table());
+    /** One accepted setter or save stands for all of its job, as it will after pruning. */
+    private boolean hasLegacyEntryForEntity(Occurrence occurrence, Predicate<BaselineEntry> covers) {
+        Occurrence accepted = ofLegacy.get(occurrence.id());
+        return accepted != null && occurrence.entry().isOfEntity() && covers.test(accepted.entry());
     }
 
     /** Returns a remaining finding with a sentence on what is new, if its message may be about what is accepted. */
     public Finding explained(Finding finding) {
         List<BaselineEntry> missing = open(finding).stream()
-                .filter(each -> each.path().isPresent())
-                .map(Occurrence::entry)
+                .filter(each -> each.start().isPresent())
+                .map(each -> (each.entry().isOfEntity() ? each.former().orElseThrow() : each).entry())
                 .toList();
-        if (!partlyAccepted.contains(finding)
-                && missing.stream()
+        boolean namesAll = finding.paths().isEmpty()
+                || missing.stream()
                         .map(BaselineEntry::owner)
-                        .allMatch(each -> !each.isJob() || finding.message().contains(each.method()))) {
+                        .allMatch(each -> !each.isJob() || finding.message().contains(each.method()));
+        if (missing.isEmpty() || (namesAll && !partlyAccepted.contains(finding))) {
             return finding;
         }
         List<String> paths = missing.stream()
                 .map(each -> (each.owner().isJob() ? "the job " + each.owner().job() : "code outside jobs")
-                        + " reaching " + each.owner().writer() + " ("
+                        + " reaching "
+                        + (each.owner().writer().isEmpty()
+                                ? "this statement"
+                                : each.owner().writer()) + " ("
                         + each.text().replaceFirst("(?s)^(.{60}).+", "$1…") + ")")
                 .distinct()
                 .toList();
@@ -172,6 +180,7 @@ public final class BaselineMatcher {
     /** Whether a remaining finding has the statement of an unused entry, whose owner may have been renamed. */
     public boolean mayHaveMoved(Finding finding) {
         return open(finding).stream()
+                .flatMap(each -> Stream.concat(Stream.of(each), each.former().stream()))
                 .flatMap(each -> pairing.entries(each.entry().identity()))
                 .anyMatch(each -> pairing.unused(each) > 0);
     }
@@ -206,30 +215,40 @@ public final class BaselineMatcher {
     /** Returns the entries that match nothing, each with its unused count. */
     public Baseline stale() {
         return new Baseline(baseline.entries().stream()
-                .filter(each -> !isHeld(each))
-                .map(each -> each.withCount(each.isLegacy() ? legacy.unused(each) : pairing.unused(each)))
+                .filter(each -> !isHeld(each) && !superseded.contains(each))
+                .map(each -> each.withCount(unused(each)))
                 .toList());
     }
 
     /** Returns the entries that have been matched under another name or in another file, as they were recorded. */
     public Baseline moved() {
-        return new Baseline(pairing.pairs()
-                .filter(each ->
-                        !place(each.entry()).equals(place(each.occurrence().entry())))
+        return new Baseline(currentPairs()
+                .filter(each -> !each.entry().key().equals(each.today().key()))
                 .map(each -> each.entry().withCount(1))
                 .toList());
     }
 
-    private static List<String> place(BaselineEntry entry) {
-        return List.of(
-                entry.path(),
-                entry.owner().job(),
-                entry.owner().writer(),
-                entry.owner().source());
+    /** Returns the entries in the form of an older release, each with its version. */
+    public Baseline old() {
+        return new Baseline(Stream.concat(
+                                formerPairs().map(each -> each.entry().withCount(1)),
+                                superseded.stream().filter(each -> !each.isLegacy()))
+                        .map(each -> each.withVersion(BaselineEntry.WITH_OWNERS))
+                        .toList())
+                .plus(baseline.filter(BaselineEntry::isLegacy));
+    }
+
+    private Stream<Pair> currentPairs() {
+        return pairing.pairs()
+                .filter(each -> !formers.contains(each.occurrence().id()));
+    }
+
+    private Stream<Pair> formerPairs() {
+        return pairing.pairs().filter(each -> formers.contains(each.occurrence().id()));
     }
 
     private boolean isHeld(BaselineEntry entry) {
-        return legacy.isKept(entry) || trusted.contains(entry.key()) || pairing.isContested(entry);
+        return legacy.isKept(entry) || pairing.isContested(entry);
     }
 
     /**
@@ -239,25 +258,51 @@ public final class BaselineMatcher {
      * @param added the findings to accept as well
      */
     public Baseline updated(Baseline part, Predicate<BaselineEntry> checked, List<Fingerprint> added) {
-        Set<BaselineEntry.Key> own =
+        Set<BaselineEntry.Key> keys =
                 part.entries().stream().map(BaselineEntry::key).collect(Collectors.toSet());
+        Predicate<BaselineEntry> own = entry -> keys.contains(entry.key());
+        // An entry for any caller cannot be replaced by a list of jobs that may be incomplete.
+        Predicate<Pair> keepsForm = pair -> view.mayLackJobs()
+                && pair.occurrence()
+                        .finding()
+                        .finding()
+                        .code()
+                        .flatMap(CodeSummary::jobs)
+                        .isPresent();
         legacy.keepUnless(checked);
-        Map<List<Object>, BaselineEntry> entries = new HashMap<>();
-        Occurrences.distinct(ofLegacy.stream().filter(legacy::isConvertible))
+
+        Map<Occurrence.Id, BaselineEntry> entries = new HashMap<>();
+        ofLegacy.values().stream().filter(legacy::isConvertible).forEach(each -> entries.put(each.id(), each.entry()));
+        Stream.concat(inherited.values().stream().filter(keepsForm.negate()), currentPairs())
+                .filter(each -> own.test(each.entry()))
+                .forEach(each -> entries.put(each.occurrence().id(), each.today()));
+        Stream<Occurrence> accepted = added.stream().flatMap(occurrences::of).filter(each -> !accept(each));
+        Occurrence.distinct(Stream.concat(leftBehind(own.and(checked)), accepted))
                 .forEach(each -> entries.put(each.id(), each.entry()));
-        pairing.pairs()
-                .filter(each -> own.contains(each.entry().key()))
-                .forEach(each -> entries.put(
-                        each.occurrence().id(),
-                        each.occurrence().entry().withRule(each.entry().rule())));
-        Occurrences.distinct(added.stream().flatMap(occurrences::of).filter(each -> !accept(each)))
-                .forEach(each -> entries.put(each.id(), each.entry()));
-        Stream<BaselineEntry> unchanged = baseline.entries().stream()
-                .filter(each -> own.contains(each.key()))
-                .filter(each -> each.isLegacy()
-                        ? legacy.isKept(each)
-                        : !checked.test(each) || (added.isEmpty() ? isHeld(each) : trusted.contains(each.key())))
+
+        Stream<BaselineEntry> unconverted = formerPairs()
+                .filter(each -> own.test(each.entry()) && keepsForm.test(each))
+                .map(Pair::today);
+        Stream<BaselineEntry> unmatched = baseline.entries().stream()
+                .filter(own)
+                .filter(each -> (view.mayLackJobs() && superseded.contains(each))
+                        || (each.isLegacy()
+                                ? legacy.isKept(each)
+                                : !checked.test(each) || (added.isEmpty() && isHeld(each))))
                 .map(each -> each.isLegacy() ? each : each.withCount(pairing.unused(each)));
-        return new Baseline(Stream.concat(entries.values().stream(), unchanged).toList());
+        return new Baseline(Stream.of(entries.values().stream(), unconverted, unmatched)
+                .flatMap(Function.identity())
+                .toList());
+    }
+
+    /** Returns the occurrences that need an entry of their own once the stale entry of a deleted caller is removed. */
+    private Stream<Occurrence> leftBehind(Predicate<BaselineEntry> removable) {
+        // Their entry would also accept the paths of other code to the same write.
+        Set<Occurrence.Id> rejected =
+                open.values().stream().flatMap(List::stream).map(Occurrence::id).collect(Collectors.toSet());
+        return List.copyOf(borrowed).stream()
+                .filter(each -> pairing.unused(each.entry()) > 0 && removable.test(each.entry()))
+                .map(Pair::occurrence)
+                .filter(each -> !rejected.contains(each.id()));
     }
 }

@@ -1,6 +1,7 @@
 package dev.fencing.baseline;
 
 import dev.fencing.rule.CallPaths;
+import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
@@ -39,6 +40,12 @@ final class LegacyMatcher {
     private static final Pattern BUILDERS =
             Pattern.compile("baomidou|(?:Update|Query)Wrapper|lambdaUpdate|mybatis\\.dynamic");
 
+    private record Place(String path, int start) {}
+
+    /** A {@link Place} or a {@link PathIdentity.Key}, with the rules whose entries it has asked for. */
+    private record Request(Record asker, List<Rule> rules) {}
+
+    private final SourceView view;
     private final Map<BaselineEntry.Key, Integer> unused = new HashMap<>();
     private final Map<String, List<BaselineEntry>> byPath;
     private final Map<String, List<BaselineEntry>> byFileName;
@@ -51,15 +58,20 @@ final class LegacyMatcher {
     /** The entries of the findings that are not about paths. */
     private final Map<Finding, List<BaselineEntry>> accepted = new HashMap<>();
 
-    private final Map<List<Object>, BaselineEntry> listedPlaces = new HashMap<>();
+    private final Map<Place, BaselineEntry> listedPlaces = new HashMap<>();
 
-    /** The entries that accept more than an entry of version 3 can, or whose job or write is out of view. */
+    /** The entries that accept more than an entry of today can, or whose job or write is out of view. */
     private final Set<BaselineEntry> kept = new HashSet<>();
 
     /** The entry that each place or identity has used up, because many paths ask about the same one. */
-    private final Map<List<Object>, Optional<BaselineEntry>> taken = new HashMap<>();
+    private final Map<Request, Optional<BaselineEntry>> taken = new HashMap<>();
 
-    LegacyMatcher(Baseline baseline, UnaryOperator<String> names, Function<CallPaths.Place, Fingerprints> files) {
+    LegacyMatcher(
+            Baseline baseline,
+            UnaryOperator<String> names,
+            Function<CallPaths.Place, Fingerprints> files,
+            SourceView view) {
+        this.view = view;
         this.files = files;
         this.names = names;
         this.byPath = baseline.entries().stream().collect(Collectors.groupingBy(BaselineEntry::path));
@@ -102,7 +114,7 @@ final class LegacyMatcher {
         return !byKey.isEmpty() && !entries(occurrence).isEmpty();
     }
 
-    /** Whether an accepted occurrence can get an entry of version 3 in place of its old ones. */
+    /** Whether an accepted occurrence can get an entry in today's form in place of its old ones. */
     boolean isConvertible(Occurrence occurrence) {
         return Collections.disjoint(entries(occurrence), kept);
     }
@@ -110,7 +122,11 @@ final class LegacyMatcher {
     /** Keeps the unchecked entries that may also accept something that is out of view. */
     void keepUnless(Predicate<BaselineEntry> checked) {
         Set<BaselineEntry> exact = new HashSet<>();
-        accepted.values().forEach(exact::addAll);
+        accepted.forEach((finding, entries) -> {
+            if (!view.mayLackJobs() || finding.code().flatMap(CodeSummary::jobs).isEmpty()) {
+                exact.addAll(entries);
+            }
+        });
         byKey.values().stream()
                 .filter(each -> !checked.test(each))
                 .filter(each -> unused(each) > 0 || !(PathIdentity.isOne(each.fingerprint()) || exact.contains(each)))
@@ -149,6 +165,7 @@ final class LegacyMatcher {
         Finding finding = fingerprint.finding();
         Optional<BaselineEntry> entry = take(fingerprint)
                 .or(() -> takeOfKotlinString(finding))
+                .or(() -> takeAsUnverifiable(fingerprint))
                 .or(() -> finding.paths().isEmpty()
                                 && finding.statement().isPresent()
                                 && wasMisread(finding, finding.statement().get(), fingerprint.text())
@@ -159,7 +176,7 @@ final class LegacyMatcher {
                                 "")
                         : Optional.empty());
         if (finding.paths().isPresent()) {
-            entry.ifPresent(each -> taken.put(List.of(place(finding), rules(finding)), entry));
+            entry.ifPresent(each -> taken.put(new Request(place(finding), rules(finding)), entry));
         } else if (entry.isPresent()) {
             accepted.put(finding, List.of(entry.get()));
             listedPlaces.put(place(finding), entry.get());
@@ -168,6 +185,16 @@ final class LegacyMatcher {
                     .filter(each -> each.role() == Indirection.Role.FOLLOWED_LINK)
                     .ifPresent(any -> kept.add(entry.get()));
         }
+    }
+
+    /** Releases up to 0.7.0 could not read the name of a table after {@code {h-schema}}. */
+    private Optional<BaselineEntry> takeAsUnverifiable(Fingerprint fingerprint) {
+        Finding finding = fingerprint.finding();
+        boolean mayBeListed = finding.paths().isEmpty()
+                && finding.statement().filter(sql -> sql.text().contains("{h-")).isPresent();
+        return mayBeListed
+                ? take(new Fingerprints(finding.path(), fingerprint.text()).of(finding.as(Rule.UnverifiableWrite)))
+                : Optional.empty();
     }
 
     /** Without its classes, a Kotlin string is reported for what its SQL lacks, and not for where it runs. */
@@ -200,7 +227,7 @@ final class LegacyMatcher {
         String path = names.apply(identity.path());
         String hash = identity.hash(files);
         Optional<BaselineEntry> listed = once(
-                identity.occurrence(),
+                identity.key(),
                 rules,
                 () -> rules.stream()
                         .flatMap(rule -> take(path, rule, hash + identity.origin(), V2).stream())
@@ -218,7 +245,7 @@ final class LegacyMatcher {
         }
         List<BaselineEntry> onPath = onPath(identity, rules);
         if (onPath.isEmpty()) {
-            return ofWiderView(identity, path, hash);
+            return outOfView(identity, path, hash);
         }
         // The job has no name here, so its entry cannot be rewritten.
         return identity.entry().origin() == CallPaths.Origin.UNSEEN ? keep(onPath) : onPath;
@@ -232,8 +259,8 @@ final class LegacyMatcher {
                 : ERRORS;
     }
 
-    private static List<Object> place(Finding finding) {
-        return List.of(finding.path(), finding.start());
+    private static Place place(Finding finding) {
+        return new Place(finding.path(), finding.start());
     }
 
     /** Asks about every place, so that no entry on the path is called stale. */
@@ -254,10 +281,11 @@ final class LegacyMatcher {
     }
 
     /** javac may see only one end of a path whose entry was recorded for the whole build. The other end is trusted. */
-    private List<BaselineEntry> ofWiderView(PathIdentity identity, String path, String hash) {
+    private List<BaselineEntry> outOfView(PathIdentity identity, String path, String hash) {
         CallPaths.Place write = identity.write().write();
         if (!write.isCompiled()) {
             return identity.entry().origin() == CallPaths.Origin.UNSEEN
+                            || (view.isOneModule() && identity.entry().uncalled())
                     ? keep(byWrite.getOrDefault(hash, List.of()))
                     : List.of();
         }
@@ -278,9 +306,9 @@ final class LegacyMatcher {
     /**
      * Takes an entry for a place or identity, unless it has one already. That of a warning does not do for an error.
      */
-    private Optional<BaselineEntry> once(List<Object> what, List<Rule> rules, Supplier<Optional<BaselineEntry>> take) {
-        return taken.getOrDefault(List.of(what, ERRORS), Optional.empty())
-                .or(() -> taken.computeIfAbsent(List.of(what, rules), key -> take.get()));
+    private Optional<BaselineEntry> once(Record what, List<Rule> rules, Supplier<Optional<BaselineEntry>> take) {
+        return taken.getOrDefault(new Request(what, ERRORS), Optional.empty())
+                .or(() -> taken.computeIfAbsent(new Request(what, rules), key -> take.get()));
     }
 
     /**

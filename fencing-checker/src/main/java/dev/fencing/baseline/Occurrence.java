@@ -1,25 +1,78 @@
 package dev.fencing.baseline;
 
 import dev.fencing.rule.CallPaths;
+import dev.fencing.rule.CodeSummary;
+import dev.fencing.rule.Finding;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * What one count of an entry accepts: a statement as one job reaches it, or as other code does, or a finding that is
- * not about paths.
+ * What one count of an entry accepts: a statement as one job reaches it, or as other code does, a job's operation on an
+ * entity, or a finding itself.
  *
  * @param entry the entry that would accept it
- * @param position tells its statement from copies of it
+ * @param start the path from its job or other entry point
+ * @param path its write, if the finding is about who runs that
+ * @param former the occurrence that stood for it in version 3, if that was another
  */
 record Occurrence(
         BaselineEntry entry,
-        List<Object> position,
+        Position position,
         CallPaths.Job job,
         Fingerprint finding,
-        Optional<PathIdentity> path) {
+        Optional<CallPaths.Entry> start,
+        Optional<PathIdentity> path,
+        Optional<Occurrence> former) {
 
-    /** Returns a value that is the same for each path and finding that leads to this occurrence. */
-    List<Object> id() {
-        return List.of(entry.path(), entry.owner().job(), job.start(), entry.identity(), position);
+    /** Tells a statement from copies of it, by the code that runs it and the place of its text. */
+    record Position(String type, String member, int call, String source, int statement) {
+        static final Position NONE = new Position("", "", 0, "", 0);
+    }
+
+    /** It is the same for each path and finding that leads to one occurrence. */
+    record Id(
+            BaselineEntry.Caller caller,
+            int task,
+            BaselineEntry.Identity identity,
+            String writer,
+            Position position,
+            Optional<Finding> finding) {}
+
+    Id id() {
+        return new Id(
+                entry.caller(),
+                job.start(),
+                entry.identity(),
+                entry.owner().writer(),
+                position,
+                Optional.of(finding.finding()).filter(any -> entry.owner().isOfFinding()));
+    }
+
+    /** Keeps one of the occurrences with the same id, and prefers that of an error. */
+    static List<Occurrence> distinct(Stream<Occurrence> all) {
+        Map<Id, Occurrence> byId = new LinkedHashMap<>();
+        all.forEach(
+                each -> byId.merge(each.id(), each, (one, other) -> one.entry().isWarning() ? other : one));
+        return List.copyOf(byId.values());
+    }
+
+    /** Returns this occurrence in the place of one of version 3. */
+    Occurrence replacing(Occurrence old) {
+        return new Occurrence(entry, position, job, finding, start, path, Optional.of(old));
+    }
+
+    /** Returns the summary of its write, if that is in Java or Kotlin. */
+    Optional<CodeSummary> code() {
+        return path.flatMap(each -> each.write().write().at().code());
+    }
+
+    /** Returns the calls from its entry point to its write. */
+    List<CallPaths.Place> chain() {
+        return path.map(each -> CallPaths.chain(each.entry(), each.write()))
+                .or(() -> start.map(CallPaths.Entry::calls))
+                .orElse(List.of());
     }
 }

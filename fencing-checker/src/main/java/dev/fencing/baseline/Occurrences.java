@@ -1,6 +1,7 @@
 package dev.fencing.baseline;
 
 import dev.fencing.baseline.BaselineEntry.Owner;
+import dev.fencing.baseline.Occurrence.Position;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CallPaths.Place;
 import dev.fencing.rule.CodeSummary;
@@ -9,25 +10,26 @@ import dev.fencing.sql.Chars;
 import dev.fencing.sql.StatementDigest;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Divides findings into {@linkplain Occurrence occurrences}, and computes their fingerprints of version 3. */
+/** Divides findings into {@linkplain Occurrence occurrences}, and computes their fingerprints. */
 final class Occurrences {
 
     private static final int HASH_LENGTH = 20;
     private static final CallPaths.Job NO_JOB = new CallPaths.Job(Owner.NO_JOB, "", 0, false, List.of());
 
     /** A statement that a write runs, wherever its text is. */
-    private record Statement(String fingerprint, String text, String source, List<Object> position) {}
+    private record Statement(String fingerprint, String text, String source, int start) {}
 
     private final UnaryOperator<String> names;
     private final Map<String, Fingerprints> files = new HashMap<>();
+    private final Map<String, Migrations> migrations = new HashMap<>();
     private final IdentityHashMap<CallPaths.Write, List<Statement>> statements = new IdentityHashMap<>();
 
     /** @param names converts the paths of findings to those of the baseline */
@@ -35,32 +37,60 @@ final class Occurrences {
         this.names = names;
     }
 
-    /** Keeps one of the occurrences with the same id, and prefers that of an error. */
-    static List<Occurrence> distinct(Stream<Occurrence> all) {
-        Map<List<Object>, Occurrence> byId = new LinkedHashMap<>();
-        all.forEach(
-                each -> byId.merge(each.id(), each, (one, other) -> one.entry().isWarning() ? other : one));
-        return List.copyOf(byId.values());
-    }
-
     Stream<Occurrence> of(Fingerprint fingerprint) {
         Finding finding = fingerprint.finding();
-        if (finding.paths().isPresent()) {
-            return PathIdentity.of(finding, finding.paths().get()).stream().flatMap(each -> of(fingerprint, each));
-        }
-        String table = finding.table().orElse("");
-        Statement statement = statement(table, finding, fingerprint.text(), fingerprint::current);
-        Owner owner = new Owner(
-                Owner.ANY_CALLER, "", finding.code().map(CodeSummary::member).orElse(""), statement.source());
-        return Stream.of(new Occurrence(
-                entry(finding.path(), finding, table, statement, owner),
-                List.of(statement.position(), finding.end(), finding.message()),
-                NO_JOB,
-                fingerprint,
-                Optional.empty()));
+        return finding.paths()
+                .map(paths -> PathIdentity.of(finding, paths).stream().flatMap(each -> ofPath(fingerprint, each)))
+                .orElseGet(() -> ofFinding(fingerprint));
     }
 
-    private Stream<Occurrence> of(Fingerprint fingerprint, PathIdentity path) {
+    /** A finding that is the same whoever runs its code has an occurrence of its own, and one for each job. */
+    private Stream<Occurrence> ofFinding(Fingerprint fingerprint) {
+        Finding finding = fingerprint.finding();
+        String table = finding.table().orElse("");
+        Statement statement = statement(table, finding, fingerprint.text(), fingerprint::current);
+        Position position = new Position("", "", 0, statement.source(), statement.start());
+        String member = finding.code().map(CodeSummary::member).orElse("");
+        BiFunction<String, String, Occurrence> own = (callers, writer) -> new Occurrence(
+                entry(finding.path(), finding, table, statement, new Owner(callers, "", writer, statement.source())),
+                position,
+                NO_JOB,
+                fingerprint,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+        Occurrence forAnyCaller = own.apply(Owner.ANY_CALLER, member);
+        if (finding.code().isEmpty()) {
+            return Stream.of(migrations
+                    .computeIfAbsent(finding.path(), path -> new Migrations(fingerprint.text()))
+                    .changeSet(finding.start())
+                    .map(changeSet -> own.apply(Owner.ANY_CALLER, changeSet).replacing(forAnyCaller))
+                    .orElse(forAnyCaller));
+        }
+        Optional<List<CallPaths.Entry>> starts = finding.code().get().jobs();
+        if (starts.isEmpty()) {
+            return Stream.of(forAnyCaller);
+        }
+        Stream<Occurrence> ofJobs = starts.get().stream()
+                .flatMap(start -> start.jobs().stream()
+                        .map(job -> new Occurrence(
+                                entry(
+                                        start.first().at().path(),
+                                        finding,
+                                        table,
+                                        statement,
+                                        owner(job, member, statement)),
+                                position,
+                                job,
+                                fingerprint,
+                                Optional.of(start),
+                                Optional.empty(),
+                                Optional.empty())));
+        return Stream.concat(Stream.of(own.apply(Owner.LISTED_JOBS, member)), ofJobs)
+                .map(each -> each.replacing(forAnyCaller));
+    }
+
+    private Stream<Occurrence> ofPath(Fingerprint fingerprint, PathIdentity path) {
         CallPaths.Write write = path.write();
         Place at = write.write();
         List<CallPaths.Job> jobs =
@@ -73,15 +103,48 @@ final class Occurrences {
                                         path.finding(),
                                         write.table(),
                                         statement,
-                                        new Owner(
-                                                job.name(),
-                                                shortened(job.evidence()),
-                                                at.member(),
-                                                statement.source())),
-                                List.of(at.type(), at.member(), at.at().start(), statement.position()),
+                                        owner(job, at.member(), statement)),
+                                new Position(
+                                        at.type(), at.member(), at.at().start(), statement.source(), statement.start()),
                                 job,
                                 fingerprint,
-                                Optional.of(path))));
+                                Optional.of(path.entry()),
+                                Optional.of(path),
+                                Optional.empty())))
+                .map(Occurrences::byEntity);
+    }
+
+    /** A job's changes to an entity are one write for each operation, however many setters and saves make them. */
+    private static Occurrence byEntity(Occurrence write) {
+        BaselineEntry entry = write.entry();
+        Optional<String> fingerprint =
+                entityFingerprint(write).filter(any -> entry.owner().isJob());
+        if (fingerprint.isEmpty()) {
+            return write;
+        }
+        BaselineEntry ofEntity = new BaselineEntry(
+                entry.path(),
+                entry.rule(),
+                fingerprint.get(),
+                1,
+                write.code().orElseThrow().operation() + " of an entity",
+                entry.version(),
+                entry.table(),
+                new Owner(entry.owner().job(), entry.owner().evidence(), "", entry.path()));
+        return new Occurrence(
+                ofEntity, Position.NONE, write.job(), write.finding(), write.start(), write.path(), Optional.of(write));
+    }
+
+    /** Returns the fingerprint that a write has for a job, if it is an operation on an entity. */
+    static Optional<String> entityFingerprint(Occurrence write) {
+        return write.code()
+                .map(CodeSummary::operation)
+                .filter(operation -> !operation.isEmpty())
+                .map(operation -> hash(write.entry().table(), operation));
+    }
+
+    private static Owner owner(CallPaths.Job job, String writer, Statement statement) {
+        return new Owner(job.name(), shortened(job.evidence()), writer, statement.source());
     }
 
     /** A write that runs statements of a mapper file, a script or another class is identified by those. */
@@ -97,7 +160,7 @@ final class Occurrences {
         return (elsewhere.isEmpty() ? List.of(write.write()) : elsewhere)
                 .stream()
                         .map(each -> each.isCompiled()
-                                ? new Statement(hash(write.table(), each.member()), each.member(), "", List.of())
+                                ? new Statement(hash(write.table(), each.member()), each.member(), "", 0)
                                 : statement(
                                         write.table(),
                                         each.at(),
@@ -109,16 +172,16 @@ final class Occurrences {
 
     /** @param otherwise the hash of version 2, which depends on no name outside Java and Kotlin */
     private Statement statement(String table, Finding at, CharSequence source, Supplier<String> otherwise) {
+        Optional<CodeSummary> code = at.code().filter(each -> !each.hash().isEmpty());
         return new Statement(
-                hash(table, at.code().map(CodeSummary::hash).orElseGet(otherwise)),
-                at.code()
-                        .map(CodeSummary::sql)
+                hash(table, code.map(CodeSummary::hash).orElseGet(otherwise)),
+                code.map(CodeSummary::sql)
                         .or(() -> at.statement().map(StatementDigest::text))
                         .filter(sql -> !sql.isEmpty())
                         .map(sql -> BaselineEntry.printable(sql.replaceAll("\\s+", " ")))
                         .orElseGet(() -> BaselineEntry.text(source, at.start())),
                 names.apply(at.path()),
-                List.of(at.path(), at.start()));
+                at.start());
     }
 
     private BaselineEntry entry(String path, Finding finding, String table, Statement statement, Owner owner) {

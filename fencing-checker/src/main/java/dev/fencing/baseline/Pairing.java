@@ -1,5 +1,7 @@
 package dev.fencing.baseline;
 
+import dev.fencing.baseline.BaselineEntry.Caller;
+import dev.fencing.baseline.BaselineEntry.Identity;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -16,74 +18,135 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Gives each occurrence at most one count of an entry of version 3: first that of its own owner, and then that of an
- * owner that is gone.
+ * Gives each occurrence at most one count of an entry of version 3 or later. {@link #passes} lists the order in which
+ * it looks for one: first that of its own owner, and then that of an owner that is gone.
  */
 final class Pairing {
 
     /** An occurrence with the entry that it has used up. */
-    record Pair(Occurrence occurrence, BaselineEntry entry) {}
+    record Pair(Occurrence occurrence, BaselineEntry entry) {
+
+        /**
+         * Returns the entry as it would be written now. That of a path keeps its rule, so that a warning accepts no
+         * error.
+         */
+        BaselineEntry today() {
+            return entry.owner().isOfFinding()
+                    ? occurrence.entry()
+                    : occurrence.entry().withRule(entry.rule());
+        }
+    }
+
+    /** What an entry and an occurrence must share in one pass. A part that may differ is empty. */
+    private record Group(Identity identity, Caller caller, String writer, String source) {}
+
+    /**
+     * One way to match.
+     *
+     * @param followsWrite whether the write itself has moved. Its old place must then be empty, and nothing is paired
+     *     if more occurrences than entries compete.
+     */
+    private record Pass(Function<BaselineEntry, Object> group, boolean followsWrite) {}
 
     private final SourceView view;
-    private final Map<List<String>, List<BaselineEntry>> byIdentity;
-    private final Map<List<String>, List<BaselineEntry>> byJob;
+    private final Map<Identity, List<BaselineEntry>> byIdentity;
+    private final Map<Caller, List<BaselineEntry>> byJob;
     private final Map<BaselineEntry.Key, Integer> used = new HashMap<>();
-    private final Map<List<Object>, Pair> pairs = new HashMap<>();
+    private final Map<Occurrence.Id, Pair> pairs = new HashMap<>();
 
     /** The entries that several findings compete for. They accept none of them, and are not stale either. */
     private final Set<BaselineEntry.Key> contested = new HashSet<>();
 
+    /** Today's job for each accepted one that has been recognised elsewhere. */
+    private final Map<Caller, Caller> renamed = new HashMap<>();
+
     Pairing(List<BaselineEntry> entries, SourceView view) {
         this.view = view;
         this.byIdentity = entries.stream().collect(Collectors.groupingBy(BaselineEntry::identity));
-        this.byJob =
-                entries.stream().filter(each -> each.owner().isJob()).collect(Collectors.groupingBy(RenamedJobs::job));
+        this.byJob = entries.stream()
+                .filter(each -> each.owner().isJob())
+                .collect(Collectors.groupingBy(BaselineEntry::caller));
     }
 
-    /** Pairs the occurrences that {@code open} selects. The others only show which code exists. */
-    void pair(List<Occurrence> all, Predicate<Occurrence> open) {
-        List<Occurrence> wanted = all.stream().filter(open).toList();
-        Map<List<String>, List<String>> renamed = RenamedJobs.find(byJob, all, view);
-        Function<BaselineEntry, List<String>> job =
-                each -> renamed.getOrDefault(RenamedJobs.job(each), RenamedJobs.job(each));
-        pair(wanted, BaselineEntry::key, any -> true, false);
-        pair(wanted, each -> List.of(job.apply(each), each.owner().writer()), any -> true, false);
-
-        // A copy is new as long as its original exists, even if only other code runs the original now.
-        Map<List<String>, Set<Object>> positions = all.stream()
-                .collect(Collectors.groupingBy(
-                        each -> write(each.entry()), Collectors.mapping(Occurrence::position, Collectors.toSet())));
-        Map<BaselineEntry, Boolean> areLost = new HashMap<>();
-        Predicate<BaselineEntry> isLost = entry -> areLost.computeIfAbsent(
-                entry,
-                each -> positions.getOrDefault(write(each), Set.of()).size() < each.count() && view.hasLostWrite(each));
-        Function<BaselineEntry, Object> caller =
-                each -> each.owner().isJob() ? job.apply(each) : each.owner().job();
-        // Equal statements are told apart by the names that have stayed the same.
-        pair(wanted, each -> List.of(caller.apply(each), each.owner().writer()), isLost, true);
-        pair(wanted, each -> List.of(caller.apply(each), each.owner().source()), isLost, true);
-        pair(wanted, caller, isLost, true);
-    }
-
-    private static List<String> write(BaselineEntry entry) {
+    private List<Pass> passes() {
         return List.of(
-                entry.fingerprint(), entry.owner().source(), entry.owner().writer());
+                new Pass(BaselineEntry::key, false),
+                new Pass(this::sameWriterAndFile, false),
+                new Pass(this::sameOwner, false),
+                // Equal statements are told apart by the names that have stayed the same.
+                new Pass(this::sameWriter, true),
+                new Pass(this::sameFile, true),
+                new Pass(this::sameCaller, true));
+    }
+
+    /** The job has another name, or the interface of a mapper has moved away from its file. */
+    private Group sameWriterAndFile(BaselineEntry entry) {
+        return new Group(
+                entry.identity(),
+                caller(entry),
+                entry.owner().writer(),
+                entry.owner().source());
+    }
+
+    /** Only the text of the statement is in another file. */
+    private Group sameOwner(BaselineEntry entry) {
+        return new Group(
+                entry.identity(),
+                renamed.getOrDefault(entry.caller(), entry.caller()),
+                entry.owner().writer(),
+                "");
+    }
+
+    /** The file has moved. */
+    private Group sameWriter(BaselineEntry entry) {
+        return new Group(entry.identity(), caller(entry), entry.owner().writer(), "");
+    }
+
+    /** The method was renamed, extracted or inlined. */
+    private Group sameFile(BaselineEntry entry) {
+        return new Group(entry.identity(), caller(entry), "", entry.owner().source());
+    }
+
+    private Group sameCaller(BaselineEntry entry) {
+        return new Group(entry.identity(), caller(entry), "", "");
+    }
+
+    private Caller caller(BaselineEntry entry) {
+        return entry.owner().isJob()
+                ? renamed.getOrDefault(entry.caller(), entry.caller())
+                : new Caller("", entry.owner().job());
     }
 
     /**
-     * Pairs occurrences and entries of the same identity and key.
-     *
-     * @param allOrNone whether nothing is paired if there are more occurrences than entries
+     * Pairs the occurrences that {@code open} selects, or else their former ones. The others only show which code
+     * exists.
      */
-    private void pair(
-            List<Occurrence> all,
-            Function<BaselineEntry, Object> key,
-            Predicate<BaselineEntry> eligible,
-            boolean allOrNone) {
-        Map<List<Object>, Deque<Occurrence>> open = all.stream()
+    void pair(List<Occurrence> all, Predicate<Occurrence> open) {
+        renamed.clear();
+        renamed.putAll(RenamedJobs.find(byJob, all, view));
+        // A copy is new as long as its original exists, even if only other code runs the original now.
+        Map<BaselineEntry.Write, Set<Occurrence.Position>> positions = all.stream()
+                .flatMap(each -> Stream.concat(Stream.of(each), each.former().stream()))
+                .collect(Collectors.groupingBy(
+                        each -> each.entry().write(), Collectors.mapping(Occurrence::position, Collectors.toSet())));
+        Map<BaselineEntry, Boolean> areLost = new HashMap<>();
+        Predicate<BaselineEntry> isLost = entry -> areLost.computeIfAbsent(
+                entry,
+                each -> positions.getOrDefault(each.write(), Set.of()).size() < each.count()
+                        && view.hasLostWrite(each));
+        List<Occurrence> wanted = all.stream().filter(open).toList();
+        List<Occurrence> current = Occurrence.distinct(wanted.stream());
+        passes().forEach(pass -> pair(current, pass, isLost));
+        List<Occurrence> former = Occurrence.distinct(
+                wanted.stream().filter(each -> entry(each).isEmpty()).flatMap(each -> each.former().stream()));
+        passes().forEach(pass -> pair(former, pass, isLost));
+    }
+
+    private void pair(List<Occurrence> all, Pass pass, Predicate<BaselineEntry> isLost) {
+        Map<Object, Deque<Occurrence>> open = all.stream()
                 .filter(each -> !pairs.containsKey(each.id()))
                 .collect(Collectors.groupingBy(
-                        each -> List.of(each.entry().identity(), key.apply(each.entry())),
+                        each -> pass.group().apply(each.entry()),
                         LinkedHashMap::new,
                         Collectors.toCollection(ArrayDeque::new)));
         open.values().stream()
@@ -91,15 +154,15 @@ final class Pairing {
                 .distinct()
                 .flatMap(this::entries)
                 .filter(each -> unused(each) > 0)
-                .collect(Collectors.groupingBy(each -> List.<Object>of(each.identity(), key.apply(each))))
+                .collect(Collectors.groupingBy(pass.group()))
                 .forEach((group, entries) -> Optional.ofNullable(open.get(group))
                         .ifPresent(occurrences -> pair(
                                 occurrences,
                                 entries.stream()
-                                        .filter(eligible)
+                                        .filter(entry -> !pass.followsWrite() || isLost.test(entry))
                                         .filter(entry -> occurrences.stream().anyMatch(each -> mayPass(entry, each)))
                                         .toList(),
-                                allOrNone)));
+                                pass.followsWrite())));
     }
 
     private void pair(Deque<Occurrence> occurrences, List<BaselineEntry> entries, boolean allOrNone) {
@@ -123,15 +186,18 @@ final class Pairing {
     /**
      * Without a job, the owner is the writer. While that exists, it passes its entry only to a method that it calls.
      */
-    private boolean mayPass(BaselineEntry entry, Occurrence heir) {
-        String writer = heir.entry().owner().writer();
+    private boolean mayPass(BaselineEntry entry, Occurrence occurrence) {
+        BaselineEntry heir = occurrence.entry();
+        String writer = heir.owner().writer();
+        boolean isInPlace = entry.owner().writer().equals(writer)
+                && (entry.path().equals(heir.path())
+                        || entry.owner().source().equals(heir.owner().source()));
         return entry.owner().isJob()
-                || (entry.path().equals(heir.entry().path())
-                        && entry.owner().writer().equals(writer))
-                || view.mayPassWrite(entry, writer);
+                || isInPlace
+                || (!Migrations.runsAgain(entry, heir) && view.mayPassWrite(entry, writer));
     }
 
-    Stream<BaselineEntry> entries(List<String> identity) {
+    Stream<BaselineEntry> entries(Identity identity) {
         return byIdentity.getOrDefault(identity, List.of()).stream();
     }
 

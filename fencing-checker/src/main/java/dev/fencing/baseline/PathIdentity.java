@@ -70,10 +70,12 @@ record PathIdentity(Finding finding, CallPaths.Entry entry, CallPaths.Write writ
                 .hash();
     }
 
-    /** Returns what tells it from others with the same fingerprint, each of which uses up one count of an entry. */
-    List<Object> occurrence() {
+    /** Tells it from others with the same fingerprint, each of which uses up one count of an entry. */
+    record Key(String path, String origin, String table, String type, String member, int start) {}
+
+    Key key() {
         CallPaths.Place place = write.write();
-        return List.of(
+        return new Key(
                 path(),
                 origin(),
                 write.table(),

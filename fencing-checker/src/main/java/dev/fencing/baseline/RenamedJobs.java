@@ -1,7 +1,7 @@
 package dev.fencing.baseline;
 
+import dev.fencing.baseline.BaselineEntry.Caller;
 import dev.fencing.rule.CallPaths;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
-import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Recognises jobs that were renamed or moved. A job is the same if two of three things are: its name, its trigger and
@@ -19,16 +19,31 @@ import java.util.stream.Collectors;
  */
 final class RenamedJobs {
 
-    /** @param writes how often it reaches each statement */
-    private record Job(List<String> id, BaselineEntry first, Map<String, Long> writes) {
+    /**
+     * @param writes how often it reaches each statement
+     * @param formerWrites the same, as version 3 has counted them
+     */
+    private record Job(Caller id, BaselineEntry first, Map<String, Long> writes, Map<String, Long> formerWrites) {
 
-        static Job of(List<BaselineEntry> entries) {
+        static Job accepted(List<BaselineEntry> entries) {
+            Map<String, Long> writes = count(entries.stream());
+            return new Job(entries.get(0).caller(), entries.get(0), writes, writes);
+        }
+
+        static Job found(List<Occurrence> all) {
+            Stream<Occurrence> former = all.stream()
+                    .map(each -> each.former().orElse(each))
+                    .filter(each -> each.entry().owner().isJob());
             return new Job(
-                    job(entries.get(0)),
-                    entries.get(0),
-                    entries.stream()
-                            .collect(Collectors.groupingBy(
-                                    BaselineEntry::fingerprint, Collectors.summingLong(BaselineEntry::count))));
+                    all.get(0).entry().caller(),
+                    all.get(0).entry(),
+                    count(Occurrence.distinct(all.stream()).stream().map(Occurrence::entry)),
+                    count(Occurrence.distinct(former).stream().map(Occurrence::entry)));
+        }
+
+        private static Map<String, Long> count(Stream<BaselineEntry> entries) {
+            return entries.collect(
+                    Collectors.groupingBy(BaselineEntry::fingerprint, Collectors.summingLong(BaselineEntry::count)));
         }
 
         boolean hasNameOf(Job old) {
@@ -59,78 +74,100 @@ final class RenamedJobs {
 
         /** A further write does not make it another job, and is reported on its own. */
         boolean hasWritesOf(Job old) {
-            return writes.keySet().containsAll(old.writes.keySet());
+            return old.writes.keySet().stream()
+                    .allMatch(each -> writes.containsKey(each) || formerWrites.containsKey(each));
+        }
+
+        boolean hasOnlyWritesOf(Job old) {
+            return writes.equals(old.writes) || formerWrites.equals(old.writes);
         }
     }
 
-    private RenamedJobs() {}
+    private final List<Job> gone;
+    private final List<Job> added;
+    private final Map<Caller, List<Occurrence>> current;
+    private final Map<Caller, Caller> renamed = new HashMap<>();
 
-    /** Returns the file and the name of an entry's job. */
-    static List<String> job(BaselineEntry entry) {
-        return List.of(entry.path(), entry.owner().job());
+    private RenamedJobs(List<Job> gone, List<Job> added, Map<Caller, List<Occurrence>> current) {
+        this.gone = gone;
+        this.added = added;
+        this.current = current;
     }
 
     /** Returns today's job for each accepted one that has been recognised elsewhere. */
-    static Map<List<String>, List<String>> find(
-            Map<List<String>, List<BaselineEntry>> accepted, List<Occurrence> found, SourceView view) {
-        Map<List<String>, List<BaselineEntry>> current = found.stream()
-                .map(Occurrence::entry)
-                .filter(each -> each.owner().isJob())
-                .collect(Collectors.groupingBy(RenamedJobs::job));
-        List<Job> added = jobs(current, accepted.keySet());
+    static Map<Caller, Caller> find(
+            Map<Caller, List<BaselineEntry>> accepted, List<Occurrence> found, SourceView view) {
+        Map<Caller, List<Occurrence>> current = found.stream()
+                .filter(each -> each.entry().owner().isJob())
+                .collect(Collectors.groupingBy(each -> each.entry().caller()));
+        List<List<Occurrence>> added = except(current, accepted.keySet()).toList();
         if (added.isEmpty()) {
             return Map.of();
         }
         // An old job's method may still be declared: with other parameters, or as a helper of the job that replaces it.
-        Set<List<String>> redeclared = found.stream()
-                .filter(each -> each.entry().owner().isJob() && !accepted.containsKey(job(each.entry())))
-                .flatMap(each -> each.path().stream())
-                .flatMap(each -> CallPaths.chain(each.entry(), each.write()).stream())
-                .map(each -> List.of(each.at().path(), each.member()))
+        Set<Caller> redeclared = added.stream()
+                .flatMap(List::stream)
+                .flatMap(each -> each.chain().stream())
+                .map(each -> new Caller(each.at().path(), each.member()))
                 .collect(Collectors.toSet());
-        List<Job> gone = jobs(accepted, current.keySet()).stream()
-                .filter(each -> view.hasLostJob(each.first()) || redeclared.contains(method(each)))
+        List<Job> gone = except(accepted, current.keySet())
+                .map(Job::accepted)
+                .filter(each -> view.hasLostJob(each.first())
+                        || redeclared.contains(new Caller(
+                                each.first().path(), each.first().owner().method())))
                 .toList();
-        Map<List<String>, List<String>> renamed = new HashMap<>();
-        pair(gone, added, renamed, (old, job) -> job.hasNameOf(old) && job.hasTriggerOf(old) && job.hasWritesOf(old));
-        pair(gone, added, renamed, (old, job) -> job.hasNameOf(old) && (job.hasTriggerOf(old) || job.hasWritesOf(old)));
+        return new RenamedJobs(gone, added.stream().map(Job::found).toList(), current).find();
+    }
 
-        Map<List<String>, CallPaths.Job> declared = found.stream()
-                .collect(Collectors.toMap(each -> job(each.entry()), Occurrence::job, (one, other) -> one));
-        Function<Job, CallPaths.Job> today = job -> Objects.requireNonNull(declared.get(job.id()));
-        // The old job may have been renamed and fenced.
-        BiPredicate<Job, Job> isTie =
-                (old, job) -> today.apply(job).fenced().stream().anyMatch(old::mayBe);
-        BiPredicate<Job, Job> isRenamed = (old, job) -> old.mayBe(today.apply(job)) && !isTie.test(old, job);
-        pair(gone, added, renamed, (old, job) -> job.writes().equals(old.writes()) && isRenamed.test(old, job));
-        pair(gone, added, renamed, (old, job) -> job.hasWritesOf(old) && isRenamed.test(old, job));
-        pair(
-                gone,
-                added,
-                renamed,
-                (old, job) -> job.hasPlaceOf(old)
-                        && today.apply(job).isAlone()
-                        && !isTie.test(old, job)
-                        && added.stream()
-                                .noneMatch(other ->
-                                        !other.equals(job) && other.hasWritesOf(old) && isRenamed.test(old, other)));
+    /** The passes, with the strongest evidence first. */
+    private Map<Caller, Caller> find() {
+        pair(RenamedJobs::hasOnlyMoved);
+        pair(RenamedJobs::hasMovedAndChanged);
+        pair((old, job) -> job.hasOnlyWritesOf(old) && isRenamed(old, job));
+        pair((old, job) -> job.hasWritesOf(old) && isRenamed(old, job));
+        pair(this::hasOtherSignature);
         return renamed;
     }
 
-    private static List<String> method(Job job) {
-        return List.of(job.first().path(), job.first().owner().method());
+    private static boolean hasOnlyMoved(Job old, Job job) {
+        return job.hasNameOf(old) && job.hasTriggerOf(old) && job.hasWritesOf(old);
     }
 
-    private static List<Job> jobs(Map<List<String>, List<BaselineEntry>> all, Set<List<String>> except) {
+    private static boolean hasMovedAndChanged(Job old, Job job) {
+        return job.hasNameOf(old) && (job.hasTriggerOf(old) || job.hasWritesOf(old));
+    }
+
+    private boolean isRenamed(Job old, Job job) {
+        return old.mayBe(today(job)) && !isTie(old, job);
+    }
+
+    private boolean hasOtherSignature(Job old, Job job) {
+        return job.hasPlaceOf(old)
+                && today(job).isAlone()
+                && !isTie(old, job)
+                && added.stream()
+                        .noneMatch(other -> !other.equals(job) && other.hasWritesOf(old) && isRenamed(old, other));
+    }
+
+    /** Whether the old job may instead have been renamed and fenced. */
+    private boolean isTie(Job old, Job job) {
+        return today(job).fenced().stream()
+                .filter(other -> !other.name().equals(today(job).name()))
+                .anyMatch(old::mayBe);
+    }
+
+    private CallPaths.Job today(Job job) {
+        return Objects.requireNonNull(current.get(job.id())).get(0).job();
+    }
+
+    private static <T> Stream<T> except(Map<Caller, T> all, Set<Caller> others) {
         return all.entrySet().stream()
-                .filter(each -> !except.contains(each.getKey()))
-                .map(each -> Job.of(each.getValue()))
-                .toList();
+                .filter(each -> !others.contains(each.getKey()))
+                .map(Map.Entry::getValue);
     }
 
-    private static void pair(
-            List<Job> gone, List<Job> added, Map<List<String>, List<String>> renamed, BiPredicate<Job, Job> same) {
-        Collection<List<String>> taken = new HashSet<>(renamed.values());
+    private void pair(BiPredicate<Job, Job> same) {
+        Set<Caller> taken = new HashSet<>(renamed.values());
         List<Job> olds =
                 gone.stream().filter(each -> !renamed.containsKey(each.id())).toList();
         List<Job> news =

@@ -9,6 +9,16 @@ public interface SourceView {
     /** The view of a run that knows only its findings, so that nothing can have moved. */
     SourceView NONE = new SourceView() {};
 
+    /** Whether the run sees the sources of only one module, and no mapper or script, as javac does. */
+    default boolean isOneModule() {
+        return false;
+    }
+
+    /** Whether a job may exist in code that this run could not read. */
+    default boolean mayLackJobs() {
+        return false;
+    }
+
     /** Whether a file may exist although this run has not read it. */
     default boolean isUnread(String path) {
         return false;

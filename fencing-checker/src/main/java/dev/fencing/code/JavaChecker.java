@@ -29,6 +29,7 @@ import dev.fencing.code.paths.UnexplainedCalls;
 import dev.fencing.code.paths.Write;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.state.Allowance;
@@ -41,9 +42,12 @@ import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.Callee;
+import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.FenceChecker;
+import dev.fencing.rule.Finding;
 import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.NamedWrite;
 import dev.fencing.rule.Rule;
@@ -258,8 +262,36 @@ public final class JavaChecker {
         jobStarts.check(file, local.findings());
         workerCalls.check(file, local.findings());
         CheckResult result = requestAdvice.apply(file, local.findings().result(local.allowances()));
-        return CodeSummaries.of(orm.graph())
-                .addTo(suppressions ? Suppressions.in(file).apply(result) : result, file);
+        return Results.map(
+                CodeSummaries.of(orm.graph())
+                        .addTo(suppressions ? Suppressions.in(file).apply(result) : result, file),
+                each -> withJobs(each, file));
+    }
+
+    /** Adds the jobs that a finding concerns, unless it has paths that show them. */
+    private Finding withJobs(Finding finding, SourceFile file) {
+        Optional<Mention> code = Optional.ofNullable(writes.get(file))
+                .filter(any -> finding.paths().isEmpty() && finding.code().isPresent())
+                .flatMap(each -> each.at(new Span(finding.start(), finding.start())));
+        if (code.isEmpty()) {
+            return finding;
+        }
+        Member member = code.get().member();
+        CodeSummary summary = finding.code().orElseThrow().calling(jobStarts.bypassedAt(member, finding.start()));
+        // A baseline accepts a finding about a table or an epoch only for the jobs that run its code today.
+        return finding.in(finding.table()
+                .or(() -> Optional.of("").filter(any -> finding.rule() == Rule.EpochNotFromClaim))
+                .filter(any -> member.field().isEmpty() || finding.statement().isPresent())
+                .map(table -> summary.runBy(pathCheck.jobs(code.get(), table)))
+                .orElse(summary));
+    }
+
+    /** Returns the paths from the jobs that run a statement of a mapper file. */
+    List<CallPaths.Entry> jobs(String statement, String table) {
+        return declaredWrites
+                .running(statement)
+                .flatMap(code -> pathCheck.jobs(code, table).stream())
+                .toList();
     }
 
     StoredStatements stored() {

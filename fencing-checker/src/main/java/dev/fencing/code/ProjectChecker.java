@@ -1,6 +1,7 @@
 package dev.fencing.code;
 
 import dev.fencing.code.tree.SourceFile;
+import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.FenceChecker;
@@ -33,6 +34,11 @@ public final class ProjectChecker {
     /** Returns the jobs, given the findings of all files. */
     public List<SurveyedJob> jobs(List<Finding> findings) {
         return checker.survey().jobs(findings);
+    }
+
+    /** Returns the paths from the jobs that run a statement of a mapper file, which writes a table. */
+    public List<CallPaths.Entry> jobs(String statement, String table) {
+        return checker.jobs(statement, table);
     }
 
     /** Returns the entry points in the files that have been checked. */

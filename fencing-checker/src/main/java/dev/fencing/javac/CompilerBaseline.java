@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -38,18 +39,25 @@ final class CompilerBaseline {
     /**
      * javac reads no mapper or script, and asks about one file at a time, so it cannot tell that an owner is gone. The
      * entries of a job still count its statements, wherever they are.
+     *
+     * @param read the sources of the compilation, as the baseline names them
      */
-    private static final SourceView VIEW = new SourceView() {
+    private record View(Set<String> read) implements SourceView {
+        @Override
+        public boolean isOneModule() {
+            return true;
+        }
+
         @Override
         public boolean isUnread(String path) {
-            return true;
+            return !read.contains(path);
         }
 
         @Override
         public boolean hasLostWrite(BaselineEntry entry) {
             return entry.owner().isJob();
         }
-    };
+    }
 
     private final BaselineMatcher matcher;
 
@@ -58,8 +66,7 @@ final class CompilerBaseline {
 
     private final Map<String, String> names = new HashMap<>();
 
-    private CompilerBaseline(Baseline baseline, List<Path> roots) {
-        this.matcher = new BaselineMatcher(baseline, this::nameInBaseline, VIEW);
+    private CompilerBaseline(Baseline baseline, List<Path> roots, List<URI> sources) {
         baseline.entries().stream()
                 .flatMap(entry -> Stream.of(entry.path(), entry.owner().source()))
                 .filter(path -> path.endsWith(".java"))
@@ -67,10 +74,14 @@ final class CompilerBaseline {
                 .forEach(path -> find(path, roots)
                         .flatMap(CompilerBaseline::realPath)
                         .ifPresent(file -> paths.putIfAbsent(file, path)));
+        Set<String> read = paths.isEmpty()
+                ? Set.of()
+                : sources.stream().map(each -> nameInBaseline(each.toString())).collect(Collectors.toSet());
+        this.matcher = new BaselineMatcher(baseline, this::nameInBaseline, new View(read));
     }
 
     static CompilerBaseline none() {
-        return new CompilerBaseline(Baseline.empty(), List.of());
+        return new CompilerBaseline(Baseline.empty(), List.of(), List.of());
     }
 
     /**
@@ -90,7 +101,8 @@ final class CompilerBaseline {
                 .or(() -> find(BaselineFile.DEFAULT_NAME, folders))
                 .map(file -> new CompilerBaseline(
                         BaselineFile.load(file, PRUNE),
-                        roots.orElseGet(() -> ancestors(file).toList())))
+                        roots.orElseGet(() -> ancestors(file).toList()),
+                        sources))
                 .orElseGet(CompilerBaseline::none);
     }
 

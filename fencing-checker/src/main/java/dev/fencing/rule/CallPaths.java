@@ -66,12 +66,14 @@ public record CallPaths(List<Entry> entries, List<Write> writes) {
      * @param table the table that it is rejected for
      * @param others further places at which a release has reported the same entry point
      * @param jobs the jobs that begin here. A method that registers tasks can begin several.
+     * @param uncalled whether the path begins here only because no caller is in view
      */
-    public record Entry(Origin origin, String table, List<Place> calls, List<Place> others, List<Job> jobs) {
+    public record Entry(
+            Origin origin, String table, List<Place> calls, List<Place> others, List<Job> jobs, boolean uncalled) {
 
         /** Creates an entry that names no job. */
         public Entry(Origin origin, String table, List<Place> calls, List<Place> others) {
-            this(origin, table, calls, others, List.of());
+            this(origin, table, calls, others, List.of(), false);
         }
 
         public Place first() {

@@ -1,5 +1,8 @@
 package dev.fencing.rule;
 
+import java.util.List;
+import java.util.Optional;
+
 /**
  * Describes the Java code at a finding or a write, so that a baseline recognises it after a refactoring. This type is
  * internal.
@@ -8,5 +11,37 @@ package dev.fencing.rule;
  * @param hash identifies what the code does, without the names of its variables and classes
  * @param sql the beginning of its statement, which is empty if the sources have none
  * @param opaque whether the code may run a statement that is written elsewhere
+ * @param operation what a write does with a whole entity, such as {@code save}; empty for any other code
+ * @param jobs the paths from the jobs that run the code, for a finding that is the same whoever runs it
+ * @param calledJobs the files of the jobs that it calls, whose modules a finding about that call concerns too
  */
-public record CodeSummary(String member, String hash, String sql, boolean opaque) {}
+public record CodeSummary(
+        String member,
+        String hash,
+        String sql,
+        boolean opaque,
+        String operation,
+        Optional<List<CallPaths.Entry>> jobs,
+        List<String> calledJobs) {
+
+    public CodeSummary(String member, String hash, String sql, boolean opaque) {
+        this(member, hash, sql, opaque, "", Optional.empty(), List.of());
+    }
+
+    /** Returns the summary of a statement in a mapper file, which its own text identifies. */
+    public static CodeSummary ofMapper(List<CallPaths.Entry> jobs) {
+        return new CodeSummary("", "", "", false).runBy(jobs);
+    }
+
+    public CodeSummary as(String entityOperation) {
+        return new CodeSummary(member, hash, sql, opaque, entityOperation, jobs, calledJobs);
+    }
+
+    public CodeSummary runBy(List<CallPaths.Entry> paths) {
+        return new CodeSummary(member, hash, sql, opaque, operation, Optional.of(paths), calledJobs);
+    }
+
+    public CodeSummary calling(List<String> jobFiles) {
+        return new CodeSummary(member, hash, sql, opaque, operation, jobs, jobFiles);
+    }
+}

@@ -15,7 +15,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides which baseline entries a run has checked. The others must be kept. */
@@ -23,37 +22,26 @@ final class BaselineScope {
 
     static final Set<Rule> UNREAD = Set.of(Rule.UnparsableSql, Rule.UnreadInput);
 
-    /** The rules whose entries may name a write whose finding is in another module. */
-    private static final Set<String> OF_PATHS = Stream.of(
-                    Rule.UnfencedWrite,
-                    Rule.UnverifiableWrite,
-                    Rule.IndirectWrite,
-                    Rule.MutableFencedEntity,
-                    Rule.UnknownEntryPoint)
-            .map(Rule::id)
-            .collect(Collectors.toSet());
-
     private final CheckConfig config;
     private final boolean lacksModules;
     private final Set<String> tables;
-    private final boolean allPaths;
+
     private final List<Path> moduleFolders;
     private final List<Path> searched;
     private final Set<String> read = new HashSet<>();
     private final Set<String> incomplete = new HashSet<>();
-    private final boolean tablesKnown;
+    private final boolean hasReadCode;
 
     /**
      * @param report the result with the baseline applied, so that accepted unread parts do not block pruning
-     * @param allPaths whether every module was judged through which a path to this one's writes can lead
      * @param moduleFolders the folders of the build's modules
      */
-    BaselineScope(ModuleConfig module, Report report, boolean allPaths, List<Path> moduleFolders) {
+    BaselineScope(ModuleConfig module, Report report, List<Path> moduleFolders) {
         this.config = module.config();
         this.lacksModules = module.lacksModules();
         this.tables = Set.copyOf(report.coverage().tables());
         this.moduleFolders = moduleFolders;
-        this.allPaths = allPaths;
+
         // A project's folder is searched as a whole. Without a project, only the named paths are.
         this.searched = config.usual().isEmpty()
                 ? Stream.concat(
@@ -78,8 +66,7 @@ final class BaselineScope {
                 .filter(each -> UNREAD.contains(each.rule()))
                 .forEach(each -> incomplete.add(each.finding().path()));
         // A source that was not understood may declare the tables that other files write.
-        this.tablesKnown = !report.coverage().tables().isEmpty()
-                && incomplete.stream().noneMatch(path -> path.endsWith(".java"))
+        this.hasReadCode = incomplete.stream().noneMatch(path -> path.endsWith(".java"))
                 && report.findings().stream()
                         .noneMatch(each -> each.rule() == Rule.UnreadInput
                                 && KotlinFiles.isKotlin(each.finding().path()));
@@ -87,9 +74,9 @@ final class BaselineScope {
 
     /** Whether the run would have matched the entry if its finding still existed. */
     boolean checked(BaselineEntry entry) {
-        return tablesKnown
+        return hasReadCode
+                && !tables.isEmpty()
                 && (entry.table().isEmpty() || tables.contains(entry.table()))
-                && (allPaths || !OF_PATHS.contains(entry.rule()))
                 && !config.controls().isOff(entry.rule())
                 && (hasRead(entry.path()) || isDeleted(entry.path()));
     }
@@ -97,6 +84,11 @@ final class BaselineScope {
     /** Whether, in addition, no other module is responsible for the entry's file. */
     boolean owns(BaselineEntry entry) {
         return checked(entry) && file(entry.path()).filter(this::isInModule).isPresent();
+    }
+
+    /** Whether all Java and Kotlin files of the module were understood. */
+    boolean hasReadCode() {
+        return hasReadCode;
     }
 
     boolean hasRead(String path) {

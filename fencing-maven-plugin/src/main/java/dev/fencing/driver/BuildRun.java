@@ -20,10 +20,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Checks all modules of a build at once, and keeps a report for each. It needs no module to be compiled. */
+/**
+ * Reaches one verdict for all modules of a build, and keeps a report for each selected one. It needs no module to be
+ * compiled.
+ */
 public final class BuildRun {
 
-    private final List<CheckedModule> checked = new ArrayList<>();
+    private final List<CheckedModule> judged = new ArrayList<>();
     private final Map<String, ConfigurationException> failures = new LinkedHashMap<>();
     private final Map<String, Report> reports = new HashMap<>();
 
@@ -44,7 +47,7 @@ public final class BuildRun {
         BuildRun run = new BuildRun();
         Map<Path, Baseline> baselines = run.baselines(modules);
         run.check(modules, progress);
-        run.checked.stream()
+        Selection.handOver(run.judged).stream()
                 .collect(Collectors.groupingBy(each -> each.config().root()))
                 .forEach((root, own) -> run.suppress(own, baselines.getOrDefault(root, Baseline.empty())));
         return run;
@@ -53,17 +56,24 @@ public final class BuildRun {
     private void suppress(List<CheckedModule> modules, Baseline baseline) {
         BuildView view = new BuildView(modules, baseline);
         Report together = CheckedModule.together(modules).suppressing(baseline, view);
-        modules.forEach(module -> reports.put(
-                module.module().name(), module.suppressedAs(together).withStaleOnly(view.ownedBy(List.of(module)))));
-        // It is said once for the whole build.
-        reports.computeIfPresent(
-                modules.get(0).module().name(), (name, report) -> report.withOutdated(together.outdated()));
+        List<CheckedModule> selected =
+                modules.stream().filter(CheckedModule::isSelected).toList();
+        List<BaselineEntry> stale =
+                together.stale().stream().filter(view.ownedBy(selected)).toList();
+        selected.forEach(module -> reports.put(module.module().name(), module.suppressedAs(together)));
+        // What pruning would change is said once for the whole build, in a module that it concerns.
+        selected.stream()
+                .filter(module -> stale.isEmpty() || stale.stream().anyMatch(view.ownedBy(List.of(module))))
+                .findFirst()
+                .ifPresent(first -> reports.computeIfPresent(
+                        first.module().name(),
+                        (name, report) -> report.withStale(stale).withOutdated(together.outdated())));
     }
 
     /**
-     * Returns the reports of the checked modules without any baseline.
+     * Returns the reports of all judged modules without any baseline.
      *
-     * @throws ConfigurationException if one of them cannot be checked
+     * @throws ConfigurationException if a selected one cannot be checked
      */
     public static List<CheckedModule> withoutBaseline(List<ModuleConfig> modules, Consumer<String> progress) {
         BuildRun run = new BuildRun();
@@ -71,7 +81,7 @@ public final class BuildRun {
         for (ConfigurationException wrong : run.failures.values()) {
             throw wrong;
         }
-        return run.checked;
+        return Selection.handOver(run.judged);
     }
 
     /** Whether a module was among those to check. */
@@ -129,16 +139,19 @@ public final class BuildRun {
         if (withUnreadKotlin.contains(module.name()) || module.uses().stream().anyMatch(withUnreadKotlin::contains)) {
             return false;
         }
-        // Generated classes can declare tables, or explain code that was reported as unknown.
-        List<Path> built = module.config().declaring().built();
+        CheckedModule known = judged.stream()
+                .filter(each -> each.module().name().equals(module.name()))
+                .findFirst()
+                .orElseThrow();
+        // Generated classes can declare tables, or explain code that was reported as unknown, unless the run had them.
+        List<Path> built = module.config().declaring().built().stream()
+                .filter(each -> !known.config().declaring().built().contains(each))
+                .toList();
         boolean needsClasses =
                 !report.coverage().tables().containsAll(DeclaredNames.sorted(DeclaredElsewhere.in(built)))
                         || (!report.findings().isEmpty() && built.stream().anyMatch(BuildRun::hasClasses));
-        InputState now = InputState.of(module.config(), LoadedModule.read(module.config()));
         return !needsClasses
-                && checked.stream()
-                        .anyMatch(each -> each.module().name().equals(module.name())
-                                && each.state().covers(now));
+                && known.state().covers(InputState.of(module.config(), LoadedModule.read(module.config())));
     }
 
     /** A resource folder may hold an index too. */
@@ -193,32 +206,39 @@ public final class BuildRun {
             build.modules().stream()
                     .filter(each -> each.inputs().unread().stream().anyMatch(part -> KotlinFiles.isKotlin(part.path())))
                     .forEach(each -> withUnreadKotlin.add(each.name()));
+            // The modules of another database cannot change the verdict on the selected ones.
+            Set<String> groups = build.checked().stream()
+                    .map(each -> each.module().tableGroup())
+                    .collect(Collectors.toSet());
             for (Program program : build.programs()) {
-                if (!program.checked().isEmpty()) {
+                if (groups.contains(program.tableGroup()) && !program.judged().isEmpty()) {
                     Map<LoadedModule, ProgramCheck.Found> found =
                             new ProgramCheck(build, program, today, progress).run();
                     progress.now("preparing the report");
                     hasTables |= !build.declarations(program).isEmpty();
                     ModuleReports reporter = new ModuleReports(build, program, today);
-                    found.forEach((module, own) -> add(module, program, () -> reporter.of(module, own), modules));
+                    found.forEach((module, own) -> add(module, () -> reporter.of(module, own), modules));
                     program.close();
                 }
             }
         }
     }
 
-    private void add(LoadedModule module, Program program, Supplier<Report> report, List<ModuleConfig> modules) {
+    private void add(LoadedModule module, Supplier<Report> report, List<ModuleConfig> modules) {
         try {
-            checked.add(new CheckedModule(
+            judged.add(new CheckedModule(
                     module.module(),
                     report.get(),
-                    program.hasAllPaths(),
                     modules.stream().map(each -> each.config().folder()).toList(),
                     // Hashing is a visible part of a run on large scripts, and only a later module reuses a report.
-                    modules.size() == 1 ? InputState.UNKNOWN : InputState.of(module.config(), module.inputs()),
+                    modules.size() == 1 || !module.module().checked()
+                            ? InputState.UNKNOWN
+                            : InputState.of(module.config(), module.inputs()),
                     module.kotlin().uncompiled()));
         } catch (ConfigurationException wrong) {
-            failures.put(module.name(), wrong);
+            if (module.module().checked()) {
+                failures.put(module.name(), wrong);
+            }
         }
     }
 }

@@ -17,11 +17,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Tells which baseline entries the checked modules of a build have shown to be fixed, or to have lost their owner. */
+/** Tells which baseline entries the judged modules of a build have shown to be fixed, or to have lost their owner. */
 public final class BuildView implements SourceView {
 
     private final List<CheckedModule> modules;
@@ -30,7 +29,12 @@ public final class BuildView implements SourceView {
     /** The writes that have no finding, by their file. */
     private final Map<String, List<ReportedSite>> accepted;
 
-    private final Set<String> withFindings;
+    /** Whether the build may have modules that were not loaded. */
+    private final boolean lacksModules;
+
+    /** Whether a module's code was not understood, so that paths through it are unknown. */
+    private final boolean lacksPaths;
+
     private final Map<String, SourceMethods> methods = new HashMap<>();
     private final Map<String, Boolean> inView = new HashMap<>();
 
@@ -39,13 +43,9 @@ public final class BuildView implements SourceView {
                 .filter(each -> BaselineScope.UNREAD.contains(each.rule()))
                 .suppressing(baseline);
         this.modules = modules;
-        this.withFindings = modules.stream()
-                .flatMap(each -> each.report().findings().stream())
-                .map(each -> each.finding())
-                .filter(each -> each.paths().isPresent())
-                .map(each -> each.path())
-                .collect(Collectors.toSet());
         this.scopes = modules.stream().map(each -> each.scope(unread)).toList();
+        this.lacksModules = modules.stream().anyMatch(each -> each.module().lacksModules());
+        this.lacksPaths = !scopes.stream().allMatch(BaselineScope::hasReadCode);
         this.accepted = modules.stream()
                 // A dump can have millions of writes, which matter only to a baseline.
                 .filter(any -> !baseline.entries().isEmpty())
@@ -76,12 +76,19 @@ public final class BuildView implements SourceView {
     }
 
     private boolean isWhollyInView(BaselineEntry entry) {
-        // A module that was not loaded may declare the table of an old entry, or be the only caller of a write.
-        boolean mayBeNeeded = modules.stream().anyMatch(each -> each.module().lacksModules())
-                && (entry.isLegacy() || entry.owner().job().equals(Owner.NO_JOB))
-                && file(entry.path()).filter(Files::exists).isPresent();
-        return !mayBeNeeded
-                && (entry.owner().source().isEmpty() || !isUnread(entry.owner().source()));
+        Owner owner = entry.owner();
+        // A module that was not loaded may declare the table of an old entry, or call a write that is still there.
+        boolean mayBeNeeded = lacksModules
+                && (entry.isLegacy()
+                        ? file(entry.path()).filter(Files::exists).isPresent()
+                        : owner.job().equals(Owner.NO_JOB) && hasAcceptedWrite(entry));
+        boolean mayBeHidden = lacksPaths && (entry.isLegacy() ? modules.size() > 1 : !owner.isOfFinding());
+        return !mayBeNeeded && !mayBeHidden && (owner.source().isEmpty() || !isUnread(owner.source()));
+    }
+
+    @Override
+    public boolean mayLackJobs() {
+        return lacksModules || lacksPaths;
     }
 
     @Override
@@ -92,21 +99,14 @@ public final class BuildView implements SourceView {
 
     @Override
     public boolean hasLostJob(BaselineEntry entry) {
-        // A job of a module that is not selected has been judged too, if its finding is shown.
-        return (withFindings.contains(entry.path()) || !isUnread(entry.path()))
-                && !methods(entry.path()).declaresJob(entry);
+        return !isUnread(entry.path()) && !methods(entry.path()).declaresJob(entry);
     }
 
     @Override
     public boolean hasLostWrite(BaselineEntry entry) {
         Owner owner = entry.owner();
-        // The finding of a write that is still there may be shown in a module that this run leaves out.
-        boolean mayBeHidden = owner.job().equals(Owner.NO_JOB)
-                && !modules.stream().allMatch(CheckedModule::allPaths)
-                && methods(entry.path()).declaresWriter(entry);
         return !isUnread(owner.source().isEmpty() ? entry.path() : owner.source())
                 && (owner.isJob() || !isUnread(entry.path()))
-                && !mayBeHidden
                 && !hasAcceptedWrite(entry);
     }
 

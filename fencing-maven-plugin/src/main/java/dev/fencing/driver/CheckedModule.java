@@ -13,23 +13,26 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A module with its report, before any baseline is applied.
+ * A judged module with its report, before any baseline is applied.
  *
- * @param allPaths whether this run has judged every module through which a path to its writes can lead
  * @param moduleFolders the folders of the build's modules
  * @param state what the report was computed from
  * @param uncompiled the Kotlin files without current classes
  */
 public record CheckedModule(
-        ModuleConfig module,
-        Report report,
-        boolean allPaths,
-        List<Path> moduleFolders,
-        InputState state,
-        List<String> uncompiled) {
+        ModuleConfig module, Report report, List<Path> moduleFolders, InputState state, List<String> uncompiled) {
 
     public CheckConfig config() {
         return module.config();
+    }
+
+    /** Whether this run reports its findings. */
+    public boolean isSelected() {
+        return module.checked();
+    }
+
+    CheckedModule adding(List<ReportedFinding> findings) {
+        return new CheckedModule(module, report.adding(findings), moduleFolders, state, uncompiled);
     }
 
     /**
@@ -40,7 +43,7 @@ public record CheckedModule(
         Set<Finding> seen = new HashSet<>();
         List<ReportedFinding> findings = all.stream()
                 .flatMap(each -> each.report().findings().stream())
-                // Two modules can read the same file.
+                // Two modules can read the same file, or show the same finding.
                 .filter(each -> seen.add(each.finding()))
                 .toList();
         return new Report(
@@ -55,6 +58,7 @@ public record CheckedModule(
         Map<Finding, ReportedFinding> changed = new HashMap<>();
         together.findings().stream()
                 .filter(each -> each.finding().paths().isPresent()
+                        || each.finding().code().isPresent()
                         || each.finding().indirection().isPresent())
                 .forEach(each -> changed.put(each.fingerprint().finding(), each));
         return new Report(
@@ -65,7 +69,7 @@ public record CheckedModule(
                 report.shown().stream()
                         .filter(each -> suppressed.contains(each.finding()))
                         .toList(),
-                together.stale(),
+                List.of(),
                 report.sites(),
                 report.coverage(),
                 report.entryPoints(),
@@ -88,6 +92,6 @@ public record CheckedModule(
 
     /** Returns the entries that this run has checked, given the report of all modules with their baseline applied. */
     BaselineScope scope(Report together) {
-        return new BaselineScope(module, suppressedAs(together), allPaths, moduleFolders);
+        return new BaselineScope(module, suppressedAs(together), moduleFolders);
     }
 }

@@ -35,13 +35,19 @@ public enum FailOn {
         String what = this == ERROR
                 ? Counted.of(report.errors(), "error")
                 : Counted.of(report.errors() + report.warnings(), "finding");
-        return what + " (" + String.join(", ", counts) + ")";
+        String findings = what + " (" + String.join(", ", counts) + ")";
+        if (this == ERROR || report.stale().isEmpty()) {
+            return findings;
+        }
+        return (counts.isEmpty() ? "" : findings + " and ") + "1 warning that the baseline needs pruning";
     }
 
     public boolean fails(Report report) {
         return switch (this) {
             case ERROR -> report.errors() > 0;
-            case WARNING -> report.errors() + report.warnings() > 0;
+            // The entry of a fixed write would accept it again if it lost its fence.
+            case WARNING ->
+                report.errors() + report.warnings() > 0 || !report.stale().isEmpty();
             case NEVER -> false;
         };
     }

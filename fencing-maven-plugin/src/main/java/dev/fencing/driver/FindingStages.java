@@ -4,14 +4,12 @@ import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.result.Results;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -19,7 +17,7 @@ import java.util.stream.Stream;
  * order, and each stage once.
  *
  * @param mappers the results of the mapper files
- * @param sql the findings in each checked module's other files than its sources
+ * @param sql the findings in each judged module's other files than its sources
  * @param followed the findings of those named writes that are also reported where code runs them
  * @param comments the comments and suppressions of a module's Kotlin files
  * @param history removes the writes of a module's Java migrations that run before their table is protected
@@ -35,40 +33,28 @@ record FindingStages(
         Function<LoadedModule, KotlinComments> comments,
         BiFunction<LoadedModule, CheckResult, CheckResult> history) {
 
-    private interface Stage extends UnaryOperator<Map<LoadedModule, CheckResult>> {}
-
-    private List<Stage> stages() {
+    private List<BiFunction<LoadedModule, CheckResult, CheckResult>> stages() {
         return List.of(
                 // Place the findings in sources.
-                inEach(this::continuePathsIntoMappers),
-                inEach(this::moveToKotlinFiles),
+                this::continuePathsIntoMappers,
+                this::moveToKotlinFiles,
                 // Drop those that are allowed, or that do not apply there.
-                inEach(this::dropUnknownCallersOfTestKits),
-                inEach(this::applyKotlinComments),
-                inEach(history),
-                // From here on, a result has all findings of one checked module.
-                this::handOverFromLeftOutModules,
-                inEach(this::addFindingsOfOtherFiles),
+                this::dropUnknownCallersOfTestKits,
+                this::applyKotlinComments,
+                history,
+                // From here on, a result has all findings of one module.
+                this::addFindingsOfOtherFiles,
                 // Report each write once, where code runs it.
-                inEach(this::dropFollowedStatements),
-                inEach(this::followKeysAndTriggers),
-                inEach(this::dropCheckedTemplates));
+                this::dropFollowedStatements,
+                this::followKeysAndTriggers,
+                this::dropCheckedTemplates);
     }
 
-    /** Returns the findings of each checked module, given those of the analysis of all sources. */
+    /** Returns the findings of each judged module, given those of the analysis of all sources. */
     Map<LoadedModule, CheckResult> apply(CheckResult inSources) {
         Map<LoadedModule, CheckResult> results = new LinkedHashMap<>();
-        for (LoadedModule module : program.own()) {
-            CheckResult own = in(module, inSources);
-            if (sql.containsKey(module)
-                    || (module.module().role() == ModuleConfig.Role.LEFT_OUT
-                            && !own.findings().isEmpty())) {
-                results.put(module, own);
-            }
-        }
-        for (Stage stage : stages()) {
-            results = stage.apply(results);
-        }
+        program.judged().forEach(module -> results.put(module, in(module, inSources)));
+        stages().forEach(results::replaceAll);
         return results;
     }
 
@@ -96,23 +82,6 @@ record FindingStages(
         return comments.apply(module).apply(result);
     }
 
-    /** A change in a selected module can cause a finding at a job that is not selected, and must not pass for that. */
-    private Map<LoadedModule, CheckResult> handOverFromLeftOutModules(Map<LoadedModule, CheckResult> results) {
-        Map<LoadedModule, List<Finding>> taken = new LinkedHashMap<>();
-        sql.keySet().forEach(module -> taken.put(module, new ArrayList<>()));
-        results.entrySet().stream()
-                .filter(each -> !sql.containsKey(each.getKey()))
-                .flatMap(each -> each.getValue().findings().stream())
-                .forEach(finding -> taken.entrySet().stream()
-                        .filter(each -> leadsThrough(finding, each.getKey()))
-                        .findFirst()
-                        .ifPresent(each -> each.getValue().add(finding)));
-        Map<LoadedModule, CheckResult> checked = new LinkedHashMap<>();
-        taken.forEach((module, findings) -> checked.put(
-                module, new CheckResult(findings, List.of()).and(results.getOrDefault(module, CheckResult.empty()))));
-        return checked;
-    }
-
     private CheckResult addFindingsOfOtherFiles(LoadedModule module, CheckResult result) {
         return sql.getOrDefault(module, CheckResult.empty()).and(result);
     }
@@ -127,23 +96,6 @@ record FindingStages(
 
     private CheckResult dropCheckedTemplates(LoadedModule module, CheckResult result) {
         return TemplateStatements.resolve(result, module.inputs().texts());
-    }
-
-    private static Stage inEach(BiFunction<LoadedModule, CheckResult, CheckResult> step) {
-        return results -> {
-            Map<LoadedModule, CheckResult> next = new LinkedHashMap<>();
-            results.forEach((module, result) -> next.put(module, step.apply(module, result)));
-            return next;
-        };
-    }
-
-    private static boolean leadsThrough(Finding finding, LoadedModule module) {
-        return finding.paths().stream()
-                .flatMap(paths -> Stream.concat(
-                        paths.entries().stream().flatMap(entry -> entry.calls().stream()),
-                        paths.writes().stream().flatMap(write -> write.calls().stream())))
-                .anyMatch(
-                        place -> module.inputs().texts().containsKey(place.at().path()));
     }
 
     private static CheckResult in(LoadedModule module, CheckResult result) {

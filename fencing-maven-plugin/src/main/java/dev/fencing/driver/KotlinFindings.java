@@ -94,7 +94,12 @@ final class KotlinFindings {
         return new CallPaths(
                 paths.entries().stream()
                         .map(each -> new CallPaths.Entry(
-                                each.origin(), each.table(), moved(each.calls()), moved(each.others()), each.jobs()))
+                                each.origin(),
+                                each.table(),
+                                moved(each.calls()),
+                                moved(each.others()),
+                                each.jobs(),
+                                each.uncalled()))
                         .toList(),
                 paths.writes().stream()
                         .map(each -> new CallPaths.Write(

@@ -4,6 +4,7 @@ import dev.fencing.input.mybatis.MapperStatement;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
@@ -33,6 +34,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -58,12 +61,17 @@ final class MapperCheck {
      *     statement is correct and its count shows whether the worker was fenced out
      * @param leftToCallers the tables that each method writes correctly if a fenced job or a non-job writer calls it
      * @param statements the findings that those methods' statements have on their own
+     * @param ids the statements that each finding is about, which are several if they share a fragment
      */
     record Result(
             CheckResult found,
             Set<String> methodsWithUpdateCount,
             Map<String, List<TableName>> leftToCallers,
-            Map<String, List<Finding>> statements) {}
+            Map<String, List<Finding>> statements,
+            Map<Place, Set<String>> ids) {}
+
+    /** Where a finding begins. */
+    record Place(String path, int start) {}
 
     /**
      * Creates a check.
@@ -91,6 +99,7 @@ final class MapperCheck {
         Set<String> methodsWithUpdateCount = new HashSet<>();
         Map<String, List<TableName>> leftToCallers = new HashMap<>();
         Map<String, List<Finding>> alone = new HashMap<>();
+        Map<Place, Set<String>> ids = new HashMap<>();
         for (MapperStatement statement : statements) {
             List<ParsedSql> variants =
                     statement.variants().stream().map(ParsedSql::ofString).toList();
@@ -115,6 +124,10 @@ final class MapperCheck {
                                     leftToCallers.computeIfAbsent(statement.method(), key -> new ArrayList<>())::add);
                 }
             }
+            for (Finding each : statement.runByHibernate() ? List.<Finding>of() : found.findings()) {
+                ids.computeIfAbsent(new Place(each.path(), each.start()), key -> new TreeSet<>())
+                        .add(statement.method());
+            }
             results.add(
                     method == null && checkedTypes.contains(namespace(statement))
                             ? withoutMethod(statement, found)
@@ -137,7 +150,24 @@ final class MapperCheck {
         List<SqlSource> texts =
                 statements.stream().map(each -> each.variants().get(0)).toList();
         return new Result(
-                SharedAllowances.of(texts, results), Set.copyOf(methodsWithUpdateCount), leftToCallers, alone);
+                SharedAllowances.of(texts, results), Set.copyOf(methodsWithUpdateCount), leftToCallers, alone, ids);
+    }
+
+    /** Adds to each finding in a mapper the jobs that run its statement, so that a baseline accepts no other job. */
+    static CheckResult withJobs(
+            CheckResult found, List<Result> mappers, BiFunction<String, String, List<CallPaths.Entry>> jobs) {
+        return Results.map(found, finding -> {
+            Place place = new Place(finding.path(), finding.start());
+            List<String> ids = mappers.stream()
+                    .flatMap(each -> each.ids().getOrDefault(place, Set.of()).stream())
+                    .toList();
+            return finding.table()
+                    .filter(any -> !ids.isEmpty())
+                    .map(table -> finding.in(CodeSummary.ofMapper(ids.stream()
+                            .flatMap(id -> jobs.apply(id, table).stream())
+                            .toList())))
+                    .orElse(finding);
+        });
     }
 
     /** Continues each path that ends at a mapper method to its statement. {@code texts} gives a file by its path. */

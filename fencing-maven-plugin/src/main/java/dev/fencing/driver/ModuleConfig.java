@@ -20,14 +20,14 @@ public record ModuleConfig(
         Role role,
         boolean lacksModules) {
 
-    /** Whether a run judges a module. The others are still read, for their tables, migrations and calls. */
+    /** Whether a run reports a module's findings. All but skipped modules are judged, so that the verdict is one. */
     public enum Role {
         CHECKED,
         /** It is not selected. Its findings are shown only if their paths lead through a checked module. */
         LEFT_OUT,
         /** It reports its own findings, at another time or by another standard. */
         APART,
-        /** No run checks it. */
+        /** No run checks it. It is still read, for its tables, migrations and calls. */
         SKIPPED
     }
 
@@ -52,9 +52,8 @@ public record ModuleConfig(
         return role == Role.CHECKED;
     }
 
-    /** Whether another run checks it. */
-    boolean isCheckedElsewhere() {
-        return role == Role.LEFT_OUT || role == Role.APART;
+    boolean isJudged() {
+        return role != Role.SKIPPED;
     }
 
     /** Returns the module as one that is only read, without the options that may have prevented that. */

@@ -77,7 +77,7 @@ final class ModuleReports {
                 module.overrides(),
                 guards.status(),
                 !own.isEmpty() && sources.lacksClassPath());
-        if (!config.allowEmpty()) {
+        if (module.module().checked() && !config.allowEmpty()) {
             requireSomething(module, coverage, foreign);
         }
         texts.putAll(refused.texts());

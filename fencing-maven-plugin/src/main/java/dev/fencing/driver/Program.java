@@ -8,7 +8,6 @@ import dev.fencing.source.JavaFile;
 import dev.fencing.source.JavaSources;
 import dev.fencing.source.ProjectClassPath;
 import dev.fencing.table.Declarations;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -52,17 +51,9 @@ public final class Program implements AutoCloseable {
         return own.stream().filter(each -> each.module().checked()).toList();
     }
 
-    /**
-     * Returns the checked modules, and those left to another run that none of them depends on. The findings of the
-     * latter stay where a run of the whole build has them, and where baselines expect them.
-     */
-    private List<LoadedModule> judged() {
-        List<LoadedModule> checked = checked();
-        return own.stream()
-                .filter(each -> each.module().checked()
-                        || (each.module().isCheckedElsewhere()
-                                && Collections.disjoint(relations.withUsers(each), checked)))
-                .toList();
+    /** Returns the modules that a run of the whole build checks. Findings are the same, whichever are selected. */
+    List<LoadedModule> judged() {
+        return own.stream().filter(each -> each.module().isJudged()).toList();
     }
 
     /** Returns the options that all its own modules share: the root, the dialect and the front end. */
@@ -72,13 +63,6 @@ public final class Program implements AutoCloseable {
 
     String tableGroup() {
         return own.get(0).module().tableGroup();
-    }
-
-    /** Whether no module with sources that is connected to these is left to another run. */
-    boolean hasAllPaths() {
-        return relations.connectedTo(own.get(0)).stream()
-                .noneMatch(each -> each.module().isCheckedElsewhere()
-                        && !each.inputs().sources().isEmpty());
     }
 
     boolean servesTests() {

@@ -66,7 +66,7 @@ final class ProgramCheck {
     Map<LoadedModule, Found> run() {
         FenceChecker checker = InternalAccess.withCounters(new FenceChecker(declarations, today), counters());
         progress.now("reading the schema from migrations");
-        for (LoadedModule module : program.checked()) {
+        for (LoadedModule module : program.judged()) {
             schemas.put(module, new MigrationCheck(module.inputs(), checker).schema());
         }
         Schema shared = sharedSchema(checker);
@@ -107,7 +107,7 @@ final class ProgramCheck {
         Map<String, JavaPlace> methods = statements().findAny().isEmpty() ? Map.of() : sources.mapperMethods();
         Map<LoadedModule, List<CheckResult>> results = new LinkedHashMap<>();
         List<MapperCheck.Result> mappers = new ArrayList<>();
-        for (LoadedModule module : program.checked()) {
+        for (LoadedModule module : program.judged()) {
             FenceChecker afterwards = indirect.inform(checker.knowing(schema(module)));
             MapperCheck.Result own = new MapperCheck(
                             afterwards, declarations, methods, sources.checkedTypes(), sources::runsOnlyInJobs)
@@ -122,7 +122,8 @@ final class ProgramCheck {
         JavaSources.Checked java = java(ofCode, mappers, named.all());
         KotlinFindings kotlin = new KotlinFindings(program);
         Map<LoadedModule, CheckResult> sql = new LinkedHashMap<>();
-        results.forEach((module, own) -> sql.put(module, ResultMerger.all(own)));
+        results.forEach(
+                (module, own) -> sql.put(module, MapperCheck.withJobs(ResultMerger.all(own), mappers, java.jobs())));
         FindingStages stages = new FindingStages(
                 program,
                 mappers,
@@ -189,7 +190,7 @@ final class ProgramCheck {
                                 MapperStatement::method, MapperStatement::variants, (one, other) -> one)),
                 named,
                 progress.counting("source file", sources.size()));
-        return new JavaSources.Checked(unseen.and(java.result()), java.entryPoints(), java.followed());
+        return new JavaSources.Checked(unseen.and(java.result()), java.entryPoints(), java.followed(), java.jobs());
     }
 
     private CheckResult incomparableEpochs(CheckResult java, List<MapperCheck.Result> mappers) {
@@ -216,12 +217,12 @@ final class ProgramCheck {
 
     /** Only for a table without an epoch column does it matter who calls the mapper of an unchecked module. */
     private List<MapperStatement> otherStatements() {
-        List<LoadedModule> checked = program.checked();
+        List<LoadedModule> judged = program.judged();
         return declarations.fenced().stream().allMatch(FencedTable::hasEpochColumn)
                 ? List.of()
                 : Stream.concat(group.stream(), program.read().stream())
                         .distinct()
-                        .filter(each -> !checked.contains(each))
+                        .filter(each -> !judged.contains(each))
                         .flatMap(each -> each.inputs().statements().stream())
                         .toList();
     }

@@ -73,6 +73,7 @@ public final class SurveyRun {
         build.declare(program, AllTables.in(build, program));
         Map<LoadedModule, ProgramCheck.Found> results =
                 new ProgramCheck(build, program, LocalDate.now(ZoneId.systemDefault()), progress).run();
+        results.keySet().retainAll(program.checked());
         progress.now("following the jobs");
         List<SurveyedJob> found = program.sources().jobs();
         Set<String> files = found.stream().map(SurveyedJob::path).collect(Collectors.toSet());

@@ -23,8 +23,8 @@ import org.apache.maven.project.MavenProject;
 /**
  * Checks the whole build when the first module asks, and gives each module its part of the result when its turn comes.
  * A module therefore fails for its own findings before it is installed, and no verdict waits for a last module that may
- * never be built. Modules that will not ask are read but not judged, so that no finding is left to them. Only Kotlin
- * code, which must be compiled first, {@linkplain WaitingChecks delays} a module's verdict.
+ * never be built. The modules that will not ask are judged too, and a {@code Selection} hands their findings over. Only
+ * Kotlin code, which must be compiled first, {@linkplain WaitingChecks delays} a module's verdict.
  */
 abstract class AbstractCheckMojo extends AbstractFencingMojo {
 
@@ -157,7 +157,7 @@ abstract class AbstractCheckMojo extends AbstractFencingMojo {
             BuildRun run = shared.runs().get(key);
             if (run == null || !(goals().isFromCommandLine() ? run.has(own.name()) : run.isCurrent(own))) {
                 getLog().debug("Analysing this module and those that are still to come.");
-                // A finding must not move to a module that has had its turn, or is checked by a lower standard.
+                // A module that has had its turn, or is checked by a lower standard, cannot report for this one.
                 run = BuildRun.of(
                         withOthers(
                                 List.of(own),
@@ -176,7 +176,9 @@ abstract class AbstractCheckMojo extends AbstractFencingMojo {
                 run.requireSomething();
             }
             Report report = run.report(own.name());
-            if (!allowsEmpty() && report.coverage().tables().isEmpty() && report.coverage().analysedAny()) {
+            if (!allowsEmpty()
+                    && report.coverage().tables().isEmpty()
+                    && report.coverage().analysedAny()) {
                 // Only a module with pom packaging gets here in the life cycle. A later one may still generate a table.
                 if (reactor().modules().size() == 1) {
                     run.requireSomething();

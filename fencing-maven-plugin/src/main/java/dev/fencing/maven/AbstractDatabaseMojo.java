@@ -104,7 +104,7 @@ abstract class AbstractDatabaseMojo extends AbstractFencingMojo {
     final ClassLoader drivers(List<AbstractFencingMojo> modules) {
         Set<Path> jars = new LinkedHashSet<>();
         modules.forEach(
-                module -> jars.addAll(new DeclaringPlaces(module.project(), session(), libraries).jars(reactor())));
+                module -> jars.addAll(new DeclaringPlaces(module.project(), session(), libraries, reactor()).jars()));
         List<URL> urls = new ArrayList<>();
         for (Path jar : jars) {
             try {

@@ -295,8 +295,8 @@ abstract class AbstractFencingMojo extends AbstractMojo {
         UsedModules used = UsedModules.of(project, reactor.modules());
         Properties commandLine = session.getUserProperties();
         String group = tableGroup == null ? new ModulePom(project).tableGroup(commandLine) : tableGroup;
-        TableIndexes libraries = role == Role.CHECKED
-                ? new DeclaringPlaces(project, session, resolver).beside(used, reactor, complete)
+        TableIndexes libraries = role != Role.SKIPPED
+                ? new DeclaringPlaces(project, session, resolver, reactor).beside(used, complete)
                 : TableIndexes.none();
         // A goal named on the command line runs in every module, whatever their POMs say.
         boolean everywhere = goals().isFromCommandLine();
@@ -362,8 +362,8 @@ abstract class AbstractFencingMojo extends AbstractMojo {
 
     private Dependencies dependencies() {
         Reactor reactor = reactor();
-        DeclaringPlaces places = new DeclaringPlaces(project, session, resolver);
-        return ModuleDependencies.of(project, reactor.modules(), module -> places.libraries(module, reactor));
+        DeclaringPlaces places = new DeclaringPlaces(project, session, resolver, reactor);
+        return ModuleDependencies.of(project, reactor.modules(), places::libraries);
     }
 
     /** Writes and prints a report that is not merged with others, and fails if a finding reaches the threshold. */

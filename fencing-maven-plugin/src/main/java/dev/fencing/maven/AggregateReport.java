@@ -1,6 +1,5 @@
 package dev.fencing.maven;
 
-import java.util.Objects;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.Outputs;
 import dev.fencing.input.file.ReportPath;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.maven.execution.BuildSuccess;
@@ -51,7 +51,9 @@ final class AggregateReport {
         return session.getAllProjects().stream()
                 .filter(each -> each.getFile() != null && !each.getModules().isEmpty())
                 .filter(each -> each.isExecutionRoot()
-                        || Objects.equals(each.getModel().getPomFile(), session.getRequest().getPom()))
+                        || Objects.equals(
+                                each.getModel().getPomFile(),
+                                session.getRequest().getPom()))
                 .findFirst();
     }
 

@@ -27,22 +27,25 @@ final class DeclaringPlaces {
     private final MavenProject project;
     private final MavenSession session;
     private final ProjectDependenciesResolver resolver;
+    private final Reactor reactor;
+    private final Set<String> modules;
 
-    DeclaringPlaces(MavenProject project, MavenSession session, ProjectDependenciesResolver resolver) {
+    DeclaringPlaces(MavenProject project, MavenSession session, ProjectDependenciesResolver resolver, Reactor reactor) {
         this.project = project;
         this.session = session;
         this.resolver = resolver;
+        this.reactor = reactor;
+        this.modules = reactor.modules().stream().map(Reactor::name).collect(Collectors.toSet());
     }
 
     /**
      * @param used the modules whose sources are read with the project's own
      * @param complete whether a library that cannot be resolved is an error
      */
-    TableIndexes beside(UsedModules used, Reactor reactor, boolean complete) {
+    TableIndexes beside(UsedModules used, boolean complete) {
         if (project.getFile() == null) {
             return TableIndexes.none();
         }
-        Set<String> modules = reactor.modules().stream().map(Reactor::name).collect(Collectors.toSet());
         Set<Path> built = new LinkedHashSet<>();
         Set<Path> libraries = new LinkedHashSet<>();
         Set<String> unresolved = new LinkedHashSet<>();
@@ -56,7 +59,7 @@ final class DeclaringPlaces {
             // Maven cannot follow the dependencies of a module that is neither selected nor installed.
             boolean own = module.equals(project);
             if (own || !session.getProjects().contains(module)) {
-                DependencyResolutionResult result = complete ? dependencies(module, modules) : resolve(module, modules);
+                DependencyResolutionResult result = complete ? dependencies(module) : resolve(module);
                 unresolved.addAll(missing(result.getUnresolvedDependencies(), modules));
                 if (!result.getCollectionErrors().isEmpty()) {
                     // If one POM cannot be read, Maven resolves no jar at all.
@@ -75,11 +78,8 @@ final class DeclaringPlaces {
     }
 
     /** Returns the libraries on a module's class path. */
-    List<Dependencies.Library> libraries(MavenProject module, Reactor reactor) {
-        return dependencies(
-                        module, reactor.modules().stream().map(Reactor::name).collect(Collectors.toSet()))
-                .getResolvedDependencies()
-                .stream()
+    List<Dependencies.Library> libraries(MavenProject module) {
+        return dependencies(module).getResolvedDependencies().stream()
                 .map(each -> new Dependencies.Library(
                         each.getArtifact().getGroupId(),
                         each.getArtifact().getArtifactId(),
@@ -88,11 +88,10 @@ final class DeclaringPlaces {
     }
 
     /** Returns those of the project's libraries that can be resolved. */
-    List<Path> jars(Reactor reactor) {
-        Set<String> modules = reactor.modules().stream().map(Reactor::name).collect(Collectors.toSet());
+    List<Path> jars() {
         return project.getFile() == null
                 ? List.of()
-                : resolve(project, modules).getResolvedDependencies().stream()
+                : resolve(project).getResolvedDependencies().stream()
                         .flatMap(each -> Stream.ofNullable(each.getArtifact().getFile()))
                         .map(File::toPath)
                         .toList();
@@ -103,8 +102,8 @@ final class DeclaringPlaces {
     }
 
     /** Modules of this build need no jar, because their sources are read. */
-    private DependencyResolutionResult dependencies(MavenProject module, Set<String> modules) {
-        DependencyResolutionResult result = resolve(module, modules);
+    private DependencyResolutionResult dependencies(MavenProject module) {
+        DependencyResolutionResult result = resolve(module);
         unknown(result.getUnresolvedDependencies(), modules).ifPresent(sentence -> {
             throw new ConfigurationException(sentence);
         });
@@ -112,13 +111,14 @@ final class DeclaringPlaces {
     }
 
     /** Asks for no jar of this build. It may not be built yet, and Maven would look for it in remote repositories. */
-    private DependencyResolutionResult resolve(MavenProject module, Set<String> modules) {
+    private DependencyResolutionResult resolve(MavenProject module) {
         DependencyFilter libraries = (node, parents) -> node.getArtifact() == null
                 || !modules.contains(node.getArtifact().getGroupId() + ":"
                         + node.getArtifact().getArtifactId());
         try {
-            return resolver.resolve(new DefaultDependencyResolutionRequest(module, UnbuiltModules.knownTo(session))
-                    .setResolutionFilter(libraries));
+            return resolver.resolve(
+                    new DefaultDependencyResolutionRequest(module, UnbuiltModules.knownTo(session, reactor))
+                            .setResolutionFilter(libraries));
         } catch (DependencyResolutionException e) {
             return e.getResult();
         }

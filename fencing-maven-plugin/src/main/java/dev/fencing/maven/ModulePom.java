@@ -59,7 +59,9 @@ record ModulePom(MavenProject project) {
     /** Returns the file that Maven has read. The flatten and shade plugins replace the project's own with another. */
     Path file() {
         return Objects.requireNonNullElse(project.getModel().getPomFile(), project.getFile())
-                .toPath().toAbsolutePath().normalize();
+                .toPath()
+                .toAbsolutePath()
+                .normalize();
     }
 
     Path folder() {

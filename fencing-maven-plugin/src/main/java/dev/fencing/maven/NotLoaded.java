@@ -1,6 +1,5 @@
 package dev.fencing.maven;
 
-import java.util.function.Predicate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -9,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -76,8 +76,12 @@ final class NotLoaded {
 
     /** Whether such a module may declare a table or call a write. One that opts out can still do both. */
     static boolean mayHaveCode(List<MavenProject> loaded) {
-        return !modules(loaded, pom -> needsCheck(pom) || Files.exists(pom.resolveSibling("src/main"))
-                || CODE_ELSEWHERE.matcher(text(pom)).find()).isEmpty();
+        return !modules(
+                        loaded,
+                        pom -> needsCheck(pom)
+                                || Files.exists(pom.resolveSibling("src/main"))
+                                || CODE_ELSEWHERE.matcher(text(pom)).find())
+                .isEmpty();
     }
 
     private static List<String> modules(List<MavenProject> loaded, Predicate<Path> wanted) {

@@ -3,7 +3,6 @@ package dev.fencing.maven;
 import dev.fencing.driver.Locations;
 import dev.fencing.driver.Outputs;
 import dev.fencing.report.SarifReport;
-import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;

@@ -7,11 +7,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.project.DefaultProjectBuildingRequest;
 import org.apache.maven.project.MavenProject;
@@ -58,8 +55,7 @@ final class Reactor {
     private static List<MavenProject> notLoaded(MavenSession session, ProjectBuilder builder) {
         Path root = Aggregators.outermost(session.getTopLevelProject());
         boolean loaded = session.getAllProjects().stream()
-                .anyMatch(each ->
-                        new ModulePom(each).file().equals(root));
+                .anyMatch(each -> new ModulePom(each).file().equals(root));
         if (loaded && session.getRequest().isRecursive()) {
             return List.of();
         }

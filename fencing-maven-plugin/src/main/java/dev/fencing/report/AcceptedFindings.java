@@ -1,6 +1,7 @@
 package dev.fencing.report;
 
 import dev.fencing.rule.CallPaths;
+import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.Indirection;
 import java.util.List;
 import java.util.Locale;
@@ -25,17 +26,27 @@ public final class AcceptedFindings {
     }
 
     private static boolean checksCallers(ReportedFinding reported) {
-        return reported.finding()
-                .paths()
-                .filter(paths -> paths.writes().stream()
-                        .flatMap(each -> each.indirection().stream())
-                        .noneMatch(Indirection.WITHOUT_RUNNER::equals))
-                .isPresent();
+        return (reported.finding().code().flatMap(CodeSummary::jobs).isPresent()
+                        && reported.finding()
+                                .indirection()
+                                .filter(each -> each.role() != Indirection.Role.FOREIGN_EPOCH)
+                                .isEmpty())
+                || reported.finding()
+                        .paths()
+                        .filter(paths -> paths.writes().stream()
+                                .flatMap(each -> each.indirection().stream())
+                                .noneMatch(Indirection.WITHOUT_RUNNER::equals))
+                        .isPresent();
     }
 
     private static String line(ReportedFinding reported) {
-        String jobs = reported.finding().paths().stream()
-                .flatMap(paths -> paths.entries().stream())
+        String jobs = reported
+                .finding()
+                .paths()
+                .map(CallPaths::entries)
+                .or(() -> reported.finding().code().flatMap(CodeSummary::jobs))
+                .orElse(List.of())
+                .stream()
                 .filter(entry -> entry.origin() == CallPaths.Origin.JOB)
                 .map(entry -> entry.first().member())
                 .distinct()

@@ -67,13 +67,14 @@ public final class ConsoleReport {
                                     MAX_LISTED)
                             + ". Prune it with " + pruneCommand + ".")));
         }
-        long old = report.outdated().filter(BaselineEntry::isLegacy).size();
+        long old = report.outdated()
+                .filter(each -> each.version() < BaselineEntry.CURRENT)
+                .size();
         if (old > 0) {
             messages.add(new Message(
                     Level.WARNING,
                     "The baseline lists " + Counted.of(old, "finding")
-                            + " in an old format, which cannot notice some new"
-                            + " jobs and changed statements, and does not follow renamed code. Convert it with "
+                            + " in an old format, which can miss a new job or a changed statement, and can fail after a refactoring. Convert it with "
                             + pruneCommand + "."));
         }
         long moved = report.outdated().size() - old;

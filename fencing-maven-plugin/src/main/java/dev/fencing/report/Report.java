@@ -146,7 +146,7 @@ public record Report(
                 sites,
                 coverage,
                 entryPoints,
-                matcher.moved().plus(baseline.filter(BaselineEntry::isLegacy)));
+                matcher.moved().plus(matcher.old()));
     }
 
     /** Keeps only some of the findings that no baseline suppresses. */
@@ -155,10 +155,16 @@ public record Report(
                 findings.stream().filter(wanted).toList(), baselined, stale, sites, coverage, entryPoints, outdated);
     }
 
-    /** Keeps only the stale entries that this check would have matched if their findings still existed. */
-    public Report withStaleOnly(Predicate<BaselineEntry> checked) {
-        return new Report(
-                findings, baselined, stale.stream().filter(checked).toList(), sites, coverage, entryPoints, outdated);
+    public Report adding(List<ReportedFinding> more) {
+        List<ReportedFinding> all = Stream.concat(findings.stream(), more.stream())
+                .distinct()
+                .sorted(ReportedFinding.ORDER)
+                .toList();
+        return new Report(all, baselined, stale, sites, coverage, entryPoints, outdated);
+    }
+
+    public Report withStale(List<BaselineEntry> entries) {
+        return new Report(findings, baselined, entries, sites, coverage, entryPoints, outdated);
     }
 
     public Report withOutdated(Baseline entries) {

@@ -17,6 +17,7 @@ import dev.fencing.code.mappers.MapperMethods;
 import dev.fencing.code.mappers.UnseenStatements;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.SourceFile;
+import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.FenceChecker;
@@ -43,6 +44,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -313,8 +315,16 @@ public final class JavaSources {
                 .toList();
     }
 
-    /** The findings and writes of the sources, and the entry points from which tables are written. */
-    public record Checked(CheckResult result, List<EntryPoint> entryPoints, Set<Finding> followed) {}
+    /**
+     * The findings and writes of the sources, and the entry points from which tables are written.
+     *
+     * @param jobs gives the paths from the jobs that run a mapper's statement, for its id and its table
+     */
+    public record Checked(
+            CheckResult result,
+            List<EntryPoint> entryPoints,
+            Set<Finding> followed,
+            BiFunction<String, String, List<CallPaths.Entry>> jobs) {}
 
     /**
      * The same, passing each path to {@code progress} before its file is checked.
@@ -333,7 +343,7 @@ public final class JavaSources {
             List<NamedWrite> named,
             Consumer<String> progress) {
         if (declarations.isEmpty()) {
-            return new Checked(CheckResult.empty(), List.of(), Set.of());
+            return new Checked(CheckResult.empty(), List.of(), Set.of(), (id, table) -> List.of());
         }
         ProjectChecker java = new ProjectChecker(
                 module,
@@ -354,7 +364,10 @@ public final class JavaSources {
         findings.addAll(0, syntaxErrors());
         jobs = () -> java.jobs(findings);
         return new Checked(
-                new CheckResult(findings, sites), java.entryPoints(), named.isEmpty() ? Set.of() : java.followed());
+                new CheckResult(findings, sites),
+                java.entryPoints(),
+                named.isEmpty() ? Set.of() : java.followed(),
+                java::jobs);
     }
 
     private static CheckResult checked(ProjectChecker checker, SourceFile file) {

@@ -57,17 +57,6 @@ class BaselineTest {
     }
 
     @Test
-    void entriesOfFilesThatWereNotCheckedAreNotStale() {
-        Baseline baseline = Reports.of("other/a.sql", OLD).toBaseline();
-
-        Report report = Reports.of("a.sql", "")
-                .suppressing(baseline)
-                .withStaleOnly(entry -> !entry.path().startsWith("other/"));
-
-        assertThat(report.stale()).isEmpty();
-    }
-
-    @Test
     void aFileIsReadAsItWasWritten() {
         Baseline baseline = Reports.of(Map.of("b.sql", OLD + OLD, "a.sql", OLD)).toBaseline();
 
@@ -99,7 +88,7 @@ class BaselineTest {
                         .plus(Reports.of("a/a.sql", OLD).toBaseline())));
 
         assertThat(both.suppressing(old).baselined()).hasSize(2);
-        assertThat(mixed.entries()).extracting(BaselineEntry::version).containsExactly(3, 1);
+        assertThat(mixed.entries()).extracting(BaselineEntry::version).containsExactly(BaselineEntry.CURRENT, 1);
         assertThat(both.suppressing(mixed).baselined()).hasSize(2);
         assertThat(both.suppressing(mixed).stale()).isEmpty();
         assertThat(SarifReport.of(both, "1"))
@@ -108,7 +97,7 @@ class BaselineTest {
 
     @Test
     void aNewerVersionIsRefused() {
-        assertThatThrownBy(() -> BaselineFile.read("{\"version\":4,\"findings\":[]}"))
+        assertThatThrownBy(() -> BaselineFile.read("{\"version\":5,\"findings\":[]}"))
                 .hasMessageContaining("upgrade Fencing");
     }
 

@@ -93,6 +93,23 @@ public final class EntryPoints {
         return isCalledByFramework(member) || hasUnknownAnnotation(member);
     }
 
+    /**
+     * Whether a method is an entry point only because no call of it is in view. javac does not see the calls and events
+     * of later modules, so it cannot take an unknown annotation or a listener for a sign of a job.
+     */
+    public boolean isUncalled(Member member) {
+        if (isCalled(member)
+                || JobCode.of(module).calledAs(member).isPresent()
+                || module.names(member.in().file()).has(member.method().annotations(), "FencedHandler")) {
+            return false;
+        } else if (View.of(module) == View.WHOLE_BUILD) {
+            return !mayBeJob(member);
+        }
+        return frameworks.isListener(member)
+                ? frameworks.events(member).allMatch(graph::isApplication)
+                : !isCalledByFramework(member);
+    }
+
     /** Whether a method runs in a job of its own. */
     public boolean isJob(Member member) {
         return areJobs.computeIfAbsent(member, jobs::isJob);

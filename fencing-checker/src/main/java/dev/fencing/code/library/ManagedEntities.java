@@ -8,6 +8,9 @@ import java.util.Set;
 /** How libraries create, change and expose the entities of a persistence context. */
 public final class ManagedEntities {
 
+    /** The {@linkplain #operation operation} of saving an entity, which dirty checking does too. */
+    public static final String SAVE = "save";
+
     /** On the class path if Spring Data REST exports repositories. */
     public static final String DATA_REST = "org.springframework.data.rest.webmvc.RepositoryRestController";
 
@@ -94,6 +97,22 @@ public final class ManagedEntities {
 
     public static boolean deletes(String method) {
         return method.startsWith("delete") || method.startsWith("remove");
+    }
+
+    /**
+     * Returns what a method with one argument does with whole entities, or nothing if it selects its rows in another
+     * way. Baselines store the result.
+     *
+     * @param takesEntity whether the argument is known to be an entity, and not a {@code Specification}, say
+     */
+    public static String operation(String method, boolean takesEntity) {
+        if (method.matches("save(All)?(AndFlush)?|saveOrUpdate|merge")) {
+            return SAVE;
+        } else if (method.matches("remove|deleteById|deleteAll(ById)?(InBatch)?")
+                || (takesEntity && method.equals("delete"))) {
+            return "delete";
+        }
+        return method.matches("persist(AndFlush)?") ? "persist" : "";
     }
 
     /** Whether the content of a class file may be that of an entity or a Spring Data repository. */

@@ -57,8 +57,8 @@ public final class CodeSummaries {
                 || (write.sql().isEmpty()
                         && (at.equals(member.method().span())
                                 || write.rule() == Rule.UnverifiableWrite
-                                // Bytecode may not show which attributes of an entity a method changes.
-                                || (!write.statements().isEmpty() && callsCompiledCode(member, write))));
+                                // It may be a derived query, or a setter whose attributes bytecode does not show.
+                                || callsCompiledCode(member, write)));
         return member.isCompiled()
                 ? new CodeSummary(name(member), name(member), "", opaque)
                 : of(member, at, write.statements(), callers, opaque);

@@ -16,6 +16,7 @@ import dev.fencing.code.library.SqlAnnotations;
 import dev.fencing.code.library.Transactions;
 import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.tree.Expression;
@@ -153,19 +154,36 @@ public record DeclaredWrites(
         }
         TypedBody body = orm.graph().body(member);
         for (Expression.Call call : body.syntax().calls()) {
-            if (!call.arguments().isEmpty() && LibraryTypes.runsMappedStatement(body.owner(call), call.name())) {
-                List<String> ids = orm.graph().module().strings(call.arguments().get(0), member.in());
-                statements.entrySet().stream()
-                        .filter(each -> ids.isEmpty()
-                                || ids.stream()
-                                        .anyMatch(id ->
-                                                id.isEmpty() || each.getKey().endsWith(id)))
-                        .forEach(each -> fenced(each.getValue())
-                                .forEach(table ->
-                                        found.add(write(call, table, false).running(digests(each.getKey())))));
-            }
+            named(body, call, statements.keySet())
+                    .forEach(id -> fenced(statements.getOrDefault(id, List.of()))
+                            .forEach(
+                                    table -> found.add(write(call, table, false).running(digests(id)))));
         }
         return found;
+    }
+
+    /** Returns the mapper methods of a statement, and the calls that may run it by its id. */
+    public Stream<Mention> running(String id) {
+        CallGraph graph = orm.graph();
+        return Stream.concat(
+                graph.declared(Names.parent(id), Names.simple(id)).stream().map(each -> new Mention(each, whole(each))),
+                graph.calling(name -> LibraryTypes.runsMappedStatement("SqlSession", name))
+                        .map(graph::body)
+                        .flatMap(body -> body.syntax().calls().stream()
+                                .filter(call ->
+                                        named(body, call, Set.of(id)).findAny().isPresent())
+                                .map(call -> new Mention(body.member(), call))));
+    }
+
+    /** Returns those of some statements that a call may run by their id. */
+    private Stream<String> named(TypedBody body, Expression.Call call, Set<String> known) {
+        if (call.arguments().isEmpty() || !LibraryTypes.runsMappedStatement(body.owner(call), call.name())) {
+            return Stream.empty();
+        }
+        List<String> ids = orm.graph()
+                .module()
+                .strings(call.arguments().get(0), body.member().in());
+        return known.stream().filter(each -> ids.isEmpty() || ids.stream().anyMatch(each::endsWith));
     }
 
     private List<StatementDigest> digests(String id) {

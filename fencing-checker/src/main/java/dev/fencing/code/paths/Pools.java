@@ -226,7 +226,13 @@ public final class Pools {
         if (DataSources.holdsConnection(known.field().type())) {
             return Optional.empty();
         }
-        List<Mention> assigned = graph.module().shared(Assigned.class, known.in().file().path() + "#" + known.in().type().qualifiedName() + "." + known.field().name(), () -> new Assigned(assigned(known))).values();
+        List<Mention> assigned = graph.module()
+                .shared(
+                        Assigned.class,
+                        known.in().file().path() + "#" + known.in().type().qualifiedName() + "."
+                                + known.field().name(),
+                        () -> new Assigned(assigned(known)))
+                .values();
         return assigned.isEmpty()
                 ? beans.injected(
                         known.in(),

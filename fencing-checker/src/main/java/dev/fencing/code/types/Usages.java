@@ -51,7 +51,8 @@ public record Usages(ProgramIndex module) {
 
     /** Returns the reads and writes of a field. */
     public Stream<Mention> accesses(KnownField field) {
-        return accesses(field, find(field.field().name(), field.in(), field.field().isPrivate()));
+        return accesses(
+                field, find(field.field().name(), field.in(), field.field().isPrivate()));
     }
 
     private Stream<Mention> accesses(KnownField field, Stream<Mention> namesakes) {
@@ -104,8 +105,16 @@ public record Usages(ProgramIndex module) {
         // Many classes can have a field of one name, and nearly all of its uses are reads.
         Stream<Mention> others = field.field().isPrivate()
                 ? Stream.empty()
-                : module.shared(Changes.class, name, () -> new Changes(module.mentions().find(name)
-                        .filter(use -> change(use).isPresent()).toList())).uses().stream();
+                : module
+                        .shared(
+                                Changes.class,
+                                name,
+                                () -> new Changes(module.mentions()
+                                        .find(name)
+                                        .filter(use -> change(use).isPresent())
+                                        .toList()))
+                        .uses()
+                        .stream();
         return accesses(field, ownFileFirst(name, field.in(), others))
                 .flatMap(use -> change(use).map(at -> new Mention(use.member(), at)).stream())
                 .toList();
@@ -189,7 +198,8 @@ public record Usages(ProgramIndex module) {
     private Stream<Mention> ownFileFirst(String name, Known in, Stream<Mention> anywhere) {
         return Stream.concat(
                 module.mentions().find(name, in.file()),
-                anywhere.filter(use -> !use.member().in().file().path().equals(in.file().path())));
+                anywhere.filter(
+                        use -> !use.member().in().file().path().equals(in.file().path())));
     }
 
     private BodyTypes types(Mention use) {

@@ -4,6 +4,7 @@ import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.baseline.BaselineFile;
 import dev.fencing.baseline.BaselineMatcher;
+import dev.fencing.baseline.Fingerprint;
 import dev.fencing.driver.Baselines;
 import dev.fencing.driver.BuildRun;
 import dev.fencing.driver.BuildView;
@@ -18,6 +19,7 @@ import dev.fencing.report.Counted;
 import dev.fencing.report.Coverage;
 import dev.fencing.report.Report;
 import dev.fencing.report.ReportedFinding;
+import dev.fencing.rule.Finding;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,6 +31,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Creates and prunes baseline files. */
 public final class BaselineRun {
@@ -44,34 +47,37 @@ public final class BaselineRun {
      */
     public static String write(List<ModuleConfig> modules, Consumer<String> progress) {
         List<CheckedModule> checked = check(modules, progress);
-        checked.forEach(CheckedModule::requireCompiled);
+        checked.stream().filter(CheckedModule::isSelected).forEach(CheckedModule::requireCompiled);
         Map<Path, List<CheckedModule>> byFile = byFile(checked, Baselines::target);
         synchronized (WRITING) {
             return byFile.entrySet().stream()
-                    .map(each -> write(each.getKey(), each.getValue()))
+                    .map(each -> write(each.getKey(), each.getValue(), checked))
                     .collect(Collectors.joining("\n"));
         }
     }
 
-    private static String write(Path file, List<CheckedModule> modules) {
-        Report together = CheckedModule.together(modules);
-        Baseline before = Baselines.read(file, modules.get(0).config().frontEnd());
-        BuildView view = new BuildView(modules, before);
-        Predicate<BaselineEntry> owned = view.ownedBy(modules);
+    private static String write(Path file, List<CheckedModule> own, List<CheckedModule> all) {
+        // The findings of modules that are not selected keep their entries from passing to new ones.
+        Report judged = CheckedModule.together(all.stream()
+                .filter(each -> Baselines.target(each.config()).equals(file) || !each.isSelected())
+                .toList());
+        Report selected = CheckedModule.together(own);
+        Baseline before = Baselines.read(file, own.get(0).config().frontEnd());
+        BuildView view = new BuildView(all, before);
+        Predicate<BaselineEntry> owned = view.ownedBy(own);
         // An old entry can accept more than today's findings, so it is replaced rather than converted.
         Baseline reused = before.filter(owned.and(BaselineEntry::isLegacy).negate());
-        Baseline all = together.match(reused, view)
-                .updated(
-                        reused,
-                        owned,
-                        together.shown().stream()
-                                .map(ReportedFinding::fingerprint)
-                                .toList());
-        Outputs.write(file, BaselineFile.write(all));
-        long found = together.toBaseline().size();
+        List<Fingerprint> added =
+                selected.shown().stream().map(ReportedFinding::fingerprint).toList();
+        Baseline after = judged.match(reused, view).updated(reused, owned, added);
+        Outputs.write(file, BaselineFile.write(after));
+        Set<Finding> shown = added.stream().map(Fingerprint::finding).collect(Collectors.toSet());
+        long found = selected.toBaseline().size();
         return "Recorded " + Counted.of(found, "finding") + " in " + file
-                + (all.size() == found ? "." : ", which now holds " + all.size() + ".")
-                + AcceptedFindings.of(together.suppressing(before, view).findings());
+                + (after.size() == found ? "." : ", which now holds " + after.size() + ".")
+                + AcceptedFindings.of(judged.suppressing(before, view)
+                        .filter(each -> shown.contains(each.fingerprint().finding()))
+                        .findings());
     }
 
     /**
@@ -95,7 +101,8 @@ public final class BaselineRun {
         synchronized (WRITING) {
             Map<Path, List<CheckedModule>> modules = byFile(all, Baselines::source);
             Map<Path, Baseline> files = new TreeMap<>();
-            modules.keySet().stream()
+            Stream.concat(modules.keySet().stream(), all.stream().map(each -> Baselines.target(each.config())))
+                    .distinct()
                     .filter(Files::exists)
                     .forEach(file -> files.put(file, Baselines.readMerged(file)));
             // An entry must not move to a finding that another module's baseline accepts.
@@ -134,6 +141,11 @@ public final class BaselineRun {
                 + (unchecked == 0 ? "." : " (" + unchecked + " not rechecked).")
                 + (moved == 0 ? "" : " Recorded " + Counted.of(moved, "move") + ".")
                 + (old == before.filter(BaselineEntry::isLegacy).size()
+                                && (view.mayLackJobs()
+                                        || matcher.old()
+                                                        .filter(each -> !each.isLegacy())
+                                                        .size()
+                                                == 0)
                         ? ""
                         : " Entries of an older release were rewritten, which can change their number.")
                 + (old == 0
@@ -142,15 +154,18 @@ public final class BaselineRun {
                                 + " that this run cannot see in full, or whose callers are not accepted one by one.");
     }
 
+    /** Groups the selected modules. */
     private static Map<Path, List<CheckedModule>> byFile(List<CheckedModule> all, Function<CheckConfig, Path> file) {
         return all.stream()
+                .filter(CheckedModule::isSelected)
                 .collect(Collectors.groupingBy(each -> file.apply(each.config()), TreeMap::new, Collectors.toList()));
     }
 
     /** A build may exclude a whole module, but excluding all of the named paths is a mistake. */
     private static List<CheckedModule> check(List<ModuleConfig> modules, Consumer<String> progress) {
         List<CheckedModule> checked = BuildRun.withoutBaseline(modules, progress);
-        for (CheckedModule module : checked) {
+        for (CheckedModule module :
+                checked.stream().filter(CheckedModule::isSelected).toList()) {
             Coverage coverage = module.report().coverage();
             if (!module.config().allowEmpty()
                     && module.config().usual().isEmpty()

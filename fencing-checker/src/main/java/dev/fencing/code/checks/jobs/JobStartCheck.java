@@ -24,8 +24,11 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.Rule;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -43,6 +46,10 @@ public final class JobStartCheck {
     private final LostUpdateCheck lostUpdates;
     private final LostWorkCheck lostWork;
     private final boolean isNeeded;
+
+    private record Call(Member caller, int start) {}
+
+    private final Map<Call, List<String>> bypassedJobs = new HashMap<>();
 
     public JobStartCheck(OrmAnalysis orm, Paths paths) {
         this.orm = orm;
@@ -84,6 +91,11 @@ public final class JobStartCheck {
                         .ifPresent(problem -> findings.put(problem.in(file)));
             }
         }
+    }
+
+    /** Returns the files of the jobs whose proxy a call bypasses, once its file has been checked. */
+    public List<String> bypassedAt(Member caller, int start) {
+        return List.copyOf(bypassedJobs.getOrDefault(new Call(caller, start), List.of()));
     }
 
     private void checkDeclaration(JobSettings job, FileFindings findings) {
@@ -154,6 +166,9 @@ public final class JobStartCheck {
     }
 
     private void bypassed(Member member, Expression.Call call, Member job, Expression origin, FileFindings findings) {
+        bypassedJobs
+                .computeIfAbsent(new Call(member, call.span().start()), key -> new ArrayList<>())
+                .add(job.in().file().path());
         boolean fenced = orm.scopes().isFenced(member, call);
         String message = "This call bypasses the proxy of the @FencedJob " + PathMessages.name(job)
                 + ", which then runs without its lease";

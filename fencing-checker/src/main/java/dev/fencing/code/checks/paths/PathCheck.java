@@ -116,6 +116,11 @@ public final class PathCheck {
         return List.copyOf(entries);
     }
 
+    /** Returns the paths from the jobs that run some code, whether or not they hold a lease. */
+    public List<CallPaths.Entry> jobs(Mention code, String table) {
+        return descriptions.jobs(code, table);
+    }
+
     private Optional<Remedies> remedies() {
         if (checksEveryFile && remedies == null) {
             remedies = new Remedies(orm, paths);

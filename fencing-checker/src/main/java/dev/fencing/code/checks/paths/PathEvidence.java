@@ -2,10 +2,12 @@ package dev.fencing.code.checks.paths;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.entities.OrmCheck;
+import dev.fencing.code.checks.paths.Beginnings.Beginning;
 import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Start;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.paths.CodeSummaries;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.paths.Reach;
@@ -14,6 +16,7 @@ import dev.fencing.code.paths.Route;
 import dev.fencing.code.paths.Step;
 import dev.fencing.code.paths.Write;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.rule.CallPaths;
@@ -24,17 +27,11 @@ import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
 import java.util.AbstractList;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,19 +39,14 @@ import java.util.stream.Stream;
 /** Describes the entry points and writes of a finding, for reports and baselines. */
 final class PathEvidence {
 
-    /** A member that leads to a task, with its calls from there. */
-    private record Caller(Member member, List<Links.Link> calls) {}
-
-    private record Beginning(Origin origin, List<Links.Link> calls, List<CallPaths.Job> jobs) {}
-
     private final CallGraph graph;
     private final Paths paths;
-    private final IdentityHashMap<Object, List<Beginning>> beginnings = new IdentityHashMap<>();
+
     private final Map<Step.Key, CodeSummary> writes = new HashMap<>();
-    private final JobNames jobs;
+    private final Beginnings beginnings;
 
     PathEvidence(CallGraph graph, Paths paths) {
-        this.jobs = new JobNames(graph);
+        this.beginnings = new Beginnings(graph);
         this.graph = graph;
         this.paths = paths;
     }
@@ -89,22 +81,54 @@ final class PathEvidence {
                     .map(route -> Stream.concat(route.steps().stream(), reached.path().stream())
                             .toList())
                     .map(calls -> summaries.of(step.member(), write, calls));
-        } else if (write.site()
-                .filter(site -> site.kind().equals(OrmCheck.DIRTY_CHECK))
-                .isPresent()) {
+        } else if (isDirtyCheck(write)) {
             // Each attribute counts on its own, so that setters can be gathered in a helper.
             all = write.statements().stream()
                     .map(each -> summaries.of(step.member(), write.running(List.of(each)), List.of()));
         } else {
             all = Stream.of(writes.computeIfAbsent(step.key(), key -> summaries.of(step.member(), write, List.of())));
         }
-        return all.distinct().map(each -> place(step.member(), at(step).in(each)));
+        String operation = operation(reached);
+        return all.distinct().map(each -> place(step.member(), at(step).in(each.as(operation))));
+    }
+
+    /** Returns the one operation on an entity that a write certainly is, or else nothing. */
+    private String operation(ReachedWrite write) {
+        List<String> all = ends(write).map(this::operation).distinct().toList();
+        return all.size() == 1
+                        && write.step().rule() != Rule.UnverifiableWrite
+                        && indirection(write).isEmpty()
+                ? all.get(0)
+                : "";
+    }
+
+    private String operation(Step step) {
+        if (step.own().filter(PathEvidence::isDirtyCheck).isPresent()) {
+            return ManagedEntities.SAVE;
+        } else if (step.own().filter(own -> own.statements().isEmpty()).isPresent()
+                && step.reach().managed()
+                && step.at() instanceof Expression.Call call
+                && call.arguments().size() == 1) {
+            String type =
+                    graph.body(step.member()).type(call.arguments().get(0)).name();
+            return ManagedEntities.operation(
+                    call.name(), !Entities.of(graph.module()).below(type).isEmpty());
+        }
+        return "";
+    }
+
+    private static boolean isDirtyCheck(Write write) {
+        return write.site()
+                .filter(site -> site.kind().equals(OrmCheck.DIRTY_CHECK))
+                .isPresent();
+    }
+
+    private static Stream<Step> ends(ReachedWrite write) {
+        return Stream.concat(Stream.of(write.path().get(write.path().size() - 1)), write.others().stream());
     }
 
     private static Optional<Indirection> indirection(ReachedWrite write) {
-        return Indirection.ofAll(Stream.concat(
-                        Stream.of(write.path().get(write.path().size() - 1)), write.others().stream())
-                .map(step -> step.own().flatMap(Write::indirection)));
+        return Indirection.ofAll(ends(write).map(step -> step.own().flatMap(Write::indirection)));
     }
 
     /** Returns a finding at a step, without a message. That of a SQL statement has the statement's range and digest. */
@@ -123,31 +147,13 @@ final class PathEvidence {
 
     private CallPaths.Entry entry(Route route) {
         Step first = route.first();
-        boolean inJobCode = JobCode.covers(graph, first.member(), first.at());
-        Origin origin = route.foreign()
-                ? Origin.UNSEEN
-                : inJobCode || mayBeJob(first.member(), route.start()) ? Origin.JOB : Origin.OTHER;
+        Beginning start = route.foreign()
+                ? new Beginning(Origin.UNSEEN, List.of(), List.of(), false)
+                : beginnings.at(new Mention(first.member(), first.at()), route.start());
         // An unknown entry point is shown at only one of its calls.
         List<Step> others = route.verdict() == Reach.Verdict.UNKNOWN ? paths.steps(first.member()) : List.of();
         return new CallPaths.Entry(
-                origin,
-                first.table(),
-                places(route.steps()),
-                places(others),
-                origin == Origin.JOB ? jobs.at(first.member(), first.at()) : List.of());
-    }
-
-    private boolean mayBeJob(Member member, Start start) {
-        return switch (start) {
-            case REQUEST, EVENT, NON_JOB, UNCALLED, ASSUMED -> false;
-            case UNKNOWN -> EntryPoints.of(graph).mayBeJob(member);
-            case ESCAPED ->
-                EntryPoints.of(graph)
-                        .of(member)
-                        .filter(own -> own != start && mayBeJob(member, own))
-                        .isPresent();
-            case JOB, SCHEDULED, LISTENER, STEP, LOOP, SHUTDOWN, CLAIMED, UNPROXIED, UNFENCED -> true;
-        };
+                start.origin(), first.table(), places(route.steps()), places(others), start.jobs(), start.uncalled());
     }
 
     private Stream<CallPaths.Entry> entries(Route route) {
@@ -160,55 +166,29 @@ final class PathEvidence {
 
     /** A path ends where it leaves its thread, so the entry points that lead there are searched for separately. */
     private List<CallPaths.Entry> above(Route route) {
-        String table = route.first().table();
-        Member member = route.first().member();
         List<Place> below = places(route.steps());
-        return beginnings.computeIfAbsent(member.method(), key -> above(member)).stream()
-                .map(each -> new CallPaths.Entry(
-                        each.origin(),
-                        table,
-                        onDemand(
-                                each.calls().size() + below.size(),
-                                i -> i < each.calls().size()
-                                        ? place(each.calls().get(i), table)
-                                        : below.get(i - each.calls().size())),
-                        List.of(),
-                        each.jobs()))
+        return beginnings.above(route.first().member()).stream()
+                .map(each -> entry(each, route.first().table(), below))
                 .toList();
     }
 
-    private List<Beginning> above(Member task) {
-        List<Beginning> found = new ArrayList<>();
-        Set<Member> seen = new HashSet<>(Set.of(task));
-        Deque<Caller> pending = new ArrayDeque<>(List.of(new Caller(task, List.of())));
-        while (!pending.isEmpty()) {
-            Caller callee = pending.pop();
-            List<Links.Link> links = EntryPoints.of(graph).isJob(callee.member())
-                    ? List.of()
-                    : Links.of(graph).to(callee.member());
-            for (Links.Link link : links) {
-                Member caller = link.caller();
-                boolean isNew = seen.add(caller);
-                // Each of a method's calls may belong to another task that it registers.
-                if (caller.isCompiled() || (!isNew && !JobCode.covers(graph, caller, link.call()))) {
-                    continue;
-                }
-                List<Links.Link> calls =
-                        Stream.concat(Stream.of(link), callee.calls().stream()).toList();
-                Optional<Start> start = JobCode.of(graph.module())
-                        .at(graph.body(caller), link.call())
-                        .map(Start::of)
-                        .or(() -> EntryPoints.of(graph).of(caller));
-                start.ifPresent(each -> found.add(
-                        mayBeJob(caller, each)
-                                ? new Beginning(Origin.JOB, calls, jobs.at(caller, link.call()))
-                                : new Beginning(Origin.OTHER, calls, List.of())));
-                if (isNew) {
-                    pending.add(new Caller(caller, calls));
-                }
-            }
-        }
-        return found;
+    /** Returns the paths from the jobs that run some code. */
+    List<CallPaths.Entry> jobs(Mention code, String table) {
+        List<Place> below = List.of(place(code.member(), at(code.member(), code.at(), table)));
+        return beginnings.ofJobs(code).map(each -> entry(each, table, below)).toList();
+    }
+
+    private static CallPaths.Entry entry(Beginning start, String table, List<Place> below) {
+        List<Links.Link> calls = start.calls();
+        return new CallPaths.Entry(
+                start.origin(),
+                table,
+                onDemand(
+                        calls.size() + below.size(),
+                        i -> i < calls.size() ? place(calls.get(i), table) : below.get(i - calls.size())),
+                List.of(),
+                start.jobs(),
+                start.uncalled());
     }
 
     private static List<Place> places(List<Step> steps) {

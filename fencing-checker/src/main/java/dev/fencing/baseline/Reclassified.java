@@ -1,0 +1,74 @@
+package dev.fencing.baseline;
+
+import dev.fencing.baseline.BaselineEntry.Owner;
+import dev.fencing.rule.Indirection;
+import dev.fencing.rule.Rule;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the entries that release 0.7.0 and earlier ones wrote for what now has another rule or another place. */
+final class Reclassified {
+
+    private final Map<BaselineEntry.Write, List<BaselineEntry>> unverifiable;
+    private final List<BaselineEntry> ofEpochs;
+    private final ToIntFunction<BaselineEntry> unused;
+
+    /** The places at which each unverifiable write has been accepted, so that a copy is not. */
+    private final Map<BaselineEntry.Write, Set<Occurrence.Position>> accepted = new HashMap<>();
+
+    /** @param unused tells how many of an entry's counts no other finding has taken */
+    Reclassified(Baseline baseline, ToIntFunction<BaselineEntry> unused) {
+        this.unverifiable =
+                ofRule(baseline, Rule.UnverifiableWrite).collect(Collectors.groupingBy(BaselineEntry::write));
+        this.ofEpochs = ofRule(baseline, Rule.EpochNotFromClaim).toList();
+        this.unused = unused;
+    }
+
+    private static Stream<BaselineEntry> ofRule(Baseline baseline, Rule rule) {
+        return baseline.entries().stream()
+                .filter(each ->
+                        each.rule().equals(rule.id()) && each.owner().job().equals(Owner.ANY_CALLER));
+    }
+
+    /** Returns the entries that accept an occurrence. Each can accept several. */
+    List<BaselineEntry> entries(Occurrence found) {
+        return Stream.concat(ofUnreadStatement(found), ofForeignEpoch(found)).toList();
+    }
+
+    /** A statement that could not be read, such as one with {@code {h-schema}}, now gets its real rule. */
+    private Stream<BaselineEntry> ofUnreadStatement(Occurrence found) {
+        BaselineEntry.Write write = found.entry().write();
+        List<BaselineEntry> entries = unverifiable.getOrDefault(write, List.of()).stream()
+                .filter(each -> unused.applyAsInt(each) > 0)
+                .toList();
+        Set<Occurrence.Position> places = accepted.computeIfAbsent(write, key -> new HashSet<>());
+        if (places.size() < entries.stream().mapToLong(unused::applyAsInt).sum()) {
+            places.add(found.position());
+        }
+        return places.contains(found.position()) ? entries.stream() : Stream.empty();
+    }
+
+    /** An epoch that is not the claim's was reported where its object is made, and now is where it is presented. */
+    private Stream<BaselineEntry> ofForeignEpoch(Occurrence found) {
+        return found.finding().finding().indirection().stream()
+                .filter(each -> each.role() == Indirection.Role.FOREIGN_EPOCH)
+                .flatMap(makers -> ofEpochs.stream()
+                        .filter(each -> unused.applyAsInt(each) > 0
+                                && makers.links().stream().anyMatch(member -> isIn(each, member))));
+    }
+
+    /** An entry of version 1 or 2 has no writer, so its file or its line must name the member's class. */
+    private static boolean isIn(BaselineEntry entry, String member) {
+        String type = member.replaceFirst("\\..*", "");
+        return entry.isLegacy()
+                ? ("/" + entry.path()).contains("/" + type + ".")
+                        || entry.text().contains(type + "(")
+                : entry.owner().writer().equals(member);
+    }
+}
