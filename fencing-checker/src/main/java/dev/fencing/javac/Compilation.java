@@ -152,22 +152,26 @@ final class Compilation {
         Dependencies dependencies = Dependencies.read(paths.dependencies());
         RetainedClasses retained = new RetainedClasses(context, sorted);
         Outside outside = new ClassPath(
-                        JavacElements.instance(context),
-                        Optional.<ModuleElement>ofNullable(
-                                        Modules.instance(context).getDefaultModule())
-                                .filter(ModuleElement::isUnnamed),
-                        JavacTypes.instance(context),
-                        Stream.concat(retained.entities().stream(), dependencies.entities().stream())
-                                .toList(),
-                        retained.hasClaimStatements(),
-                        name -> true,
-                        paths::classFile,
-                        paths::classesBelow); Module module = ConfiguredModule.of(sorted, outside, List.of(),
+                JavacElements.instance(context),
+                Optional.<ModuleElement>ofNullable(Modules.instance(context).getDefaultModule())
+                        .filter(ModuleElement::isUnnamed),
+                JavacTypes.instance(context),
+                Stream.concat(retained.entities().stream(), dependencies.entities().stream())
+                        .toList(),
+                retained.hasClaimStatements(),
+                name -> true,
+                paths::classFile,
+                paths::classesBelow);
+        Module module = ConfiguredModule.of(
+                sorted,
+                outside,
+                List.of(),
                 Options.sqlParser(state.errorProneOptions().getFlags()));
         ProgramIndex program = ConfiguredModule.index(module);
         Naming naming = CompilerNaming.of(program.outside(), paths);
         MappedTables.configure(program, naming.prefixes(), table -> false);
-        Declarations own = TableDeclarations.in(program) .and(retained.declarations(outside))
+        Declarations own = TableDeclarations.in(program)
+                .and(retained.declarations(outside))
                 .and(Options.declared(state.errorProneOptions().getFlags()));
         Declarations all = naming.apply(dependencies.tables().and(own), List.of());
         ErrorProneFlags flags = state.errorProneOptions().getFlags();
@@ -181,7 +185,9 @@ final class Compilation {
         // Sources that javac loads implicitly lead here again, with a checker already present.
         if (checker.isEmpty()) {
             (all.isEmpty() ? List.of(NO_TABLES) : MappedTables.doubts(program, false))
-                    .forEach(note -> Log.instance(context).mandatoryNote(null, new JCDiagnostic.Note("compiler", "proc.messager", "Fencing: " + note)));
+                    .forEach(note -> Log.instance(context)
+                            .mandatoryNote(
+                                    null, new JCDiagnostic.Note("compiler", "proc.messager", "Fencing: " + note)));
         }
         return new JavaChecker(module, all, LocalDate.now(ZoneId.systemDefault()), false);
     }

@@ -30,14 +30,17 @@ final class CompilerNaming {
     private CompilerNaming() {}
 
     static Naming of(ClasspathLookup classes, SearchPaths paths) throws IOException {
-        List<String> configured = new ArrayList<>(); List<String> prefixes = new ArrayList<>();
+        List<String> configured = new ArrayList<>();
+        List<String> prefixes = new ArrayList<>();
         for (Path output : paths.of(StandardLocation.CLASS_OUTPUT)) {
             for (String name : FILES) {
                 Path file = output.resolve(name);
                 if (Files.isRegularFile(file)) {
                     String text = Files.readString(file, StandardCharsets.ISO_8859_1);
-     SETTING.matcher(text).results().forEach(found -> configured.add(found.group(1)));
-     PREFIX.matcher(text).results().forEach(found -> prefixes.add(found.group(1).toLowerCase(Locale.ROOT)));
+                    SETTING.matcher(text).results().forEach(found -> configured.add(found.group(1)));
+                    PREFIX.matcher(text)
+                            .results()
+                            .forEach(found -> prefixes.add(found.group(1).toLowerCase(Locale.ROOT)));
                 }
             }
         }

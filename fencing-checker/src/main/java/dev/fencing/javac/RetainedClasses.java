@@ -62,8 +62,9 @@ final class RetainedClasses {
 
     /** The tables that their annotations declare, and those of their superclasses. */
     Declarations declarations(Outside outside) {
-        List<SourceFile> signatures = matching(
-                        file -> file.usesAnnotation("FencedTable") || file.usesAnnotation("ClaimTable") || file.usesAnnotation("Entity"))
+        List<SourceFile> signatures = matching(file -> file.usesAnnotation("FencedTable")
+                        || file.usesAnnotation("ClaimTable")
+                        || file.usesAnnotation("Entity"))
                 .flatMap(file -> signature(file).stream())
                 .toList();
         return TableDeclarations.in(ConfiguredModule.index(Module.of(signatures, outside)));

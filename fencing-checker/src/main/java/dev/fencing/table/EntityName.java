@@ -52,6 +52,10 @@ public record EntityName(Optional<Identifier> schema, Identifier table, boolean 
     /** Combines two mappings of one declared name. If they disagree on the schema, it is unknown. */
     EntityName and(EntityName other) {
         boolean agree = schema.map(Identifier::lowerCase).equals(other.schema.map(Identifier::lowerCase));
-        return new EntityName(agree ? schema : Optional.empty(), table, declared || other.declared, kind == other.kind ? kind : Kind.JPA);
+        return new EntityName(
+                agree ? schema : Optional.empty(),
+                table,
+                declared || other.declared,
+                kind == other.kind ? kind : Kind.JPA);
     }
 }

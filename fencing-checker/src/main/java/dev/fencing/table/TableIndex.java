@@ -140,7 +140,10 @@ public final class TableIndex {
                             name.name(),
                             entity.schema().map(Identifier::toString).orElse(""),
                             entity.table().toString(),
-                            entity.declared() ? "declared" : "", entity.kind() == EntityName.Kind.JPA ? "" : entity.kind().name()));
+                            entity.declared() ? "declared" : "",
+                            entity.kind() == EntityName.Kind.JPA
+                                    ? ""
+                                    : entity.kind().name()));
         }
         return text.toString();
     }
@@ -202,7 +205,8 @@ public final class TableIndex {
                             new EntityName(
                                     optional(fields.get(3)).map(Identifier::parse),
                                     Identifier.parse(fields.get(4)),
-                                    !fields.get(5).isEmpty(), kind(fields.get(6), line)));
+                                    !fields.get(5).isEmpty(),
+                                    kind(fields.get(6), line)));
                 case TICKET -> withTicket.add(name);
                 case ONE_JOB -> ofOneJob.add(name);
                 case EXPIRY -> leases.put(name, ClaimTable.LeaseKind.EXPIRY);

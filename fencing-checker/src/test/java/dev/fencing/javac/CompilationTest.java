@@ -77,12 +77,14 @@ final class CompilationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "mybatis-plus.global-config.db-config.table-prefix=t_",
-        "mybatis-plus:\n  global-config:\n    db-config:\n      id-type: auto\n\n      tablePrefix: 't_'\nquartz:\n  table-prefix: q_"
-    })
+    @ValueSource(
+            strings = {
+                "mybatis-plus.global-config.db-config.table-prefix=t_",
+                "mybatis-plus:\n  global-config:\n    db-config:\n      id-type: auto\n\n      tablePrefix: 't_'\nquartz:\n  table-prefix: q_"
+            })
     void thePrefixOfMyBatisPlusIsRead(String settings) throws IOException {
-        Files.writeString(folder.resolve(settings.contains("=") ? "application.properties" : "application.yml"), settings);
+        Files.writeString(
+                folder.resolve(settings.contains("=") ? "application.properties" : "application.yml"), settings);
         Source entity = new Source("Coupon", """
                 @dev.fencing.annotations.FencedTable
                 class Coupon {}
@@ -92,10 +94,14 @@ final class CompilationTest {
                 }
                 """);
 
-        assertThat(errors(List.of(), List.of(), entity)).singleElement().asString().contains(" t_coupon");
+        assertThat(errors(List.of(), List.of(), entity))
+                .singleElement()
+                .asString()
+                .contains(" t_coupon");
     }
 
-    @Test void aFileThatCannotBeCheckedFailsTheCompilationWithOneSentence() {
+    @Test
+    void aFileThatCannotBeCheckedFailsTheCompilationWithOneSentence() {
         assertThat(errors(List.of(INVENTORY), List.of(), new Vanishing()))
                 .singleElement()
                 .asString()

@@ -36,8 +36,9 @@ public final class DeclaredNames {
 
     private static final Pattern WORD = Pattern.compile("\\w++");
 
-private final List<LoadedModule> modules;
-    private final Map<Set<String>, Set<TableName>> created = new HashMap<>(); private @Nullable Set<String> words;
+    private final List<LoadedModule> modules;
+    private final Map<Set<String>, Set<TableName>> created = new HashMap<>();
+    private @Nullable Set<String> words;
 
     /** @param modules all modules that use one database; any of them may hold its schema or its settings */
     DeclaredNames(List<LoadedModule> modules) {
@@ -64,44 +65,60 @@ private final List<LoadedModule> modules;
 
     Declarations of(Declarations declarations) {
         Set<String> candidates = new HashSet<>();
-  Naming anyStrategy = new Naming(List.of(), false, prefixes());
-  for (TableName table : declarations.names()) {
-   declarations.entity(table).ifPresent(entity -> {
-    List<String> names = anyStrategy.candidates(table, entity);
-    if (names.size() > 1 || entity.schema().isPresent() || entity.kind() == EntityName.Kind.ABSTRACT) {
-        candidates.addAll(names);
-    }
-   });
-  }
-  if (candidates.isEmpty()) { return declarations; }
-  try {
-   Naming naming = naming();
-   return withoutAbstract(new Naming(naming.likely(), naming.certain(), prefixes()).apply(declarations, created(candidates)));
+        Naming anyStrategy = new Naming(List.of(), false, prefixes());
+        for (TableName table : declarations.names()) {
+            declarations.entity(table).ifPresent(entity -> {
+                List<String> names = anyStrategy.candidates(table, entity);
+                if (names.size() > 1 || entity.schema().isPresent() || entity.kind() == EntityName.Kind.ABSTRACT) {
+                    candidates.addAll(names);
+                }
+            });
+        }
+        if (candidates.isEmpty()) {
+            return declarations;
+        }
+        try {
+            Naming naming = naming();
+            return withoutAbstract(
+                    new Naming(naming.likely(), naming.certain(), prefixes()).apply(declarations, created(candidates)));
         } catch (DeclarationException wrong) {
             throw new ConfigurationException(String.valueOf(wrong.getMessage()));
         }
     }
 
-    /** Leaves out the tables that only a superclass of entities names, if the build's SQL shows that they do not exist. */
+    /**
+     * Leaves out the tables that only a superclass of entities names, if the build's SQL shows that they do not exist.
+     */
     private Declarations withoutAbstract(Declarations all) {
-        Predicate<TableName> isMissing = table -> isAbstract(all, table) && !words().isEmpty() && !isCreated(table.name());
+        Predicate<TableName> isMissing =
+                table -> isAbstract(all, table) && !words().isEmpty() && !isCreated(table.name());
         return all.without(new Declarations(
-                all.fenced().stream().filter(table -> isMissing.test(table.name())).toList(),
-                all.claims().stream().filter(table -> isMissing.test(table.name())).toList()));
+                all.fenced().stream()
+                        .filter(table -> isMissing.test(table.name()))
+                        .toList(),
+                all.claims().stream()
+                        .filter(table -> isMissing.test(table.name()))
+                        .toList()));
     }
 
     private static boolean isAbstract(Declarations declarations, TableName table) {
-        return declarations.entity(table).filter(entity -> entity.kind() == EntityName.Kind.ABSTRACT).isPresent();
+        return declarations
+                .entity(table)
+                .filter(entity -> entity.kind() == EntityName.Kind.ABSTRACT)
+                .isPresent();
     }
 
     /** Returns the table prefixes of MyBatis-Plus that any of the modules configures. */
     List<String> prefixes() {
-        return inputs().flatMap(each -> each.names().prefixes().stream()).distinct().toList();
+        return inputs().flatMap(each -> each.names().prefixes().stream())
+                .distinct()
+                .toList();
     }
 
     /** Whether the build's SQL creates a table of this lower-case name. */
     boolean isCreated(String table) {
-        return (!table.matches("\\w++") || words().contains(table)) && !created(Set.of(table)).isEmpty();
+        return (!table.matches("\\w++") || words().contains(table))
+                && !created(Set.of(table)).isEmpty();
     }
 
     /** Returns the words of the build's SQL, so that the migrations are replayed only for a name that they contain. */
@@ -122,8 +139,9 @@ private final List<LoadedModule> modules;
     boolean exists(Declarations declarations, TableName table, Supplier<Set<String>> mapped) {
         return isAbstract(declarations, table)
                 || Stream.concat(Stream.of(table.name()), declarations.aliases(table).stream())
-                        .anyMatch(name -> isCreated(name) || (mapped.get().contains(name)
-   && words().stream().noneMatch(word -> word.contains(name) && isCreated(word))));
+                        .anyMatch(name -> isCreated(name)
+                                || (mapped.get().contains(name)
+                                        && words().stream().noneMatch(word -> word.contains(name) && isCreated(word))));
     }
 
     /** The applications of a build may differ. A module without settings runs with those of another. */
@@ -159,7 +177,8 @@ private final List<LoadedModule> modules;
                         strategy -> declarations.names().stream()
                                 .filter(table -> declarations
                                                 .entity(table)
-                                                .filter(entity -> !entity.declared() && entity.kind() == EntityName.Kind.JPA)
+                                                .filter(entity ->
+                                                        !entity.declared() && entity.kind() == EntityName.Kind.JPA)
                                                 .isPresent()
                                         && created(Set.of(table.name())).isEmpty())
                                 .map(

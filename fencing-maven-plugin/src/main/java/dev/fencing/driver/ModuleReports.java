@@ -114,10 +114,16 @@ final class ModuleReports {
         if (config.complete()) {
             Declarations declared = names.of(module.options().and(program.annotated()));
             notes.addAll(sources.doubts());
-            notes.addAll(UnseenTables.in(declared, table -> names.exists(declared, table, () -> sources.mappedTables().map(TableName::name).collect(Collectors.toSet())),
+            notes.addAll(UnseenTables.in(
+                    declared,
+                    table -> names.exists(
+                            declared,
+                            table,
+                            () -> sources.mappedTables().map(TableName::name).collect(Collectors.toSet())),
                     declarations,
                     sources.fencedWrites(),
-                    module.inputs().texts(), config.frontEnd()));
+                    module.inputs().texts(),
+                    config.frontEnd()));
         }
         namesakes(module).ifPresent(notes::add);
         notes.addAll(ClaimColumns.unknown(declarations, found.schema(), config.frontEnd()));

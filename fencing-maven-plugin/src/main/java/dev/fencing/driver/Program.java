@@ -23,7 +23,8 @@ public final class Program implements AutoCloseable {
 
     private final List<LoadedModule> own;
     private final List<LoadedModule> read;
-    private final ModuleRelations relations; private final DeclaredNames names;
+    private final ModuleRelations relations;
+    private final DeclaredNames names;
     private final Map<String, LoadedModule> moduleOfFile = new HashMap<>();
     private @Nullable ProjectClassPath classPath;
     private @Nullable JavaSources sources;
@@ -33,7 +34,8 @@ public final class Program implements AutoCloseable {
      * @param own the modules that are judged in this program, if they are checked at all
      * @param read these, and the other modules whose sources they may call or be called by
      */
-    Program(List<LoadedModule> own, List<LoadedModule> read, ModuleRelations relations, DeclaredNames names) { this.names = names;
+    Program(List<LoadedModule> own, List<LoadedModule> read, ModuleRelations relations, DeclaredNames names) {
+        this.names = names;
         this.own = List.copyOf(own);
         this.read = read;
         this.relations = relations;
@@ -120,7 +122,8 @@ public final class Program implements AutoCloseable {
                     SqlParser.forDialect(config().dialect()),
                     new FileRelations(
                             ofFiles((user, used) -> relations.withUsed(user).contains(used)),
-                            ofFiles(relations::runTogether))); sources.configureNames(names.prefixes(), names::isCreated);
+                            ofFiles(relations::runTogether)));
+            sources.configureNames(names.prefixes(), names::isCreated);
         }
         return sources;
     }

@@ -28,7 +28,8 @@ final class Programs {
     }
 
     /** Returns programs such that each module is an own module of exactly one. */
-    static List<Program> of(List<LoadedModule> modules, Function<String, DeclaredNames> names) { return new Programs(new ModuleRelations(modules)).divide(modules, names);
+    static List<Program> of(List<LoadedModule> modules, Function<String, DeclaredNames> names) {
+        return new Programs(new ModuleRelations(modules)).divide(modules, names);
     }
 
     private List<Program> divide(List<LoadedModule> modules, Function<String, DeclaredNames> names) {
@@ -59,7 +60,11 @@ final class Programs {
             }
         }
         return drafts.stream()
-                .map(draft -> new Program(draft.own(), List.copyOf(draft.read()), relations, names.apply(draft.own().get(0).module().tableGroup())))
+                .map(draft -> new Program(
+                        draft.own(),
+                        List.copyOf(draft.read()),
+                        relations,
+                        names.apply(draft.own().get(0).module().tableGroup())))
                 .toList();
     }
 

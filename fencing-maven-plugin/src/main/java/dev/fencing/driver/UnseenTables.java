@@ -42,12 +42,12 @@ final class UnseenTables {
                     + "[\"`\\[]?(?:\\w{1,100}+[\"`\\]]?\\.[\"`\\[]?)?(\\w{1,100}+)",
             Pattern.CASE_INSENSITIVE);
 
-    private static final Pattern BEFORE_NAME = Pattern.compile(
-            "(?i)(?:[\"`]|\\b(?:exists|" + String.join("|", BEFORE_TABLE) + ")\\s++)(?:\\w++\\.)?\\z");
+    private static final Pattern BEFORE_NAME =
+            Pattern.compile("(?i)(?:[\"`]|\\b(?:exists|" + String.join("|", BEFORE_TABLE) + ")\\s++)(?:\\w++\\.)?\\z");
 
     private final Map<String, Chars> texts;
 
- private UnseenTables(Map<String, Chars> texts) {
+    private UnseenTables(Map<String, Chars> texts) {
         this.texts = texts;
     }
 
@@ -61,11 +61,16 @@ final class UnseenTables {
      * @param texts the text of every input, by its path
      */
     static List<String> in(
-            Declarations declared, Predicate<TableName> exists, Declarations all, Set<TableName> fencedWrites, Map<String, Chars> texts,
+            Declarations declared,
+            Predicate<TableName> exists,
+            Declarations all,
+            Set<TableName> fencedWrites,
+            Map<String, Chars> texts,
             FrontEnd frontEnd) {
         UnseenTables unseen = new UnseenTables(texts);
         List<String> said = new ArrayList<>();
-        Collection<TableName> missing = unseen.unseen(declared.names()).stream().filter(exists.negate()).toList();
+        Collection<TableName> missing =
+                unseen.unseen(declared.names()).stream().filter(exists.negate()).toList();
         Set<String> used = missing.isEmpty() ? Set.of() : unseen.tablesOfTexts();
         for (TableName table : missing) {
             said.add("No scanned file mentions the declared table " + table + ": "
@@ -98,10 +103,11 @@ final class UnseenTables {
         Set<String> wanted = new HashSet<>();
         unseen.forEach(table -> wanted.add(joined(table.name())));
         texts.forEach((path, text) -> {
-   if (!wordsIn(text, wanted, false).isEmpty()) {
-    wanted.removeAll(wordsIn(withoutAnnotations(text), wanted, path.endsWith(".java") || path.endsWith(".kt")));
-   }
-  });
+            if (!wordsIn(text, wanted, false).isEmpty()) {
+                wanted.removeAll(
+                        wordsIn(withoutAnnotations(text), wanted, path.endsWith(".java") || path.endsWith(".kt")));
+            }
+        });
         unseen.removeIf(table -> !wanted.contains(joined(table.name())));
         return unseen;
     }
@@ -129,7 +135,10 @@ final class UnseenTables {
             } else if (c != '_') {
                 if (letters > 0 && lengths.get(letters)) {
                     String word = joined(text.substring(start, at));
-                    done = wanted.contains(word) && (!inCode || namesTable(text, start, at)) && found.add(word) && found.size() == wanted.size();
+                    done = wanted.contains(word)
+                            && (!inCode || namesTable(text, start, at))
+                            && found.add(word)
+                            && found.size() == wanted.size();
                 }
                 start = at + 1;
                 letters = 0;
@@ -143,7 +152,9 @@ final class UnseenTables {
         String word = text.substring(start, end);
         return word.contains("_")
                 || word.equals(word.toUpperCase(Locale.ROOT))
-                || BEFORE_NAME.matcher(text.substring(Math.max(0, start - 200), start)).find();
+                || BEFORE_NAME
+                        .matcher(text.substring(Math.max(0, start - 200), start))
+                        .find();
     }
 
     /** Normalises a name, so that the class ReportLine matches the table report_line. */

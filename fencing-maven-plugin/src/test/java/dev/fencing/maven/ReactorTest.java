@@ -175,7 +175,8 @@ final class ReactorTest {
         MavenProject root = module("root", "<modules><module>app</module></modules>");
         MavenProject app = module("root/app", "");
         app.getModel().setPomFile(app.getFile());
-        app.setFile(write("root/app/target/dependency-reduced-pom.xml", "<project/>").toFile());
+        app.setFile(write("root/app/target/dependency-reduced-pom.xml", "<project/>")
+                .toFile());
 
         assertThat(Aggregators.outermost(app)).isEqualTo(root.getFile().toPath());
         assertThat(new ModulePom(app).folder()).isEqualTo(folder.resolve("root/app"));

@@ -1,22 +1,19 @@
 package dev.fencing.driver;
-import java.util.function.Function;
-import java.util.ArrayList;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.fixtures.cases.Javac;
 import dev.fencing.input.names.Resolution;
 import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.hibernate.Version;
 import org.hibernate.boot.MetadataSources;
-import org.hibernate.boot.registry.BootstrapServiceRegistryBuilder;
 import org.hibernate.boot.registry.StandardServiceRegistry;
 import org.hibernate.boot.registry.StandardServiceRegistryBuilder;
 import org.hibernate.mapping.Table;
@@ -79,7 +76,8 @@ final class HibernateNamesTest {
                 @Entity @Inheritance(strategy = InheritanceType.TABLE_PER_CLASS) @FencedTable(fence = Fence.TRANSACTION)
                 abstract class Vehicle { @Id long id; }
                 @Entity class DeliveryVan extends Vehicle {}
-                """).with("~/db/migration/V1__other.sql", "CREATE TABLE other (id INT);");
+                """)
+                .with("~/db/migration/V1__other.sql", "CREATE TABLE other (id INT);");
         try (Stream<Path> files = Files.list(folder.resolve("src/main/java/shop"))) {
             Javac.withoutChecks(folder.resolve("classes"), files.toList());
         }
@@ -113,7 +111,8 @@ final class HibernateNamesTest {
                 STRATEGIES + (configured.isEmpty() ? "CamelCaseToUnderscoresNamingStrategy" : configured),
                 String.valueOf(quoted)));
         arguments.addAll(ENTITIES.keySet());
-        arguments.addAll(List.of("BaseDocument", "Receipt", "AuditedNote", "UrgentNote", "Party", "Company", "Vehicle", "DeliveryVan"));
+        arguments.addAll(List.of(
+                "BaseDocument", "Receipt", "AuditedNote", "UrgentNote", "Party", "Company", "Vehicle", "DeliveryVan"));
         List<String> real = RealLibrary.ask(paths, Hibernate.class.getName(), arguments);
 
         assertThat(real.get(0)).startsWith(version + ".");

@@ -1,9 +1,8 @@
 package dev.fencing.driver;
-import dev.fencing.report.Survey;
-import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.report.Survey;
 import dev.fencing.table.TableName;
 import java.io.File;
 import java.nio.file.Path;
@@ -11,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,8 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The table of a class is the one that MyBatis-Plus writes, with and without a prefix. */
 final class MyBatisPlusNamesTest {
 
-    private static final List<String> CLASSES =
-            List.of("Coupon", "SMSCredit", "Named", "Kept", "Unnamed", "NamedChild", "KeptChild", "UnnamedChild", "Renamed");
+    private static final List<String> CLASSES = List.of(
+            "Coupon", "SMSCredit", "Named", "Kept", "Unnamed", "NamedChild", "KeptChild", "UnnamedChild", "Renamed");
     private static final String MODEL = """
             package shop;
             import com.baomidou.mybatisplus.annotation.TableName;
@@ -60,8 +60,15 @@ final class MyBatisPlusNamesTest {
     void namesAreThoseOfMyBatisPlus(String prefix) throws Exception {
         List<String> real = real(prefix);
         TemporaryProject project = new TemporaryProject(folder.resolve("project"))
-                .with("~/application.yml", "mybatis-plus:\n  global-config:\n    db-config:\n      table-prefix: " + prefix)
-                .with("~/schema.sql", real.stream().distinct().map("CREATE TABLE %s (id INT);\n"::formatted).collect(Collectors.joining()));
+                .with(
+                        "~/application.yml",
+                        "mybatis-plus:\n  global-config:\n    db-config:\n      table-prefix: " + prefix)
+                .with(
+                        "~/schema.sql",
+                        real.stream()
+                                .distinct()
+                                .map("CREATE TABLE %s (id INT);\n"::formatted)
+                                .collect(Collectors.joining()));
 
         assertThat(real).hasSameSizeAs(CLASSES);
         for (int i = 0; i < CLASSES.size(); i++) {
@@ -71,8 +78,12 @@ final class MyBatisPlusNamesTest {
                     MODEL.replace("class " + name + " ", "@dev.fencing.annotations.FencedTable class " + name + " ")
                             + "interface Mapper extends BaseMapper<" + name + "> {}");
             try (Build build = Build.complete(List.of(ModuleConfig.alone(project.config())))) {
-                assertThat(build.declarations(build.modules().get(0)).names()).as(name).containsExactly(TableName.of(real.get(i)));
-                assertThat(build.programs().get(0).sources().mappedTables()).as(name).contains(TableName.of(real.get(i)));
+                assertThat(build.declarations(build.modules().get(0)).names())
+                        .as(name)
+                        .containsExactly(TableName.of(real.get(i)));
+                assertThat(build.programs().get(0).sources().mappedTables())
+                        .as(name)
+                        .contains(TableName.of(real.get(i)));
             }
         }
     }
@@ -90,7 +101,8 @@ final class MyBatisPlusNamesTest {
                         }
                         """);
 
-        assertThat(SurveyRun.of(List.of(ModuleConfig.alone(project.config())), line -> {}).tables())
+        assertThat(SurveyRun.of(List.of(ModuleConfig.alone(project.config())), line -> {})
+                        .tables())
                 .map(Survey.Table::name)
                 .containsExactly("t_coupon");
     }
@@ -99,9 +111,20 @@ final class MyBatisPlusNamesTest {
         new TemporaryProject(folder).with("Model.java", MODEL).with("Oracle.java", ORACLE);
         List<Path> paths = new ArrayList<>(RealLibrary.jars("libraries", "mybatis-plus-*.jar"));
         String classPath = paths.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator))
-                + File.pathSeparator + System.getProperty("java.class.path");
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", "-cp", classPath, "-d", folder.toString(),
-                        folder.resolve("Model.java").toString(), folder.resolve("Oracle.java").toString()))
+                + File.pathSeparator
+                + System.getProperty("java.class.path");
+        assertThat(ToolProvider.getSystemJavaCompiler()
+                        .run(
+                                null,
+                                null,
+                                null,
+                                "-proc:none",
+                                "-cp",
+                                classPath,
+                                "-d",
+                                folder.toString(),
+                                folder.resolve("Model.java").toString(),
+                                folder.resolve("Oracle.java").toString()))
                 .isZero();
         paths.add(folder);
         List<String> arguments = new ArrayList<>(List.of(prefix));

@@ -35,9 +35,11 @@ final class RealLibrary {
             urls.add(Path.of(each).toUri().toURL());
         }
         ClassLoader before = Thread.currentThread().getContextClassLoader();
-        try (URLClassLoader classes = new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+        try (URLClassLoader classes =
+                new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
             Thread.currentThread().setContextClassLoader(classes);
-            return ((Function<List<String>, List<String>>) classes.loadClass(function).getConstructor().newInstance())
+            return ((Function<List<String>, List<String>>)
+                            classes.loadClass(function).getConstructor().newInstance())
                     .apply(arguments);
         } finally {
             Thread.currentThread().setContextClassLoader(before);

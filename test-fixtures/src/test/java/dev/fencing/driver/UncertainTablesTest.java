@@ -1,9 +1,9 @@
 package dev.fencing.driver;
-import dev.fencing.rule.Rule;
-import dev.fencing.report.Report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.report.Report;
+import dev.fencing.rule.Rule;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +32,8 @@ final class UncertainTablesTest {
             @FencedTable                               | none                   | 0      | No scanned file mentions the declared table wallet
             @MappedSuperclass @FencedTable             | none                   | 0      | No entity extends Wallet
             """)
-    void theTableIsProtectedOrDoubted(String annotations, String created, int errors, String warning) throws IOException {
+    void theTableIsProtectedOrDoubted(String annotations, String created, int errors, String warning)
+            throws IOException {
         TemporaryProject project = new TemporaryProject(folder).with("src/main/java/Wallet.java", """
                 import dev.fencing.annotations.*;
                 import jakarta.persistence.*;
@@ -41,14 +42,21 @@ final class UncertainTablesTest {
                     EntityManager entities;
                     void run(Wallet wallet) { %s }
                 }
-                """.formatted(annotations, annotations.contains("@Entity") ? "entities.remove(wallet);" : ""));
+                """.formatted(
+                        annotations, annotations.contains("@Entity") ? "entities.remove(wallet);" : ""));
         for (String table : created == null ? List.<String>of() : List.of(created.split(" "))) {
-            project.with("~/db/migration/R__" + table + ".sql", "CREATE TABLE " + table + " (id INT, writer_epoch BIGINT NOT NULL DEFAULT 0);");
+            project.with(
+                    "~/db/migration/R__" + table + ".sql",
+                    "CREATE TABLE " + table + " (id INT, writer_epoch BIGINT NOT NULL DEFAULT 0);");
         }
 
         Report report = CheckRun.of(project.config());
 
-        assertThat(report.findings()).filteredOn(each -> each.finding().rule() == Rule.UnfencedWrite).hasSize(errors);
-        assertThat(report.coverage().notes().stream().limit(1)).hasSize(warning == null ? 0 : 1).allMatch(note -> note.startsWith(warning));
+        assertThat(report.findings())
+                .filteredOn(each -> each.finding().rule() == Rule.UnfencedWrite)
+                .hasSize(errors);
+        assertThat(report.coverage().notes().stream().limit(1))
+                .hasSize(warning == null ? 0 : 1)
+                .allMatch(note -> note.startsWith(warning));
     }
 }

@@ -41,8 +41,7 @@ public final class ClassSignatures {
 
     /** Whether the class is mapped to a table, or is extended or embedded by such classes. */
     static boolean isMapped(TypeElement type) {
-        return annotations(type).stream()
-                .anyMatch(each -> EntityMapping.isKnown(each.type()) );
+        return annotations(type).stream().anyMatch(each -> EntityMapping.isKnown(each.type()));
     }
 
     public static TypeDeclaration of(TypeElement type) {

@@ -37,7 +37,8 @@ public final class MappedTables {
                         new Repositories(module).entity(StaticType.of(in.type().qualifiedName())).stream())
                 .filter(type -> !type.isVariable())
                 .flatMap(type -> entities.ofRows(type.name()).stream());
-        return Stream.concat(entities.all().stream(), stored).flatMap(entity -> EntityTables.of(module).likely(entity.tables()));
+        return Stream.concat(entities.all().stream(), stored)
+                .flatMap(entity -> EntityTables.of(module).likely(entity.tables()));
     }
 
     /** Returns a warning for each class whose declarations may not protect its rows. */
@@ -51,8 +52,10 @@ public final class MappedTables {
                         + ": give its real table name in its mapping, or move the declarations of other tables to a"
                         + " class that is not an entity.");
         Stream<String> ofSuperclasses = module.allTypes()
-                .filter(in -> seesBuild && tables.declaresForEntities(in).findAny().isPresent()
-                        && Entities.of(module).below(in.type().qualifiedName()).stream().allMatch(each -> each.in().isSame(in)))
+                .filter(in -> seesBuild
+                        && tables.declaresForEntities(in).findAny().isPresent()
+                        && Entities.of(module).below(in.type().qualifiedName()).stream()
+                                .allMatch(each -> each.in().isSame(in)))
                 .map(in -> "No entity extends " + in.type().qualifiedName() + ", which has no table of its own, so its"
                         + " declaration protects nothing: name the table in the annotation, or remove it.");
         return Stream.concat(ofEntities, ofSuperclasses).toList();
@@ -63,7 +66,8 @@ public final class MappedTables {
         return Entities.of(module).of(name).isPresent()
                 || module.mentions().filesWith(type.type().name()).stream()
                         .flatMap(file -> Known.in(file).stream())
-                        .flatMap(in -> new Repositories(module).entity(StaticType.of(in.type().qualifiedName())).stream())
+                        .flatMap(in -> new Repositories(module)
+                                .entity(StaticType.of(in.type().qualifiedName())).stream())
                         .anyMatch(stored -> stored.name().equals(name));
     }
 }

@@ -81,10 +81,15 @@ public final class TableDeclarations {
         TableDeclarations found = new TableDeclarations(module, namesakes);
         for (SourceFile file : module.files()) {
             Known around = new Known(file, packageOf(file));
-            found.mapping.declarations(file.packageAnnotations(), around).forEach(each -> found.add(each, around, found.table(each, around, true)));
-   Known.in(file).forEach(in -> found.mapping.declarations(in.type().annotations(), in).forEach(each -> found.add(each, in, found.table(each, in, false))));
-  }
-  module.allTypes().forEach(found::addInherited);
+            found.mapping
+                    .declarations(file.packageAnnotations(), around)
+                    .forEach(each -> found.add(each, around, found.table(each, around, true)));
+            Known.in(file)
+                    .forEach(in -> found.mapping
+                            .declarations(in.type().annotations(), in)
+                            .forEach(each -> found.add(each, in, found.table(each, in, false))));
+        }
+        module.allTypes().forEach(found::addInherited);
         return found;
     }
 
@@ -113,9 +118,10 @@ public final class TableDeclarations {
 
     /** A superclass without a table declares those of its entities, unless they are declared in another way. */
     private void addInherited(Known entity) {
-        mapping.above(entity).forEach(above -> mapping.declaresForEntities(above)
-                .filter(any -> mapping.primaryNames(entity).noneMatch(this::isDeclared))
-                .forEach(each -> add(each, above, table(each, entity, false))));
+        mapping.above(entity)
+                .forEach(above -> mapping.declaresForEntities(above)
+                        .filter(any -> mapping.primaryNames(entity).noneMatch(this::isDeclared))
+                        .forEach(each -> add(each, above, table(each, entity, false))));
     }
 
     private boolean isDeclared(TableName table) {
@@ -123,7 +129,9 @@ public final class TableDeclarations {
     }
 
     private boolean isAbstract(TableName table) {
-        return Optional.ofNullable(entities.get(table)).filter(each -> each.kind() == EntityName.Kind.ABSTRACT).isPresent();
+        return Optional.ofNullable(entities.get(table))
+                .filter(each -> each.kind() == EntityName.Kind.ABSTRACT)
+                .isPresent();
     }
 
     private FencedTable fenced(Annotation annotation, Known in, TableName table) {
@@ -214,9 +222,10 @@ public final class TableDeclarations {
                         + "', which is not a valid table name: use table or schema.table."));
         TableName table = Optional.of(in)
                 .map(mapping::primary)
-    .filter(mapped -> !onPackage && (mapped.kind() == EntityName.Kind.PREFIXED
-        || (mapped.kind() == EntityName.Kind.ABSTRACT && written.isEmpty())
-        || in.type().annotations().stream().anyMatch(each -> each.is("Entity"))))
+                .filter(mapped -> !onPackage
+                        && (mapped.kind() == EntityName.Kind.PREFIXED
+                                || (mapped.kind() == EntityName.Kind.ABSTRACT && written.isEmpty())
+                                || in.type().annotations().stream().anyMatch(each -> each.is("Entity"))))
                 .filter(mapped -> !mapped.table().text().contains(".")
                         && (written.isEmpty() || mapped.possible().contains(parsed.name())))
                 .map(mapped -> ofEntity(parsed, mapped.as(written.isPresent())))

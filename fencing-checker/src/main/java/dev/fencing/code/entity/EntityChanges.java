@@ -64,7 +64,8 @@ public final class EntityChanges {
     private final Fixpoint<Member, Integer> savedParameters = new Fixpoint<>(this::findSavedParameters);
     private final Fixpoint<Result, Origin> results = new Fixpoint<>(this::traceResult);
     private final Fixpoint<Passed, Boolean> loaded = new Fixpoint<>(this::isLoaded);
-    private final Fixpoint<Member, Origin> summaries = new Fixpoint<>(this::summarize); private @Nullable Set<Member> forcing;
+    private final Fixpoint<Member, Origin> summaries = new Fixpoint<>(this::summarize);
+    private @Nullable Set<Member> forcing;
 
     public EntityChanges(CallGraph graph, FencedEntities entities, Contexts scopes) {
         this(graph, entities, scopes, true);
@@ -427,7 +428,11 @@ public final class EntityChanges {
 
     /** Whether a call takes a lock that increments the version of an entity. */
     public boolean forcesVersion(Member member, Expression.Call call) {
-        return forcing().contains(member) && new ForcedVersions(graph, entities).at(graph.body(member), call).findAny().isPresent();
+        return forcing().contains(member)
+                && new ForcedVersions(graph, entities)
+                        .at(graph.body(member), call)
+                        .findAny()
+                        .isPresent();
     }
 
     /** Returns the targets of a call and, if it passes an entity, their implementations in other modules. */

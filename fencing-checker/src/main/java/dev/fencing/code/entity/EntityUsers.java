@@ -35,7 +35,9 @@ record EntityUsers(CallGraph graph, FencedEntities entities, EntityChanges chang
                                                 .filter(field -> graph.isApplication(
                                                         field.in().type().qualifiedName()))
                                                 .flatMap(this::touching),
-                                        copying(), changes.forcing().stream(), withSaves ? SavingCalls.in(graph) : Stream.<Member>empty(),
+                                        copying(),
+                                        changes.forcing().stream(),
+                                        withSaves ? SavingCalls.in(graph) : Stream.<Member>empty(),
                                         graph.compiled().callersOfOtherRoots().stream())
                                 .flatMap(members -> members),
                         changes::concernsCallers);

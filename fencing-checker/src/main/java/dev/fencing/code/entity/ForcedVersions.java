@@ -39,9 +39,13 @@ record ForcedVersions(CallGraph graph, FencedEntities entities) {
                 files.stream().flatMap(file -> mentions.members(file).stream()),
                 graph.compiled().withAnnotation(EntityLocking.LOCK));
         return Stream.of(
-                        files.stream().flatMap(file -> EntityLocking.FORCING.stream().flatMap(mode -> mentions.find(mode, file))).map(NameIndex.Mention::member),
+                        files.stream()
+                                .flatMap(file ->
+                                        EntityLocking.FORCING.stream().flatMap(mode -> mentions.find(mode, file)))
+                                .map(NameIndex.Mention::member),
                         constants.flatMap(mentions::find).map(NameIndex.Mention::member),
-                        locking.filter(ForcedVersions::hasLock).flatMap(method -> graph.calling(method.method().name())))
+                        locking.filter(ForcedVersions::hasLock)
+                                .flatMap(method -> graph.calling(method.method().name())))
                 .flatMap(members -> members);
     }
 
@@ -58,7 +62,8 @@ record ForcedVersions(CallGraph graph, FencedEntities entities) {
                         call.arguments().stream().map(body::type),
                         body.stored(receiver).stream(),
                         Stream.of(receiver.argument(0)),
-                        body.syntax().ingredients(call)
+                        body.syntax()
+                                .ingredients(call)
                                 .filter(Expression.ClassLiteral.class::isInstance)
                                 .map(each -> body.type(each).argument(0)))
                 .flatMap(types -> types)
@@ -69,8 +74,10 @@ record ForcedVersions(CallGraph graph, FencedEntities entities) {
         return locked.stream().flatMap(entity -> {
             String name = entity.in().type().qualifiedName();
             Optional<Attribute> version = entities.version(entity);
-            return Stream.of(new Change(name, version, Change.Depth.SELF, Change.Kind.FIELDS).from(Change.Source.MANAGED))
-                    .filter(any -> version.isPresent() || graph.module().mapped(name).isPresent());
+            return Stream.of(new Change(name, version, Change.Depth.SELF, Change.Kind.FIELDS)
+                            .from(Change.Source.MANAGED))
+                    .filter(any ->
+                            version.isPresent() || graph.module().mapped(name).isPresent());
         });
     }
 
@@ -84,9 +91,14 @@ record ForcedVersions(CallGraph graph, FencedEntities entities) {
     private static boolean isForcing(TypedBody body, Expression argument) {
         return body.syntax().sources().ends(argument).stream()
                 .filter(each -> !Trees.nameOf(each).isEmpty())
-                .map(each -> body.field(each).flatMap(known -> known.field().initializer()).filter(value -> !Trees.nameOf(value).isEmpty()).orElse(each))
+                .map(each -> body.field(each)
+                        .flatMap(known -> known.field().initializer())
+                        .filter(value -> !Trees.nameOf(value).isEmpty())
+                        .orElse(each))
                 .anyMatch(mode -> EntityLocking.forcesVersion(
-                        mode instanceof Expression.Select ? Trees.nameOf(body.receiver(mode)) : Names.simple(body.type(argument).name()),
+                        mode instanceof Expression.Select
+                                ? Trees.nameOf(body.receiver(mode))
+                                : Names.simple(body.type(argument).name()),
                         Trees.nameOf(mode)));
     }
 }

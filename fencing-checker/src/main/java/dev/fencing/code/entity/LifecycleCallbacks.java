@@ -24,13 +24,16 @@ record LifecycleCallbacks(CallGraph graph, FencedEntities entities, EntityChange
         Map<FencedEntities.Event, Set<FencedTable>> found = new HashMap<>();
         for (Entity entity : entities.all()) {
             String name = entity.in().type().qualifiedName();
-            methods(name).forEach(method -> method.method().annotations().stream()
-                    .map(annotation -> Names.simple(annotation.type()))
-                    .filter(ManagedEntities::isWriteCallback)
-                    .forEach(annotation -> written(entity, method).forEach(table -> found.computeIfAbsent(
-                                    new FencedEntities.Event(name, annotation.replaceFirst("Pre|Post", "")),
-                                    key -> new LinkedHashSet<>())
-                            .add(table))));
+            methods(name)
+                    .forEach(method -> method.method().annotations().stream()
+                            .map(annotation -> Names.simple(annotation.type()))
+                            .filter(ManagedEntities::isWriteCallback)
+                            .forEach(annotation -> written(entity, method)
+                                    .forEach(table -> found.computeIfAbsent(
+                                                    new FencedEntities.Event(
+                                                            name, annotation.replaceFirst("Pre|Post", "")),
+                                                    key -> new LinkedHashSet<>())
+                                            .add(table))));
         }
         return found;
     }
@@ -57,7 +60,9 @@ record LifecycleCallbacks(CallGraph graph, FencedEntities entities, EntityChange
                 .flatMap(each -> graph.module().signature(each).stream());
     }
 
-    /** A change to an object that the callback loads is reported there, and one to the entity's own row adds nothing. */
+    /**
+     * A change to an object that the callback loads is reported there, and one to the entity's own row adds nothing.
+     */
     private Stream<FencedTable> written(Entity entity, Member callback) {
         return changes.in(callback).stream()
                 .filter(site -> changes.isLeftToCallers(callback, site))

@@ -49,7 +49,8 @@ public final class OrmAnalysis {
             ProgramIndex module, Declarations declarations, IndirectWrites indirect, Set<String> otherFiles) {
         this.graph = CallGraph.of(module);
         this.declarations = declarations;
-        this.scopes = new Contexts(graph, otherFiles); this.entities = withCallbacks(indirect);
+        this.scopes = new Contexts(graph, otherFiles);
+        this.entities = withCallbacks(indirect);
         this.changes = new EntityChanges(graph, entities, scopes);
         this.children = new NewChildren(graph, entities, changes);
         this.hasEntities = entities.all().stream()
@@ -62,9 +63,10 @@ public final class OrmAnalysis {
         Map<FencedEntities.Event, Set<FencedTable>> known = Map.of();
         while (true) {
             FencedEntities found = new FencedEntities(graph.module(), declarations, indirect, known);
-            Map<FencedEntities.Event, Set<FencedTable>> next = declarations.fenced().isEmpty()
-                    ? known
-                    : new LifecycleCallbacks(graph, found, new EntityChanges(graph, found, scopes)).tables();
+            Map<FencedEntities.Event, Set<FencedTable>> next =
+                    declarations.fenced().isEmpty()
+                            ? known
+                            : new LifecycleCallbacks(graph, found, new EntityChanges(graph, found, scopes)).tables();
             if (count(next) <= count(known)) {
                 return found;
             }

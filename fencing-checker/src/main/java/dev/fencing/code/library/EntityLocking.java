@@ -13,9 +13,9 @@ public final class EntityLocking {
     public static final String SERIALIZABLE = "SERIALIZABLE";
 
     /** The lock modes that update the version of an entity. {@code WRITE} is the older name of the first. */
-    public static final Set<String> FORCING = Set.of("OPTIMISTIC_FORCE_INCREMENT", "PESSIMISTIC_FORCE_INCREMENT", "WRITE");
+    public static final Set<String> FORCING =
+            Set.of("OPTIMISTIC_FORCE_INCREMENT", "PESSIMISTIC_FORCE_INCREMENT", "WRITE");
 
-    
     public static final String LOCK = "Lock";
 
     private EntityLocking() {}

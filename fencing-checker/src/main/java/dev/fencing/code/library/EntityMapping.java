@@ -15,7 +15,9 @@ public final class EntityMapping {
     private static final Set<String> TABLE = Stream.concat(
                     jpa("Table").stream(),
                     Stream.of(
-                            OF_SPRING_DATA, "io.micronaut.data.annotation.MappedEntity", OF_MYBATIS_PLUS,
+                            OF_SPRING_DATA,
+                            "io.micronaut.data.annotation.MappedEntity",
+                            OF_MYBATIS_PLUS,
                             "com.mybatisflex.annotation.Table"))
             .collect(Collectors.toUnmodifiableSet());
     private static final Set<String> SECONDARY_TABLE = jpa("SecondaryTable", "SecondaryTables");
@@ -121,7 +123,10 @@ public final class EntityMapping {
 
     /** Whether it is any mapping annotation. */
     public static boolean isKnown(String type) {
-        return isEntity(type) || isMappedSuperclass(type) || isTable(type) || isSecondaryTable(type)
+        return isEntity(type)
+                || isMappedSuperclass(type)
+                || isTable(type)
+                || isSecondaryTable(type)
                 || isInheritance(type)
                 || isCollectionTable(type)
                 || isEmbedded(type)

@@ -20,7 +20,8 @@ public final class ManagedEntities {
     /** Annotations by simple name, because a wildcard import cannot be resolved without a class path. */
     public static final String DESERIALIZED = "RequestBody";
 
-    public static final String LISTENERS = "EntityListeners"; public static final String MAPPER = "org.mapstruct.Mapper";
+    public static final String LISTENERS = "EntityListeners";
+    public static final String MAPPER = "org.mapstruct.Mapper";
     public static final String MAPPING_TARGET = "MappingTarget";
 
     /** Many libraries have this method. All but Commons BeanUtils take the source first. */

@@ -36,7 +36,9 @@ import java.util.stream.Stream;
 public record NameSettings(
         List<String> strategies,
         boolean inEveryProfile,
-        boolean boot, List<String> prefixes, boolean quoted,
+        boolean boot,
+        List<String> prefixes,
+        boolean quoted,
         Optional<String> hibernateSchema,
         Optional<String> flywaySchema,
         Optional<String> liquibaseSchema,
@@ -45,7 +47,11 @@ public record NameSettings(
         Map<String, Chars> originals) {
 
     public static final NameSettings NONE = new NameSettings(
-            List.of(), false, false, List.of(), false,
+            List.of(),
+            false,
+            false,
+            List.of(),
+            false,
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
@@ -76,7 +82,8 @@ public record NameSettings(
         return new NameSettings(
                 strategies.stream().map(Value::text).distinct().toList(),
                 strategies.stream().anyMatch(value -> !value.ofProfile()),
-                values.stream().anyMatch(value -> value.key().startsWith("spring.")), prefixes(values),
+                values.stream().anyMatch(value -> value.key().startsWith("spring.")),
+                prefixes(values),
                 texts(values, ".*hibernate\\.globallyquotedidentifiers").anyMatch("true"::equalsIgnoreCase),
                 only(texts(values, ".*hibernate\\.defaultschema")),
                 only(texts(values, "(?:spring\\.)?flyway\\.defaultschema"))
@@ -118,8 +125,11 @@ public record NameSettings(
                 .filter(value -> value.text().matches("\\w++"))
                 .toList();
         return Stream.concat(
-                        set.stream().sorted(Comparator.comparing(Value::ofProfile)).map(value -> value.text().toLowerCase(Locale.ROOT)),
-                        Stream.of("").filter(none -> !set.isEmpty() && set.stream().allMatch(Value::ofProfile)))
+                        set.stream()
+                                .sorted(Comparator.comparing(Value::ofProfile))
+                                .map(value -> value.text().toLowerCase(Locale.ROOT)),
+                        Stream.of("")
+                                .filter(none -> !set.isEmpty() && set.stream().allMatch(Value::ofProfile)))
                 .distinct()
                 .toList();
     }

@@ -306,8 +306,14 @@ public final class OrmCheck {
                             at,
                             use.at(),
                             writes.reach(at, table).of(open),
-                            new Wording(CASCADE, Rule.IndirectWrite, parents.stream().anyMatch(each -> entities.ofCallbacks(each, Cascade.of(method)).contains(table))
-  ? "A lifecycle callback writes" : "A cascade or owning collection writes"),
+                            new Wording(
+                                    CASCADE,
+                                    Rule.IndirectWrite,
+                                    parents.stream()
+                                                    .anyMatch(each -> entities.ofCallbacks(each, Cascade.of(method))
+                                                            .contains(table))
+                                            ? "A lifecycle callback writes"
+                                            : "A cascade or owning collection writes"),
                             deferred ? Optional.empty() : rules.fault(at, table, false));
                 });
     }
@@ -365,9 +371,10 @@ public final class OrmCheck {
                         new Wording(
                                 DIRTY_CHECK,
                                 Rule.UnfencedWrite,
-                                site.at() instanceof Expression.Call call && orm.changes().forcesVersion(member, call)
-    ? "This lock increments the version of " + name + ", and so writes"
-    : "This changes a managed " + name + ", so dirty checking writes",
+                                site.at() instanceof Expression.Call call
+                                                && orm.changes().forcesVersion(member, call)
+                                        ? "This lock increments the version of " + name + ", and so writes"
+                                        : "This changes a managed " + name + ", so dirty checking writes",
                                 indirection,
                                 List.of(statement(change))),
                         indirection.isPresent()

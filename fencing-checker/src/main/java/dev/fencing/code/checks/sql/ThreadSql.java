@@ -61,7 +61,11 @@ public record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, Fi
             // A named query is a write where it is prepared.
             return use.is(SqlUse.Trait.BOUND_ELSEWHERE) ? statements.without(inJob, fenced) : alone;
         }
-        fenced.forEach(site -> record(body, use, site, alone.findings().stream()
+        fenced.forEach(site -> record(
+                body,
+                use,
+                site,
+                alone.findings().stream()
                         .filter(each ->
                                 each.table().filter(site.table()::equals).isPresent())
                         .findFirst(),
@@ -87,20 +91,30 @@ public record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, Fi
                                         site.indirection()))));
     }
 
-    private void record(MethodState body, SqlUse use, WriteSite site, Optional<Finding> alone, Optional<StatementDigest> digest, Alternative text) {
+    private void record(
+            MethodState body,
+            SqlUse use,
+            WriteSite site,
+            Optional<Finding> alone,
+            Optional<StatementDigest> digest,
+            Alternative text) {
         Mention at = writes.at(use.at()).orElseThrow();
         // Only the repository that is called tells which entity #{#entityName} stands for.
-        Optional<OpenType> open = Optional.of(new EntityNames(body.module()).targets(use.text(), body.place()).stream()
-                        .filter(entity -> table(site).filter(orm.entities().ofBulkDelete(entity)::contains).isPresent())
-                        .toList())
-                .filter(entities -> !entities.isEmpty()  && site.indirection().isEmpty())
+        Optional<OpenType> open = Optional.of(new EntityNames(body.module())
+                        .targets(use.text(), body.place()).stream()
+                                .filter(entity -> table(site)
+                                        .filter(orm.entities().ofBulkDelete(entity)::contains)
+                                        .isPresent())
+                                .toList())
+                .filter(entities -> !entities.isEmpty() && site.indirection().isEmpty())
                 .map(entities -> new WrittenObjects(orm.graph()).saved(at.member(), at.at(), entities));
         table(site)
                 .ifPresent(table -> writes.add(
                         at.member(),
                         new Write(
                                         at.at(),
-                                        writes.reach(at, table).of(open), alone.map(Finding::rule)
+                                        writes.reach(at, table).of(open),
+                                        alone.map(Finding::rule)
                                                 .filter(Rule.IndirectWrite::equals)
                                                 .orElse(Rule.UnfencedWrite),
                                         subject(use, site),

@@ -54,7 +54,7 @@ public final class Entities {
 
     private final ProgramIndex module;
     private final EntityTables tables;
-    
+
     private final Map<String, Entity> entities = new LinkedHashMap<>();
     private final Map<String, List<Entity>> below = new HashMap<>();
     /** The entities that a file names, of the first {@code searched}. Those of the class path are found one by one. */
@@ -171,10 +171,7 @@ public final class Entities {
         return of(type).or(() -> module.type(type)
                 .or(() -> module.signature(type).filter(each -> each.type().kind() != TypeDeclaration.Kind.INTERFACE))
                 .map(unmapped -> new Entity(
-                        unmapped,
-                        unmapped.type().name(),
-                        tables.rows(unmapped), tables.collections(unmapped),
-                        false)));
+                        unmapped, unmapped.type().name(), tables.rows(unmapped), tables.collections(unmapped), false)));
     }
 
     /** Returns the path of the attribute for a column; by default, its name in camel case. */
@@ -268,7 +265,8 @@ public final class Entities {
             Entity entity = new Entity(
                     known,
                     tables.name(known),
-                    tables.rows(known), tables.collections(known),
+                    tables.rows(known),
+                    tables.collections(known),
                     tables.isEntity(known) && !readOnly);
             entities.put(type.qualifiedName(), entity);
             module.withSupertypes(type.qualifiedName())

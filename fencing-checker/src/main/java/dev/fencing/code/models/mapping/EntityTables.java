@@ -59,13 +59,16 @@ public final class EntityTables {
 
     /** Returns the primary and secondary tables, under every name that they may have. */
     List<TableName> rows(Known entity) {
-        return Stream.concat(mappedRows(entity).stream(), own.of(entity)).distinct().toList();
+        return Stream.concat(mappedRows(entity).stream(), own.of(entity))
+                .distinct()
+                .toList();
     }
 
     /** Returns the names under which an annotation may declare the primary table of an entity. */
     public Stream<TableName> primaryNames(Known entity) {
         return Stream.concat(
-                Stream.concat(Stream.of(provisionalName(entity)), primary(entity).possible().stream()).map(Names::table),
+                Stream.concat(Stream.of(provisionalName(entity)), primary(entity).possible().stream())
+                        .map(Names::table),
                 own.declaredBy(entity).stream());
     }
 
@@ -86,11 +89,14 @@ public final class EntityTables {
         Stream<TableName> prefixed = prefixes.stream()
                 .flatMap(prefix -> Stream.concat(
                         tables.stream().map(each -> new TableName(each.schema(), prefix + each.name())),
-                        Stream.of(new TableName(tables.get(0).schema(), prefix + name.table().lowerCase()))));
+                        Stream.of(new TableName(
+                                tables.get(0).schema(), prefix + name.table().lowerCase()))));
         // An option may declare the table without its prefix, unless that is the name of another table.
         return Stream.concat(
                         prefixed,
-                        tables.stream().filter(each -> !prefixes.contains("") && !facts.isCreated().test(each.name())))
+                        tables.stream()
+                                .filter(each -> !prefixes.contains("")
+                                        && !facts.isCreated().test(each.name())))
                 .distinct()
                 .toList();
     }
@@ -100,7 +106,9 @@ public final class EntityTables {
         List<String> prefixes = NameFacts.of(module).prefixes();
         return tables.stream()
                 .filter(table -> prefixes.contains("")
-                        || prefixes.stream().noneMatch(each -> tables.contains(new TableName(table.schema(), each + table.name()))));
+                        || prefixes.stream()
+                                .noneMatch(
+                                        each -> tables.contains(new TableName(table.schema(), each + table.name()))));
     }
 
     private List<TableName> asMapped(Known entity) {
@@ -137,22 +145,32 @@ public final class EntityTables {
                         .filter(this::isEntity)
                         .reduce((below, above) -> above)
                         .orElse(entity)
-                : inheritsTable(entity).filter(any -> !isEntity(entity)).orElse(entity); Optional<Annotation> table = owner.type().annotations().stream()
+                : inheritsTable(entity).filter(any -> !isEntity(entity)).orElse(entity);
+        Optional<Annotation> table = owner.type().annotations().stream()
                 .filter(each -> each.is("Table") || EntityMapping.isTable(type(owner, each)))
                 .findFirst();
-        Optional<String> written = table.flatMap(each -> text(each, "name", owner).or(() -> text(each, "value", owner)));
-        boolean isPrefixed = !isEntity(entity) && entity.type().annotations().stream().noneMatch(each -> each.is("Entity"))
+        Optional<String> written =
+                table.flatMap(each -> text(each, "name", owner).or(() -> text(each, "value", owner)));
+        boolean isPrefixed = !isEntity(entity)
+                && entity.type().annotations().stream().noneMatch(each -> each.is("Entity"))
                 && !isAbstract(entity)
                 && !hasAnywhere(entity, EntityMapping::excludesPrefix)
-                && (written.isEmpty() || Attribute.constants(table.orElseThrow(), "keepGlobalPrefix").contains("true"));
+                && (written.isEmpty()
+                        || Attribute.constants(table.orElseThrow(), "keepGlobalPrefix")
+                                .contains("true"));
         return new EntityName(
                 table.flatMap(each -> text(each, "schema", owner)).map(Identifier::parse),
                 Identifier.parse(written.orElseGet(() -> isPrefixed
                         // MyBatis-Plus begins a word at each capital, so SMSCredit is s_m_s_credit.
-                        ? entity.type().name().replaceAll("(?<=.)(?=\\p{Lu})", "_").toLowerCase(Locale.ROOT)
+                        ? entity.type()
+                                .name()
+                                .replaceAll("(?<=.)(?=\\p{Lu})", "_")
+                                .toLowerCase(Locale.ROOT)
                         : defaultName(isEntity(entity) ? owner : entity))),
                 false,
-                isPrefixed ? EntityName.Kind.PREFIXED : isAbstract(entity) ? EntityName.Kind.ABSTRACT : EntityName.Kind.JPA);
+                isPrefixed
+                        ? EntityName.Kind.PREFIXED
+                        : isAbstract(entity) ? EntityName.Kind.ABSTRACT : EntityName.Kind.JPA);
     }
 
     /** Whether the rows of a class are all in the tables of its subclasses. Of a compiled root, that is assumed. */
@@ -165,7 +183,8 @@ public final class EntityTables {
 
     /** Returns the declarations of a class without a table that name none, and so apply to the entities below it. */
     public Stream<Annotation> declaresForEntities(Known type) {
-        return declarations(type.type().annotations(), type).filter(each -> text(each, "value", type).isEmpty() && isAbstract(type));
+        return declarations(type.type().annotations(), type)
+                .filter(each -> text(each, "value", type).isEmpty() && isAbstract(type));
     }
 
     /** Returns the superclasses of an entity that has a table, the nearest first. */
@@ -177,13 +196,16 @@ public final class EntityTables {
 
     /** Returns the nearest class whose table annotation applies to its subclasses. */
     private Optional<Known> inheritsTable(Known type) {
-        return line(type).stream().filter(each -> has(each, EntityMapping::isInheritedTable)).findFirst();
+        return line(type).stream()
+                .filter(each -> has(each, EntityMapping::isInheritedTable))
+                .findFirst();
     }
 
     /** Returns the {@code @FencedTable} and {@code @ClaimTable} annotations, without their containers. */
     public Stream<Annotation> declarations(List<Annotation> annotations, Known in) {
         return annotations.stream()
-                .flatMap(each -> each.type().endsWith("FencedTable.Tables") || each.type().endsWith("ClaimTable.Tables")
+                .flatMap(each -> each.type().endsWith("FencedTable.Tables")
+                                || each.type().endsWith("ClaimTable.Tables")
                         ? each.value("value").stream().flatMap(value -> contained(value).stream())
                         : Stream.of(each))
                 .filter(each -> module.names(in.file()).isOurs(each, "FencedTable")
@@ -197,7 +219,9 @@ public final class EntityTables {
             // Nothing shows that MyBatis-Plus maps this class.
             return Names.snakeCase(type.type().name());
         }
-        return isClassName(type, mapped) ? Names.snakeCase(mapped.table().text()) : mapped.table().toString();
+        return isClassName(type, mapped)
+                ? Names.snakeCase(mapped.table().text())
+                : mapped.table().toString();
     }
 
     /** Whether {@link #primary} is the name of a class, because no annotation names the table. */
@@ -222,19 +246,25 @@ public final class EntityTables {
     }
 
     /** Returns the collection and join tables. */
-    List<TableName> collections(Known entity) { Set<TableName> tables = new LinkedHashSet<>(ofChildren(entity)); for (Known each : isMapped(entity) ? line(entity) : List.<Known>of()) {
+    List<TableName> collections(Known entity) {
+        Set<TableName> tables = new LinkedHashSet<>(ofChildren(entity));
+        for (Known each : isMapped(entity) ? line(entity) : List.<Known>of()) {
             for (Field field : each.type().fields()) {
                 tables.addAll(named(each, field.annotations(), EntityMapping::isCollectionTable));
             }
             for (Method method : each.type().methods()) {
-                tables.addAll(named(each, method.annotations(), EntityMapping::isCollectionTable)); } } return NamingStrategies.of(module).appliedTo(List.copyOf(tables));
+                tables.addAll(named(each, method.annotations(), EntityMapping::isCollectionTable));
+            }
+        }
+        return NamingStrategies.of(module).appliedTo(List.copyOf(tables));
     }
 
     /**
      * Returns the tables of the objects in an aggregate of Spring Data JDBC, which rewrites them whenever it saves the
      * root.
      */
-    private List<TableName> ofChildren(Known root) { boolean isAggregate = !isEntity(root) && hasAnywhere(root, EntityMapping::marksAggregate);
+    private List<TableName> ofChildren(Known root) {
+        boolean isAggregate = !isEntity(root) && hasAnywhere(root, EntityMapping::marksAggregate);
         Set<TableName> tables = new LinkedHashSet<>();
         Set<String> seen = new HashSet<>();
         for (Deque<Known> pending = new ArrayDeque<>(isAggregate ? List.of(root) : List.of()); !pending.isEmpty(); ) {
@@ -260,7 +290,9 @@ public final class EntityTables {
     /** Whether a class, a superclass or one of their fields has an annotation of a kind. */
     private boolean hasAnywhere(Known type, Predicate<String> kind) {
         return line(type).stream().anyMatch(each -> has(each, kind))
-                || fields(type).anyMatch(each -> each.field().annotations().stream().anyMatch(mark -> kind.test(type(each.in(), mark))));
+                || fields(type)
+                        .anyMatch(each ->
+                                each.field().annotations().stream().anyMatch(mark -> kind.test(type(each.in(), mark))));
     }
 
     private Stream<KnownField> fields(Known type) {
@@ -269,9 +301,12 @@ public final class EntityTables {
 
     /** Returns the entity and its mapped superclasses. */
     List<Known> line(Known entity) {
-        return Stream.concat(Stream.of(entity), module.withSupertypes(entity.type().qualifiedName()).stream().skip(1)
-    .flatMap(type -> module.mappedType(type).stream()))
-    .toList();
+        return Stream.concat(
+                        Stream.of(entity),
+                        module.withSupertypes(entity.type().qualifiedName()).stream()
+                                .skip(1)
+                                .flatMap(type -> module.mappedType(type).stream()))
+                .toList();
     }
 
     private Inheritance inheritance(List<Known> line) {

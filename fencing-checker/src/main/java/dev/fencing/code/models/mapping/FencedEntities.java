@@ -66,7 +66,11 @@ public final class FencedEntities {
     }
 
     /** {@code callbacks} holds the fenced tables that the lifecycle callbacks of each entity write. */
-    public FencedEntities(ProgramIndex module, Declarations declarations, IndirectWrites indirect, Map<Event, Set<FencedTable>> callbacks) {
+    public FencedEntities(
+            ProgramIndex module,
+            Declarations declarations,
+            IndirectWrites indirect,
+            Map<Event, Set<FencedTable>> callbacks) {
         this.callbacks = callbacks;
         this.indirect = new IndirectEntities(this, indirect);
         this.module = module;
@@ -241,7 +245,8 @@ public final class FencedEntities {
             // A custom update statement is checked where it is declared.
             if (has(entity.in(), "SQLUpdate")
                     || module.mapped(name(entity)).flatMap(MappedClass::update).isPresent()) {
-                tables.removeIf(FencedTable::hasEpochColumn); }
+                tables.removeIf(FencedTable::hasEpochColumn);
+            }
             tables.addAll(callbacks.getOrDefault(new Event(name(entity), "Update"), Set.of()));
         }
         for (Attribute attribute : changed.map(List::of).orElseGet(() -> attributes(entity))) {
@@ -274,7 +279,9 @@ public final class FencedEntities {
 
     /** Returns the tables that a JPQL DELETE of an entity writes. */
     public List<FencedTable> ofBulkDelete(Entity entity) {
-        return Stream.of(fenced(entity.tables()), fenced(entities.ofSubclasses(entity)), emptiedWith(entity)).flatMap(List::stream).toList();
+        return Stream.of(fenced(entity.tables()), fenced(entities.ofSubclasses(entity)), emptiedWith(entity))
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** Returns the collection and join tables that such a statement empties, whichever side owns them. */
@@ -283,10 +290,11 @@ public final class FencedEntities {
         for (Entity deleted : of(name(entity))) {
             for (Attribute attribute : attributes(deleted)) {
                 tables.addAll(collectionTables(deleted, attribute));
-                text(attribute, "ManyToMany", "mappedBy").ifPresent(owning -> of(attribute.target())
-                        .forEach(owner -> attributes(owner).stream()
-                                .filter(each -> each.name().equals(owning))
-                                .forEach(each -> tables.addAll(collectionTables(owner, each)))));
+                text(attribute, "ManyToMany", "mappedBy")
+                        .ifPresent(owning -> of(attribute.target())
+                                .forEach(owner -> attributes(owner).stream()
+                                        .filter(each -> each.name().equals(owning))
+                                        .forEach(each -> tables.addAll(collectionTables(owner, each)))));
             }
         }
         return tables;
@@ -306,7 +314,8 @@ public final class FencedEntities {
             Attribute attribute = pending.pop();
             for (Entity target : of(attribute.target())) {
                 if (attribute.cascades(cascade) && visited.add(name(target))) {
-                    tables.addAll(fenced(target.tables())); tables.addAll(ofCallbacks(target, cascade));
+                    tables.addAll(fenced(target.tables()));
+                    tables.addAll(ofCallbacks(target, cascade));
                     pending.addAll(attributes(target));
                 } else if (attribute.ownsTargetColumn()) {
                     tables.addAll(fenced(target.rows()));
@@ -364,7 +373,9 @@ public final class FencedEntities {
 
     /** Returns the attribute with {@code @Version}. */
     public Optional<Attribute> version(Entity entity) {
-        return attributes(entity).stream().filter(each -> each.annotation(EntityLocking.VERSION).isPresent()).findFirst();
+        return attributes(entity).stream()
+                .filter(each -> each.annotation(EntityLocking.VERSION).isPresent())
+                .findFirst();
     }
 
     /** Whether an attribute maps the epoch or sequence column. */

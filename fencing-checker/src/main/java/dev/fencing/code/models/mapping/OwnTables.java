@@ -43,8 +43,9 @@ final class OwnTables {
             Map<String, List<TableName>> found = new HashMap<>();
             module.allTypes()
                     .filter(tables::isMapped)
-                    .forEach(each -> declaredBy(each).ifPresent(name -> found.computeIfAbsent(mappedName(each), key -> new ArrayList<>())
-                            .add(name)));
+                    .forEach(each -> declaredBy(each)
+                            .ifPresent(name -> found.computeIfAbsent(mappedName(each), key -> new ArrayList<>())
+                                    .add(name)));
             byMappedName = found;
         }
         Set<String> rows = names(tables.mappedRows(entity));
@@ -65,7 +66,8 @@ final class OwnTables {
     Optional<TableName> declaredBy(Known type) {
         List<TableName> candidates = candidates(type);
         List<TableName> derived = candidates.stream()
-                .filter(each -> isDerived(each.name().replace("_", ""), mappedName(type).replace("_", "")))
+                .filter(each ->
+                        isDerived(each.name().replace("_", ""), mappedName(type).replace("_", "")))
                 .toList();
         if (derived.size() == 1) {
             return Optional.of(derived.get(0));

@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 public record EntityNames(ProgramIndex module) {
 
     private static final Pattern ENTITY_NAME = Pattern.compile("#\\{\\s*+#entityName\\s*+}");
-    private static final Pattern AS_TARGET = Pattern.compile("(?i)\\s*+(?:(?:update|versioned|delete|from|insert|into)\\s++)++" + ENTITY_NAME);
+    private static final Pattern AS_TARGET =
+            Pattern.compile("(?i)\\s*+(?:(?:update|versioned|delete|from|insert|into)\\s++)++" + ENTITY_NAME);
 
     /**
      * Returns one copy of the query for each entity that the repository may store. A generic base repository may store
@@ -33,7 +34,9 @@ public record EntityNames(ProgramIndex module) {
         if (!query.atUse().text().contains("#entityName")) {
             return List.of(query);
         }
-        List<Alternative> all = stored(place).map(Entities.Entity::name).distinct()
+        List<Alternative> all = stored(place)
+                .map(Entities.Entity::name)
+                .distinct()
                 .map(name -> new Alternative(
                         query.atUse().replace(ENTITY_NAME, name),
                         query.atHome().replace(ENTITY_NAME, name),
@@ -46,12 +49,14 @@ public record EntityNames(ProgramIndex module) {
     /** Returns the entities that a query of a generic base repository may write, if the repository decides which. */
     public List<Entities.Entity> targets(TextExpression query, EnclosingMember place) {
         boolean isOpen = rows(place.className()).filter(StaticType::isVariable).isPresent()
-                && Expansion.of(query).stream().allMatch(each -> AS_TARGET.matcher(each.atUse().text()).lookingAt());
+                && Expansion.of(query).stream()
+                        .allMatch(each -> AS_TARGET.matcher(each.atUse().text()).lookingAt());
         return isOpen ? stored(place).toList() : List.of();
     }
 
     private Stream<Entities.Entity> stored(EnclosingMember place) {
-        List<Entities.Entity> all = rows(place.className()).stream().flatMap(this::entities).toList();
+        List<Entities.Entity> all =
+                rows(place.className()).stream().flatMap(this::entities).toList();
         // Under javac, a later module may extend a public repository for another entity.
         boolean seesAll = View.of(module) == View.WHOLE_BUILD
                 || !SourceText.hasModifier(place.in().file(), place.in().type().span(), "public");
@@ -71,6 +76,7 @@ public record EntityNames(ProgramIndex module) {
         Entities entities = Entities.of(module);
         return new Generics(module)
                 .possibleTypes(rows).stream()
-                        .flatMap(type -> !rows.isVariable() ? entities.ofRows(type).stream() : entities.below(type).stream());
+                        .flatMap(type ->
+                                !rows.isVariable() ? entities.ofRows(type).stream() : entities.below(type).stream());
     }
 }

@@ -91,8 +91,9 @@ public final class EntityQueries {
                         entity.tables().stream().anyMatch(each -> each.name().equals(table)))
                 .map(entity -> TableName.of(entity.name()).name()));
         FencedEntities fenced = new FencedEntities(entities.module(), declared);
-        return new EntityQueries( entityTables(entities, each -> fenced.fenced(each.rows()), declared, today),
-    entityTables(entities, fenced::ofBulkDelete, declared, today),
+        return new EntityQueries(
+                entityTables(entities, each -> fenced.fenced(each.rows()), declared, today),
+                entityTables(entities, fenced::ofBulkDelete, declared, today),
                 parents.isEmpty() ? Optional.empty() : Optional.of(new SqlChecker(declared, today).knowing(parents)));
     }
 
@@ -103,8 +104,7 @@ public final class EntityQueries {
         Map<TableName, Wording> wordings = new HashMap<>();
         List<FencedTable> asTables = new ArrayList<>();
         for (Entity entity : entities.all()) {
-            Optional<FencedTable> table = tablesOf.apply(entity).stream()
-                    .findFirst();
+            Optional<FencedTable> table = tablesOf.apply(entity).stream().findFirst();
             TableName name = TableName.of(entity.name());
             if (table.isPresent() && tables.putIfAbsent(name, table.get()) == null) {
                 String epoch = "";
