@@ -89,6 +89,10 @@ final class Beginnings {
             for (Links.Link link : links) {
                 Member caller = link.caller();
                 boolean isNew = seen.add(caller);
+                if (caller.isCompiled() && View.of(graph.module()) == View.ONE_MODULE) {
+                    // An earlier module calls it through an interface, maybe in a job.
+                    found.add(new Beginning(Origin.UNSEEN, callee.calls(), List.of(), false));
+                }
                 // Each of a method's calls may belong to another task that it registers.
                 if (caller.isCompiled() || (!isNew && !JobCode.covers(graph, caller, link.call()))) {
                     continue;
