@@ -2,6 +2,18 @@ package dev.fencing.driver;
 
 import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
+import dev.fencing.driver.complete.ModuleReports;
+import dev.fencing.driver.find.ProgramCheck;
+import dev.fencing.driver.read.Build;
+import dev.fencing.driver.read.DeclaredNames;
+import dev.fencing.driver.read.InputState;
+import dev.fencing.driver.read.KotlinFiles;
+import dev.fencing.driver.read.LoadedModule;
+import dev.fencing.driver.read.Program;
+import dev.fencing.driver.verdict.Baselines;
+import dev.fencing.driver.verdict.BuildView;
+import dev.fencing.driver.verdict.CheckedModule;
+import dev.fencing.driver.verdict.Selection;
 import dev.fencing.input.file.FileTree;
 import dev.fencing.report.Report;
 import java.nio.file.Files;

@@ -56,14 +56,14 @@ public record Controls(Map<String, Severity> severities, List<String> excludes) 
                 changed, excludes.stream().map(String::strip).distinct().toList());
     }
 
-    boolean isOff(String ruleId) {
+    public boolean isOff(String ruleId) {
         return Stream.of(Rule.values())
                 .anyMatch(rule -> rule.id().equals(ruleId)
                         && severities.getOrDefault(ruleId, rule.defaultSeverity()) == Severity.OFF);
     }
 
     /** Matches the patterns against the inputs of a check. A pattern that matches a folder excludes its contents. */
-    Overrides resolve(Inputs inputs, Path root, Path module) {
+    public Overrides resolve(Inputs inputs, Path root, Path module) {
         Map<String, List<String>> excluded = new HashMap<>();
         for (String pattern : excludes) {
             List<String> matches = Stream.concat(

@@ -9,11 +9,11 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Parses {@code fencing.dialect}: one dialect for all files, or detection for each file. */
-final class DialectOption {
+public final class DialectOption {
 
     private DialectOption() {}
 
-    static DialectChoice of(String option) {
+    public static DialectChoice of(String option) {
         if (option.isBlank()) {
             throw new ConfigurationException(Option.DIALECT, "is empty: write auto, or leave it out.");
         }

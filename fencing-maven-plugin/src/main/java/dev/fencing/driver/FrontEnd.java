@@ -45,7 +45,7 @@ public enum FrontEnd {
     }
 
     /** Returns the options that name input files. */
-    String pathArguments() {
+    public String pathArguments() {
         return choose(
                 "-Dfencing.migrations, -Dfencing.mappers or -Dfencing.sources",
                 "-Pfencing.migrations, -Pfencing.mappers or -Pfencing.sources",

@@ -13,7 +13,7 @@ public final class Locations {
 
     private Locations() {}
 
-    static List<Location> of(CheckConfig config) {
+    public static List<Location> of(CheckConfig config) {
         List<Location> locations = new ArrayList<>();
         add(locations, config.frontEnd().choose("fencing.migrations", "PATH"), config.migrations(), config);
         add(locations, "fencing.mappers", config.mappers(), config);
@@ -37,7 +37,7 @@ public final class Locations {
     }
 
     /** Resolves a name against the module's folder, or else against the root of the build. */
-    static Path existing(String option, String name, CheckConfig config) {
+    public static Path existing(String option, String name, CheckConfig config) {
         if (name.isBlank()) {
             throw new ConfigurationException("The option " + option
                     + " is empty or has an empty entry: name a file or folder, and separate several with one comma.");

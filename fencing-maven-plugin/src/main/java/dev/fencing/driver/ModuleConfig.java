@@ -52,12 +52,12 @@ public record ModuleConfig(
         return role == Role.CHECKED;
     }
 
-    boolean isJudged() {
+    public boolean isJudged() {
         return role != Role.SKIPPED;
     }
 
     /** Returns the module as one that is only read, without the options that may have prevented that. */
-    ModuleConfig withDefaultInputs() {
+    public ModuleConfig withDefaultInputs() {
         CheckConfig plain = config.withMigrations().withMappers().withSources().withDialect("auto");
         return with(plain, checked() ? Role.APART : role);
     }

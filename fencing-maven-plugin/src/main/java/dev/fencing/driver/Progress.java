@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /** Prints what a check is doing at fixed intervals, so that short runs stay quiet and long ones do not seem to hang. */
-final class Progress implements AutoCloseable {
+public final class Progress implements AutoCloseable {
 
     static final Duration INTERVAL = Duration.ofSeconds(10);
 
@@ -28,12 +28,12 @@ final class Progress implements AutoCloseable {
                 interval.toMillis());
     }
 
-    void now(String what) {
+    public void now(String what) {
         activity = what;
     }
 
     /** Returns a callback for the start of each of {@code total} files. */
-    Consumer<String> counting(String noun, int total) {
+    public Consumer<String> counting(String noun, int total) {
         AtomicInteger started = new AtomicInteger();
         return path -> now(
                 "checking " + noun + " " + started.incrementAndGet() + " of " + total + " (" + Shown.of(path) + ")");

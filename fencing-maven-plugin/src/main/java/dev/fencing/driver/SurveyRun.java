@@ -1,5 +1,11 @@
 package dev.fencing.driver;
 
+import dev.fencing.driver.find.KotlinFindings;
+import dev.fencing.driver.find.ProgramCheck;
+import dev.fencing.driver.read.AllTables;
+import dev.fencing.driver.read.Build;
+import dev.fencing.driver.read.LoadedModule;
+import dev.fencing.driver.read.Program;
 import dev.fencing.report.Lines;
 import dev.fencing.report.Survey;
 import dev.fencing.report.SurveyReport;

@@ -31,7 +31,7 @@ public record TableIndexes(List<Path> built, List<Path> others, Declarations con
     }
 
     /** Returns what any of some modules sees. */
-    static TableIndexes of(List<TableIndexes> modules) {
+    public static TableIndexes of(List<TableIndexes> modules) {
         return new TableIndexes(
                 modules.stream().flatMap(each -> each.built.stream()).distinct().toList(),
                 modules.stream()
@@ -45,7 +45,7 @@ public record TableIndexes(List<Path> built, List<Path> others, Declarations con
     }
 
     /** Says what is less certain without the unresolved libraries. */
-    Optional<String> warning() {
+    public Optional<String> warning() {
         return Optional.of(unresolved)
                 .filter(names -> !names.isEmpty())
                 .map(names ->

@@ -1,5 +1,6 @@
 package dev.fencing.driver;
 
+import dev.fencing.driver.read.Build;
 import dev.fencing.table.Declarations;
 import java.util.List;
 

@@ -2,6 +2,7 @@ package dev.fencing.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.driver.read.Build;
 import dev.fencing.report.Survey;
 import dev.fencing.table.TableName;
 import java.io.File;

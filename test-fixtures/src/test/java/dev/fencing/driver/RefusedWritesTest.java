@@ -3,6 +3,7 @@ package dev.fencing.driver;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.fencing.driver.complete.RefusedWrites;
 import dev.fencing.fixtures.database.DatabaseServer;
 import dev.fencing.fixtures.database.H2Server;
 import dev.fencing.fixtures.database.MariaDbServer;

@@ -1,5 +1,6 @@
 package dev.fencing.driver;
 
+import dev.fencing.driver.read.Build;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ResourceDirectory;

@@ -1,8 +1,8 @@
 package dev.fencing.database.run;
 
 import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.LoadedModule;
 import dev.fencing.driver.ModuleConfig;
+import dev.fencing.driver.read.LoadedModule;
 import dev.fencing.input.Inputs;
 import dev.fencing.runtime.internal.startup.LeaseTableSetup;
 import java.sql.SQLException;

@@ -1,9 +1,9 @@
 package dev.fencing.database.run;
 
-import dev.fencing.driver.Build;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.ModuleConfig;
-import dev.fencing.driver.NamedCounters;
+import dev.fencing.driver.read.Build;
+import dev.fencing.driver.read.NamedCounters;
 import dev.fencing.runtime.Arbiter;
 import dev.fencing.runtime.EpochReset;
 import dev.fencing.runtime.FencedRows;

@@ -1,8 +1,8 @@
 package dev.fencing.database.run;
 
 import dev.fencing.database.LiveSchema;
-import dev.fencing.driver.Build;
-import dev.fencing.driver.NamedCounters;
+import dev.fencing.driver.read.Build;
+import dev.fencing.driver.read.NamedCounters;
 import dev.fencing.migration.LeaseTable;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;

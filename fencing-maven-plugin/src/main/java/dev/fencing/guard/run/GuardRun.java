@@ -1,10 +1,10 @@
 package dev.fencing.guard.run;
 
-import dev.fencing.driver.Build;
 import dev.fencing.driver.CheckConfig;
 import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.DeclaredNames;
-import dev.fencing.driver.LoadedModule;
+import dev.fencing.driver.read.Build;
+import dev.fencing.driver.read.DeclaredNames;
+import dev.fencing.driver.read.LoadedModule;
 import dev.fencing.guard.GuardDialect;
 import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.GuardScript;

@@ -1,7 +1,7 @@
 package dev.fencing.guard.run;
 
 import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.LoadedModule;
+import dev.fencing.driver.read.LoadedModule;
 import dev.fencing.guard.GuardedTable;
 import dev.fencing.input.file.Step;
 import dev.fencing.input.flyway.FlywayLayout;

@@ -1,9 +1,9 @@
 package dev.fencing.migration.run;
 
-import dev.fencing.driver.Build;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.FrontEnd;
-import dev.fencing.driver.LoadedModule;
+import dev.fencing.driver.read.Build;
+import dev.fencing.driver.read.LoadedModule;
 import dev.fencing.migration.run.MigrationTargets.Candidate;
 import dev.fencing.report.Printable;
 import dev.fencing.table.TableName;

@@ -1,9 +1,9 @@
 package dev.fencing.migration.run;
 
 import dev.fencing.driver.BuildRun;
-import dev.fencing.driver.IndirectCheck;
-import dev.fencing.driver.LoadedModule;
 import dev.fencing.driver.ModuleConfig;
+import dev.fencing.driver.find.IndirectCheck;
+import dev.fencing.driver.read.LoadedModule;
 import dev.fencing.migration.check.MigrationCheck;
 import dev.fencing.migration.run.MigrationTargets.Loaded;
 import dev.fencing.report.Report;

@@ -1,14 +1,14 @@
 package dev.fencing.migration.run;
 
-import dev.fencing.driver.Build;
 import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.DeclaredNames;
-import dev.fencing.driver.ForeignDeclarations;
 import dev.fencing.driver.FrontEnd;
-import dev.fencing.driver.LoadedModule;
-import dev.fencing.driver.NamedCounters;
-import dev.fencing.driver.RefusedWrites;
 import dev.fencing.driver.Shown;
+import dev.fencing.driver.complete.ForeignDeclarations;
+import dev.fencing.driver.complete.RefusedWrites;
+import dev.fencing.driver.read.Build;
+import dev.fencing.driver.read.DeclaredNames;
+import dev.fencing.driver.read.LoadedModule;
+import dev.fencing.driver.read.NamedCounters;
 import dev.fencing.guard.GuardedTable;
 import dev.fencing.guard.run.BuildModule;
 import dev.fencing.guard.run.RealTables;

@@ -3,7 +3,7 @@ package dev.fencing.migration.run;
 import dev.fencing.driver.CheckConfig;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.FrontEnd;
-import dev.fencing.driver.LoadedModule;
+import dev.fencing.driver.read.LoadedModule;
 import dev.fencing.guard.GuardedTable;
 import dev.fencing.guard.ScriptedGuard;
 import dev.fencing.guard.run.Dependencies;

@@ -1,7 +1,7 @@
 package dev.fencing.migration.run;
 
-import dev.fencing.driver.Build;
-import dev.fencing.driver.Program;
+import dev.fencing.driver.read.Build;
+import dev.fencing.driver.read.Program;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,9 +1,9 @@
 package dev.fencing.migration.run;
 
-import dev.fencing.driver.Build;
-import dev.fencing.driver.ForeignDeclarations;
-import dev.fencing.driver.LoadedModule;
-import dev.fencing.driver.Program;
+import dev.fencing.driver.complete.ForeignDeclarations;
+import dev.fencing.driver.read.Build;
+import dev.fencing.driver.read.LoadedModule;
+import dev.fencing.driver.read.Program;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.file.ReportPath;
 import dev.fencing.rule.check.UnreadPart;

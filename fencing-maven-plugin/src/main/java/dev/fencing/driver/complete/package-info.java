@@ -1,0 +1,5 @@
+/** Completes a module's findings to a report, with unread input, guards and coverage. */
+@NullMarked
+package dev.fencing.driver.complete;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,241 @@
+package dev.fencing.driver.find;
+
+import dev.fencing.driver.Progress;
+import dev.fencing.driver.read.Build;
+import dev.fencing.driver.read.LoadedModule;
+import dev.fencing.driver.read.Program;
+import dev.fencing.input.Inputs;
+import dev.fencing.input.config.Setting;
+import dev.fencing.input.mybatis.MapperStatement;
+import dev.fencing.migration.check.MigrationCheck;
+import dev.fencing.report.Counted;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.EntryPoint;
+import dev.fencing.rule.FenceChecker;
+import dev.fencing.rule.InternalAccess;
+import dev.fencing.rule.JavaPlace;
+import dev.fencing.rule.NamedWrite;
+import dev.fencing.rule.context.EpochCounters;
+import dev.fencing.rule.result.ResultMerger;
+import dev.fencing.schema.Schema;
+import dev.fencing.source.JavaSources;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
+import dev.fencing.table.TableName;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Checks the SQL of each module of a program, and then all their Java sources at once. The findings then pass the
+ * {@link FindingStages}.
+ */
+public final class ProgramCheck {
+
+    /**
+     * What was found in the files of one module.
+     *
+     * @param schema the schema after the module's own migrations
+     */
+    public record Found(CheckResult result, List<EntryPoint> entryPoints, Schema schema) {}
+
+    private final Program program;
+    private final List<LoadedModule> group;
+    private final JavaSources sources;
+    private final Declarations declarations;
+    private final LocalDate today;
+    private final Progress progress;
+    private final Map<LoadedModule, Schema> schemas = new HashMap<>();
+
+    public ProgramCheck(Build build, Program program, LocalDate today, Progress progress) {
+        int files = program.read().stream()
+                .mapToInt(each -> each.inputs().sources().size())
+                .sum();
+        progress.now("parsing " + Counted.of(files, "source file"));
+        this.program = program;
+        this.group = build.inGroup(program.tableGroup());
+        this.sources = program.sources();
+        this.declarations = build.declarations(program);
+        this.today = today;
+        this.progress = progress;
+    }
+
+    public Map<LoadedModule, Found> run() {
+        FenceChecker checker = InternalAccess.withCounters(new FenceChecker(declarations, today), counters());
+        progress.now("reading the schema from migrations");
+        for (LoadedModule module : program.judged()) {
+            schemas.put(module, new MigrationCheck(module.inputs(), checker).schema());
+        }
+        Schema shared = sharedSchema(checker);
+        IndirectCheck indirect = IndirectCheck.of(program.read(), declarations, checker, shared);
+        return checker.acrossStatements(each -> check(each, shared, indirect));
+    }
+
+    /** A module's migrations may change the counter that another module's claims use. */
+    private EpochCounters counters() {
+        return sources.counters(declarations)
+                .and(group.stream()
+                        .flatMap(module -> module.inputs().tools().sharedCounter().stream())
+                        .map(Setting::withDefaults))
+                .andOfClaims(
+                        group.stream()
+                                .flatMap(module -> module.inputs().texts().entrySet().stream())
+                                .filter(file -> !file.getKey().endsWith(".java"))
+                                .map(Map.Entry::getValue)
+                                .toList(),
+                        declarations);
+    }
+
+    /** Java code runs on the schema that the migrations of all modules leave. */
+    private Schema sharedSchema(FenceChecker checker) {
+        Schema schema = Schema.unknown();
+        boolean isFirst = true;
+        for (LoadedModule module : program.read()) {
+            if (!module.inputs().histories().isEmpty()) {
+                Schema own = isFirst ? schemas.get(module) : null;
+                schema = own != null ? own : new MigrationCheck(module.inputs(), checker).after(schema);
+                isFirst = false;
+            }
+        }
+        return schema;
+    }
+
+    private Map<LoadedModule, Found> check(FenceChecker checker, Schema shared, IndirectCheck indirect) {
+        Map<String, JavaPlace> methods = statements().findAny().isEmpty() ? Map.of() : sources.mapperMethods();
+        Map<LoadedModule, List<CheckResult>> results = new LinkedHashMap<>();
+        List<MapperCheck.Result> mappers = new ArrayList<>();
+        for (LoadedModule module : program.judged()) {
+            FenceChecker afterwards = indirect.inform(checker.knowing(schema(module)));
+            MapperCheck.Result own = new MapperCheck(
+                            afterwards, declarations, methods, sources.checkedTypes(), sources::runsOnlyInJobs)
+                    .check(module.inputs().statements(), List.of());
+            mappers.add(own);
+            results.put(module, otherThanJava(module, checker, afterwards, own.found()));
+        }
+        FenceChecker ofCode = indirect.inform(checker.knowing(shared));
+        mappers.add(new MapperCheck(ofCode, declarations, methods, Set.of(), method -> false)
+                .check(List.of(), otherStatements()));
+        NamedWrites named = new NamedWrites(sources.size() == 0 ? Map.of() : results, declarations, methods.keySet());
+        JavaSources.Checked java = java(ofCode, mappers, named.all());
+        KotlinFindings kotlin = new KotlinFindings(program);
+        Map<LoadedModule, CheckResult> sql = new LinkedHashMap<>();
+        results.forEach(
+                (module, own) -> sql.put(module, MapperCheck.withJobs(ResultMerger.all(own), mappers, java.jobs())));
+        FindingStages stages = new FindingStages(
+                program,
+                mappers,
+                sql,
+                named,
+                java.followed(),
+                indirect,
+                kotlin,
+                module -> new KotlinComments(
+                        module, strings -> sources.checkLookedUp(strings, declarations, ofCode, today)),
+                (module, result) -> migrations(module, checker).inHistory(result));
+        Map<LoadedModule, Found> found = new LinkedHashMap<>();
+        stages.apply(java.result().and(incomparableEpochs(java.result(), mappers)))
+                .forEach((module, result) -> {
+                    Set<String> paths = module.sourcePaths();
+                    List<EntryPoint> entryPoints = java.entryPoints().stream()
+                            .filter(each -> paths.contains(each.path()))
+                            .map(kotlin::moved)
+                            .toList();
+                    found.put(module, new Found(result, entryPoints, schema(module)));
+                });
+        return found;
+    }
+
+    /** @param afterwards a checker that knows the schema after the module's migrations */
+    private List<CheckResult> otherThanJava(
+            LoadedModule module, FenceChecker checker, FenceChecker afterwards, CheckResult mappers) {
+        Inputs inputs = module.inputs().withoutScripts(module.overrides().excludedPaths());
+        List<CheckResult> results = new ArrayList<>();
+        progress.now("checking migrations");
+        results.add(migrations(module, checker).sql());
+        results.add(ScriptCheck.of(
+                inputs.scripts(),
+                afterwards,
+                progress.counting("script", inputs.scripts().size())));
+        progress.now("checking mappers and queries");
+        results.add(mappers);
+        results.add(sources.checkQueries(inputs.entityWrites(), declarations, today));
+        results.add(sources.checkLookedUp(inputs.lookedUp(), declarations, afterwards, today));
+        results.add(sources.checkRelations(inputs.mapped(), declarations, today));
+        return results;
+    }
+
+    private JavaSources.Checked java(FenceChecker checker, List<MapperCheck.Result> mappers, List<NamedWrite> named) {
+        Set<String> withUpdateCount = new HashSet<>();
+        Map<String, List<TableName>> leftToCallers = new HashMap<>();
+        for (MapperCheck.Result each : mappers) {
+            withUpdateCount.addAll(each.methodsWithUpdateCount());
+            each.leftToCallers()
+                    .forEach((method, tables) -> leftToCallers
+                            .computeIfAbsent(method, key -> new ArrayList<>())
+                            .addAll(tables));
+        }
+        CheckResult unseen =
+                sources.checkMappers(statements().map(MapperStatement::method).collect(Collectors.toSet()));
+        JavaSources.Checked java = sources.check(
+                declarations,
+                checker,
+                today,
+                withUpdateCount,
+                leftToCallers,
+                statements()
+                        .collect(Collectors.toMap(
+                                MapperStatement::method, MapperStatement::variants, (one, other) -> one)),
+                named,
+                progress.counting("source file", sources.size()));
+        return new JavaSources.Checked(unseen.and(java.result()), java.entryPoints(), java.followed(), java.jobs());
+    }
+
+    private CheckResult incomparableEpochs(CheckResult java, List<MapperCheck.Result> mappers) {
+        return sources.checkCounters(
+                declarations,
+                Stream.concat(Stream.of(java), mappers.stream().map(MapperCheck.Result::found))
+                        .flatMap(each -> each.sites().stream()),
+                Stream.concat(group.stream(), program.read().stream())
+                        .flatMap(module -> module.inputs().tools().sharedCounter().stream())
+                        .map(Setting::withDefaults)
+                        .filter(name -> !name.isEmpty())
+                        .findFirst(),
+                () -> statements()
+                        .collect(Collectors.toMap(
+                                MapperStatement::method,
+                                each -> each.variants().get(0).text().text(),
+                                (one, other) -> one)));
+    }
+
+    /** Returns the mapper statements of all modules that use the database. */
+    private Stream<MapperStatement> statements() {
+        return group.stream().flatMap(each -> each.inputs().statements().stream());
+    }
+
+    /** Only for a table without an epoch column does it matter who calls the mapper of an unchecked module. */
+    private List<MapperStatement> otherStatements() {
+        List<LoadedModule> judged = program.judged();
+        return declarations.fenced().stream().allMatch(FencedTable::hasEpochColumn)
+                ? List.of()
+                : Stream.concat(group.stream(), program.read().stream())
+                        .distinct()
+                        .filter(each -> !judged.contains(each))
+                        .flatMap(each -> each.inputs().statements().stream())
+                        .toList();
+    }
+
+    private Schema schema(LoadedModule module) {
+        return schemas.getOrDefault(module, Schema.unknown());
+    }
+
+    private static MigrationCheck migrations(LoadedModule module, FenceChecker checker) {
+        return new MigrationCheck(module.inputs(), checker, module.config().dialect());
+    }
+}

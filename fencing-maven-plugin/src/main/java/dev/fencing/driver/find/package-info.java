@@ -1,0 +1,5 @@
+/** Checks the SQL and the sources of a program, and places the findings in its modules. */
+@NullMarked
+package dev.fencing.driver.find;
+
+import org.jspecify.annotations.NullMarked;

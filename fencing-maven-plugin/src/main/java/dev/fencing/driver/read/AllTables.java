@@ -1,0 +1,112 @@
+package dev.fencing.driver.read;
+
+import dev.fencing.input.file.Step;
+import dev.fencing.migration.LeaseTable;
+import dev.fencing.sql.Chars;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
+import dev.fencing.table.TableName;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Declares every table that a program's migrations, entities, mappers and SQL name. A wrong guess does no harm, because
+ * the survey shows only the tables for which the check then finds a write.
+ */
+public final class AllTables {
+    /** White space, or the end of one string literal and the start of the next. */
+    private static final String GAP = "(?:[\\s+\"]|\\\\n)++";
+
+    private static final String QUOTES = "[\\\\\"`\\[\\]]*+";
+    private static final String NAME = GAP + QUOTES + "(?:[\\w${}]++" + QUOTES + "\\." + QUOTES + ")?([a-z_]\\w*+)";
+
+    private static final Pattern NAMED = Pattern.compile(
+            "(?i)(?=[cdimrtuw])\\b(?:(?:(?:create|drop)\\s++(?:\\w++\\s++)?table(?:\\s++if(?:\\s++not)?\\s++exists)?|rename\\s++to|delete\\s++from"
+                    // An entity's quoted name is used as it is written.
+                    + "|table\\(name\\s*+=\\s*+(?=\"[`\\\\])"
+                    + "|(?:insert|ignore|merge|replace)\\s++into|truncate\\s++table|(?:withTableName\\(|table\\(|table(?:_name)?\\s*+=\\s*+)(?=\"))"
+                    + NAME
+                    + "|update" + NAME + QUOTES + GAP + "(?:\\w++" + GAP + "){0,2}(?:set|<set|<trim|join)\\b)");
+
+    /** The constants of jOOQ's generated classes, which are often not among the sources. */
+    private static final Pattern GENERATED = Pattern.compile("ables\\.(?:[A-Z]\\w*+\\.)??([A-Z][A-Z\\d_]++)\\b");
+
+    private AllTables() {}
+
+    public static Declarations in(Build build, Program program) {
+        Set<String> names = new TreeSet<>();
+        build.declarations(program)
+                .fenced()
+                .forEach(table -> names.add(table.name().name()));
+        Set<String> dropped = new HashSet<>();
+        Set<String> inCode = new HashSet<>();
+        for (LoadedModule module : build.inGroup(program.tableGroup())) {
+            Step.textsOf(module.inputs().histories())
+                    .flatMap(each -> found(each.text().chars()))
+                    .forEach(found -> {
+                        names.add(name(found));
+                        if (isDrop(found)) {
+                            dropped.add(name(found));
+                        } else {
+                            dropped.remove(name(found));
+                        }
+                    });
+            module.inputs()
+                    .texts()
+                    .forEach((path, text) -> found(text)
+                            .filter(found -> !isDrop(found))
+                            .map(AllTables::name)
+                            .forEach((path.endsWith(".sql") ? names : inCode)::add));
+        }
+        // A table that the code still writes may be created in another way.
+        names.removeAll(dropped);
+        names.addAll(inCode);
+        // Of an entity's possible names, take the one in the SQL, or else the one in snake case.
+        Set<String> known =
+                names.stream().map(name -> name.replace("_", "")).collect(Collectors.toCollection(HashSet::new));
+        program.sources()
+                .mappedTables()
+                .map(TableName::name)
+                .sorted(Comparator.comparing(String::length).reversed())
+                .filter(name -> known.add(name.replace("_", "")))
+                .forEach(names::add);
+        // Without any table, the check would not read the code, and find no job.
+        names.add(LeaseTable.DEFAULT_NAME);
+        return new Declarations(
+                names.stream()
+                        .map(name -> new FencedTable(
+                                TableName.of(name),
+                                "",
+                                FencedTable.Comparison.STRICT,
+                                Optional.empty(),
+                                Optional.empty(),
+                                FencedTable.Fence.TRANSACTION))
+                        .toList(),
+                List.of());
+    }
+
+    private static Stream<MatchResult> found(Chars text) {
+        return Stream.concat(
+                NAMED.matcher(text).results(),
+                text.indexOf("org.jooq", 0) < 0
+                        ? Stream.empty()
+                        : GENERATED.matcher(text).results());
+    }
+
+    private static String name(MatchResult found) {
+        return found.group(found.start(1) < 0 ? 2 : 1).toLowerCase(Locale.ROOT);
+    }
+
+    private static boolean isDrop(MatchResult found) {
+        return found.group().regionMatches(true, 0, "drop", 0, "drop".length());
+    }
+}

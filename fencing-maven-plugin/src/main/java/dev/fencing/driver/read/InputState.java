@@ -1,0 +1,63 @@
+package dev.fencing.driver.read;
+
+import dev.fencing.driver.CheckConfig;
+import dev.fencing.input.Inputs;
+import dev.fencing.input.file.Step;
+import dev.fencing.rule.check.UnreadPart;
+import dev.fencing.sql.Chars;
+import dev.fencing.sql.SqlSource;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * What the check of a module depends on, in a form that is small enough to keep while the build runs.
+ *
+ * @param texts the hash of each file, by its path
+ * @param sql the hashes of the migrations and scripts after their placeholders were replaced
+ */
+public record InputState(List<Object> options, Map<String, Integer> texts, List<Integer> sql, Set<Path> libraries) {
+
+    public static final InputState UNKNOWN = new InputState(List.of(), Map.of(), List.of(), Set.of());
+
+    public static InputState of(CheckConfig config, Inputs inputs) {
+        Map<String, Integer> texts = new HashMap<>();
+        inputs.unread().stream().map(UnreadPart::path).forEach(path -> texts.put(path, 0));
+        inputs.texts().forEach((path, text) -> texts.put(path, hash(text)));
+        Stream<SqlSource> migrations = Step.textsOf(inputs.histories());
+        return new InputState(
+                List.of(
+                        config.tables(),
+                        config.claimTables(),
+                        config.migrations(),
+                        config.mappers(),
+                        config.sources(),
+                        config.dialect(),
+                        config.baseline(),
+                        config.allowEmpty(),
+                        config.controls(),
+                        config.declaring().configured(),
+                        config.declaring().unresolved()),
+                texts,
+                Stream.concat(migrations, inputs.scripts().stream())
+                        .map(each -> hash(each.text().chars()))
+                        .toList(),
+                Set.copyOf(config.declaring().others()));
+    }
+
+    /** {@link Chars#hashCode} looks only at the beginning. */
+    private static int hash(Chars text) {
+        return text.chars().reduce(0, (hash, c) -> 31 * hash + c);
+    }
+
+    /** Whether a check of this state says all that a check of a later one would. */
+    public boolean covers(InputState later) {
+        return options.equals(later.options)
+                && texts.equals(later.texts)
+                && sql.equals(later.sql)
+                && libraries.containsAll(later.libraries);
+    }
+}

@@ -1,0 +1,157 @@
+package dev.fencing.driver.read;
+
+import dev.fencing.driver.CheckConfig;
+import dev.fencing.input.file.ReportPath;
+import dev.fencing.input.format.TextFile;
+import dev.fencing.rule.parse.SqlParser;
+import dev.fencing.source.FileRelations;
+import dev.fencing.source.JavaFile;
+import dev.fencing.source.JavaSources;
+import dev.fencing.source.ProjectClassPath;
+import dev.fencing.table.Declarations;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Modules whose Java sources are analysed together, so that paths are followed from any of them into any other. */
+public final class Program implements AutoCloseable {
+
+    private final List<LoadedModule> own;
+    private final List<LoadedModule> read;
+    private final ModuleRelations relations;
+    private final DeclaredNames names;
+    private final Map<String, LoadedModule> moduleOfFile = new HashMap<>();
+    private @Nullable ProjectClassPath classPath;
+    private @Nullable JavaSources sources;
+    private @Nullable Declarations annotated;
+
+    /**
+     * @param own the modules that are judged in this program, if they are checked at all
+     * @param read these, and the other modules whose sources they may call or be called by
+     */
+    Program(List<LoadedModule> own, List<LoadedModule> read, ModuleRelations relations, DeclaredNames names) {
+        this.names = names;
+        this.own = List.copyOf(own);
+        this.read = read;
+        this.relations = relations;
+    }
+
+    List<LoadedModule> own() {
+        return own;
+    }
+
+    public List<LoadedModule> read() {
+        return read;
+    }
+
+    public List<LoadedModule> checked() {
+        return own.stream().filter(each -> each.module().checked()).toList();
+    }
+
+    /** Returns the modules that a run of the whole build checks. Findings are the same, whichever are selected. */
+    public List<LoadedModule> judged() {
+        return own.stream().filter(each -> each.module().isJudged()).toList();
+    }
+
+    /** Returns the options that all its own modules share: the root, the dialect and the front end. */
+    CheckConfig config() {
+        return own.get(0).config();
+    }
+
+    public String tableGroup() {
+        return own.get(0).module().tableGroup();
+    }
+
+    public boolean servesTests() {
+        return relations.servesTests(own.get(0));
+    }
+
+    /** Returns the tables that annotations declare in the modules that it reads. */
+    public Declarations annotated() {
+        if (annotated == null) {
+            annotated = read.stream().anyMatch(LoadedModule::mayDeclareTables)
+                    ? sources().declared()
+                    : Declarations.none();
+        }
+        return annotated;
+    }
+
+    /** Parses the sources. An excluded file is treated like one of an unchecked module: it is known, but not judged. */
+    public JavaSources sources() {
+        if (sources == null) {
+            Set<String> judged = new HashSet<>();
+            for (LoadedModule module : judged()) {
+                Set<String> excluded = module.overrides().excludedPaths();
+                module.inputs().sources().stream()
+                        .map(TextFile::path)
+                        .filter(path -> !excluded.contains(path))
+                        .forEach(judged::add);
+            }
+            Map<String, JavaFile> files = new LinkedHashMap<>();
+            for (LoadedModule module : read) {
+                for (TextFile file : module.inputs().sources()) {
+                    String path = path(module, file);
+                    files.putIfAbsent(path, new JavaFile(path, file.text()));
+                    moduleOfFile.putIfAbsent(path, module);
+                }
+            }
+            classPath = new ProjectClassPath(read.stream()
+                    .map(each -> each.config().declaring())
+                    .flatMap(each -> Stream.concat(each.built().stream(), each.others().stream()))
+                    .distinct()
+                    .toList());
+            sources = JavaSources.read(
+                    files.values().stream()
+                            .filter(file -> judged.contains(file.path()))
+                            .toList(),
+                    files.values().stream()
+                            .filter(file -> !judged.contains(file.path()))
+                            .toList(),
+                    read.stream()
+                            .flatMap(each -> each.inputs().mapped().stream())
+                            .toList(),
+                    read.stream()
+                            .flatMapToInt(each -> each.config().release().stream())
+                            .max(),
+                    classPath,
+                    SqlParser.forDialect(config().dialect()),
+                    new FileRelations(
+                            ofFiles((user, used) -> relations.withUsed(user).contains(used)),
+                            ofFiles(relations::runTogether)));
+            sources.configureNames(names.prefixes(), names::isCreated);
+        }
+        return sources;
+    }
+
+    /** Returns the path of a source of any module, as the reports of this program show it. */
+    public String path(LoadedModule module, TextFile file) {
+        return module.config().root().equals(config().root())
+                ? file.path()
+                : ReportPath.of(config().root(), file.file());
+    }
+
+    /** A compiled class has no module, and is related to all. */
+    private BiPredicate<String, String> ofFiles(BiPredicate<LoadedModule, LoadedModule> relation) {
+        return (one, other) -> {
+            LoadedModule first = moduleOfFile.get(one);
+            LoadedModule second = moduleOfFile.get(other);
+            return first == null || second == null || first.equals(second) || relation.test(first, second);
+        };
+    }
+
+    /** Frees the syntax trees and the class path. */
+    @Override
+    public void close() {
+        sources = null;
+        if (classPath != null) {
+            classPath.close();
+            classPath = null;
+        }
+    }
+}

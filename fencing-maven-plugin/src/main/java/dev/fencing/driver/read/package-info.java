@@ -1,0 +1,5 @@
+/** Reads the modules of a build, groups them into programs, and collects the tables that they declare. */
+@NullMarked
+package dev.fencing.driver.read;
+
+import org.jspecify.annotations.NullMarked;

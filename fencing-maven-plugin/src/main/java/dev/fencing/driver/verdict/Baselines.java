@@ -1,0 +1,64 @@
+package dev.fencing.driver.verdict;
+
+import dev.fencing.baseline.Baseline;
+import dev.fencing.baseline.BaselineException;
+import dev.fencing.baseline.BaselineFile;
+import dev.fencing.driver.CheckConfig;
+import dev.fencing.driver.ConfigurationException;
+import dev.fencing.driver.FrontEnd;
+import dev.fencing.driver.FrontEnd.Option;
+import dev.fencing.driver.Locations;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Finds a module's baseline: the configured file, or else the nearest default file up to the root of the build. */
+public final class Baselines {
+
+    private Baselines() {}
+
+    /** Returns the file to read. A configured one must exist. */
+    public static Path source(CheckConfig config) {
+        return config.baseline()
+                .map(name -> Locations.existing(config.frontEnd().name(Option.BASELINE), name, config))
+                .orElseGet(() -> nearest(config));
+    }
+
+    /** Returns the file to write. */
+    public static Path target(CheckConfig config) {
+        return config.baseline()
+                .map(name -> Locations.resolved(config.frontEnd().name(Option.BASELINE), name, config.folder()))
+                .orElseGet(() -> nearest(config));
+    }
+
+    /** Reads a baseline, which is empty if the file does not exist. */
+    public static Baseline read(Path file, FrontEnd frontEnd) {
+        return read(file, each -> BaselineFile.load(each, frontEnd.pruneCommand()));
+    }
+
+    /** The same, but both sides of a merge conflict are read. */
+    public static Baseline readMerged(Path file) {
+        return read(file, BaselineFile::loadMerged);
+    }
+
+    private static Baseline read(Path file, Function<Path, Baseline> loader) {
+        try {
+            return Files.exists(file) ? loader.apply(file) : Baseline.empty();
+        } catch (BaselineException malformed) {
+            throw new ConfigurationException(String.valueOf(malformed.getMessage()));
+        }
+    }
+
+    private static Path nearest(CheckConfig config) {
+        Path root = config.root().toAbsolutePath().normalize();
+        return Stream.iterate(
+                        config.folder().toAbsolutePath().normalize(),
+                        at -> at != null && at.startsWith(root),
+                        Path::getParent)
+                .map(folder -> folder.resolve(BaselineFile.DEFAULT_NAME))
+                .filter(Files::exists)
+                .findFirst()
+                .orElse(root.resolve(BaselineFile.DEFAULT_NAME));
+    }
+}

@@ -1,0 +1,102 @@
+package dev.fencing.driver.verdict;
+
+import dev.fencing.baseline.Baseline;
+import dev.fencing.driver.CheckConfig;
+import dev.fencing.driver.ConfigurationException;
+import dev.fencing.driver.ModuleConfig;
+import dev.fencing.driver.read.InputState;
+import dev.fencing.driver.read.KotlinFiles;
+import dev.fencing.report.Report;
+import dev.fencing.report.ReportedFinding;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * A judged module with its report, before any baseline is applied.
+ *
+ * @param moduleFolders the folders of the build's modules
+ * @param state what the report was computed from
+ * @param uncompiled the Kotlin files without current classes
+ */
+public record CheckedModule(
+        ModuleConfig module, Report report, List<Path> moduleFolders, InputState state, List<String> uncompiled) {
+
+    public CheckConfig config() {
+        return module.config();
+    }
+
+    /** Whether this run reports its findings. */
+    public boolean isSelected() {
+        return module.checked();
+    }
+
+    CheckedModule adding(List<ReportedFinding> findings) {
+        return new CheckedModule(module, report.adding(findings), moduleFolders, state, uncompiled);
+    }
+
+    /**
+     * Returns the findings of some modules as one report. A baseline applies to them together, because an entry may
+     * name another place on a path than its finding does.
+     */
+    public static Report together(List<CheckedModule> all) {
+        Set<Finding> seen = new HashSet<>();
+        List<ReportedFinding> findings = all.stream()
+                .flatMap(each -> each.report().findings().stream())
+                // Two modules can read the same file, or show the same finding.
+                .filter(each -> seen.add(each.finding()))
+                .toList();
+        return new Report(
+                findings, List.of(), List.of(), List.of(), all.get(0).report().coverage());
+    }
+
+    /** Returns the module's report, with the findings suppressed that are so in the report of all modules. */
+    public Report suppressedAs(Report together) {
+        Set<Finding> suppressed = new HashSet<>();
+        together.baselined().forEach(each -> suppressed.add(each.finding()));
+        // A baseline may have lowered the severity of a finding, or added to its message.
+        Map<Finding, ReportedFinding> changed = new HashMap<>();
+        together.findings().stream()
+                .filter(each -> each.finding().paths().isPresent()
+                        || each.finding().code().isPresent()
+                        || each.finding().indirection().isPresent())
+                .forEach(each -> changed.put(each.fingerprint().finding(), each));
+        return new Report(
+                report.shown().stream()
+                        .filter(each -> !suppressed.contains(each.finding()))
+                        .map(each -> changed.getOrDefault(each.finding(), each))
+                        .toList(),
+                report.shown().stream()
+                        .filter(each -> suppressed.contains(each.finding()))
+                        .toList(),
+                List.of(),
+                report.sites(),
+                report.coverage(),
+                report.entryPoints(),
+                Baseline.empty());
+    }
+
+    /** Without their classes, the strings of correct Kotlin code have findings, which no baseline should accept. */
+    public void requireCompiled() {
+        for (ReportedFinding each : report.findings()) {
+            String path = each.finding().path();
+            if (each.rule() == Rule.UnreadInput
+                    && uncompiled.contains(path)
+                    && !config().project().classes().isEmpty()) {
+                throw new ConfigurationException(
+                        frontEnd -> path + " has no current classes. " + KotlinFiles.howToCompile(frontEnd)
+                                + " If the build does not compile it, exclude it. Nothing was written.");
+            }
+        }
+    }
+
+    /** Returns the entries that this run has checked, given the report of all modules with their baseline applied. */
+    BaselineScope scope(Report together) {
+        return new BaselineScope(module, suppressedAs(together), moduleFolders);
+    }
+}
