@@ -1,5 +1,11 @@
 package dev.fencing.driver;
 
+import dev.fencing.driver.find.KotlinFindings;
+import dev.fencing.driver.find.ProgramCheck;
+import dev.fencing.driver.read.AllTables;
+import dev.fencing.driver.read.Build;
+import dev.fencing.driver.read.LoadedModule;
+import dev.fencing.driver.read.Program;
 import dev.fencing.report.Lines;
 import dev.fencing.report.Survey;
 import dev.fencing.report.SurveyReport;
@@ -73,6 +79,7 @@ public final class SurveyRun {
         build.declare(program, AllTables.in(build, program));
         Map<LoadedModule, ProgramCheck.Found> results =
                 new ProgramCheck(build, program, LocalDate.now(ZoneId.systemDefault()), progress).run();
+        results.keySet().retainAll(program.checked());
         progress.now("following the jobs");
         List<SurveyedJob> found = program.sources().jobs();
         Set<String> files = found.stream().map(SurveyedJob::path).collect(Collectors.toSet());
