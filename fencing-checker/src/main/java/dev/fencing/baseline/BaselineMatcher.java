@@ -60,7 +60,7 @@ public final class BaselineMatcher {
         List<BaselineEntry> current = baseline.filter(each -> !each.isLegacy()).entries();
         this.baseline = baseline;
         this.view = view;
-        this.occurrences = new Occurrences(names);
+        this.occurrences = new Occurrences(names, baseline, view);
         this.pairing = new Pairing(current, view);
         this.legacy = new LegacyMatcher(baseline.filter(BaselineEntry::isLegacy), names, occurrences::file, view);
         this.reclassified = new Reclassified(baseline, this::unused);

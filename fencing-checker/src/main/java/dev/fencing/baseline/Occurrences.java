@@ -8,14 +8,17 @@ import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.Finding;
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.StatementDigest;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Divides findings into {@linkplain Occurrence occurrences}, and computes their fingerprints. */
@@ -28,12 +31,19 @@ final class Occurrences {
     private record Statement(String fingerprint, String text, String source, int start) {}
 
     private final UnaryOperator<String> names;
+    private final Set<String> recorded;
+    private final List<String> undeclared;
     private final Map<String, Fingerprints> files = new HashMap<>();
     private final Map<String, Migrations> migrations = new HashMap<>();
     private final IdentityHashMap<CallPaths.Write, List<Statement>> statements = new IdentityHashMap<>();
 
     /** @param names converts the paths of findings to those of the baseline */
-    Occurrences(UnaryOperator<String> names) {
+    Occurrences(UnaryOperator<String> names, Baseline baseline, SourceView view) {
+        this.recorded = baseline.entries().stream().map(BaselineEntry::table).collect(Collectors.toSet());
+        this.undeclared = recorded.stream()
+                .filter(table -> !table.isEmpty() && !view.isDeclared(table))
+                .sorted()
+                .toList();
         this.names = names;
     }
 
@@ -160,7 +170,7 @@ final class Occurrences {
         return (elsewhere.isEmpty() ? List.of(write.write()) : elsewhere)
                 .stream()
                         .map(each -> each.isCompiled()
-                                ? new Statement(hash(write.table(), each.member()), each.member(), "", 0)
+                                ? new Statement(hash(inBaseline(write.table()), each.member()), each.member(), "", 0)
                                 : statement(
                                         write.table(),
                                         each.at(),
@@ -174,7 +184,7 @@ final class Occurrences {
     private Statement statement(String table, Finding at, CharSequence source, Supplier<String> otherwise) {
         Optional<CodeSummary> code = at.code().filter(each -> !each.hash().isEmpty());
         return new Statement(
-                hash(table, code.map(CodeSummary::hash).orElseGet(otherwise)),
+                hash(inBaseline(table), code.map(CodeSummary::hash).orElseGet(otherwise)),
                 code.map(CodeSummary::sql)
                         .or(() -> at.statement().map(StatementDigest::text))
                         .filter(sql -> !sql.isEmpty())
@@ -192,8 +202,18 @@ final class Occurrences {
                 1,
                 statement.text(),
                 BaselineEntry.CURRENT,
-                table,
+                inBaseline(table),
                 owner);
+    }
+
+    /** Releases up to 0.7.0 did not know the table prefix of MyBatis-Plus, and recorded the name without it. */
+    private String inBaseline(String table) {
+        return recorded.contains(table)
+                ? table
+                : undeclared.stream()
+                        .filter(table::endsWith)
+                        .max(Comparator.comparingInt(String::length))
+                        .orElse(table);
     }
 
     private static String hash(String table, String code) {

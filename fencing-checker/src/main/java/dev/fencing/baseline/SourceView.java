@@ -14,6 +14,11 @@ public interface SourceView {
         return false;
     }
 
+    /** Whether a table is declared under this name. */
+    default boolean isDeclared(String table) {
+        return true;
+    }
+
     /** Whether a job may exist in code that this run could not read. */
     default boolean mayLackJobs() {
         return false;

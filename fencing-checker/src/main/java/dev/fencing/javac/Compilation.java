@@ -178,7 +178,8 @@ final class Compilation {
         baseline = CompilerBaseline.load(
                 flags.get(Options.BASELINE),
                 flags.get(Options.ROOT),
-                sorted.stream().map(each -> URI.create(each.path())).toList());
+                sorted.stream().map(each -> URI.create(each.path())).toList(),
+                all);
         IndexFiles index = new IndexFiles(context, paths);
         index.previouslyChecked().ifPresent(before -> retained.requireCheckedFor(all, before));
         index.write(own, all);

@@ -10,6 +10,7 @@ import dev.fencing.baseline.Fingerprints;
 import dev.fencing.baseline.SourceView;
 import dev.fencing.rule.Finding;
 import dev.fencing.sql.Chars;
+import dev.fencing.table.Declarations;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -42,7 +43,12 @@ final class CompilerBaseline {
      *
      * @param read the sources of the compilation, as the baseline names them
      */
-    private record View(Set<String> read) implements SourceView {
+    private record View(Set<String> read, Declarations tables) implements SourceView {
+        @Override
+        public boolean isDeclared(String table) {
+            return tables.names().stream().anyMatch(name -> name.toString().equals(table));
+        }
+
         @Override
         public boolean isOneModule() {
             return true;
@@ -66,7 +72,7 @@ final class CompilerBaseline {
 
     private final Map<String, String> names = new HashMap<>();
 
-    private CompilerBaseline(Baseline baseline, List<Path> roots, List<URI> sources) {
+    private CompilerBaseline(Baseline baseline, List<Path> roots, List<URI> sources, Declarations tables) {
         baseline.entries().stream()
                 .flatMap(entry -> Stream.of(entry.path(), entry.owner().source()))
                 .filter(path -> path.endsWith(".java"))
@@ -77,11 +83,11 @@ final class CompilerBaseline {
         Set<String> read = paths.isEmpty()
                 ? Set.of()
                 : sources.stream().map(each -> nameInBaseline(each.toString())).collect(Collectors.toSet());
-        this.matcher = new BaselineMatcher(baseline, this::nameInBaseline, new View(read));
+        this.matcher = new BaselineMatcher(baseline, this::nameInBaseline, new View(read, tables));
     }
 
     static CompilerBaseline none() {
-        return new CompilerBaseline(Baseline.empty(), List.of(), List.of());
+        return new CompilerBaseline(Baseline.empty(), List.of(), List.of(), Declarations.none());
     }
 
     /**
@@ -89,7 +95,8 @@ final class CompilerBaseline {
      *
      * @throws BaselineException if a configured file is missing, or the baseline is malformed
      */
-    static CompilerBaseline load(Optional<String> configured, Optional<String> root, List<URI> sources) {
+    static CompilerBaseline load(
+            Optional<String> configured, Optional<String> root, List<URI> sources, Declarations tables) {
         List<Path> folders = foldersAbove(sources);
         Path workingDirectory = Path.of("").toAbsolutePath();
         if (configured.isPresent()) {
@@ -102,7 +109,8 @@ final class CompilerBaseline {
                 .map(file -> new CompilerBaseline(
                         BaselineFile.load(file, PRUNE),
                         roots.orElseGet(() -> ancestors(file).toList()),
-                        sources))
+                        sources,
+                        tables))
                 .orElseGet(CompilerBaseline::none);
     }
 

@@ -13,12 +13,27 @@ import java.util.Optional;
  * @param indirection the foreign keys and triggers through which it reaches the table, for internal use
  * @param passesGuards whether it sets the epoch, or a non-job writer makes it, for internal use
  */
-public record WriteSite(String table, String kind, String path, int start, Status status, String note, Optional<Indirection> indirection, boolean passesGuards) {
+public record WriteSite(
+        String table,
+        String kind,
+        String path,
+        int start,
+        Status status,
+        String note,
+        Optional<Indirection> indirection,
+        boolean passesGuards) {
 
     private static final String NON_JOB = "Not a job: ";
 
-/** Creates a write of which it is not known that guards accept it. */
-    public WriteSite(String table, String kind, String path, int start, Status status, String note, Optional<Indirection> indirection) {
+    /** Creates a write of which it is not known that guards accept it. */
+    public WriteSite(
+            String table,
+            String kind,
+            String path,
+            int start,
+            Status status,
+            String note,
+            Optional<Indirection> indirection) {
         this(table, kind, path, start, status, note, indirection, false);
     }
 
@@ -44,7 +59,8 @@ public record WriteSite(String table, String kind, String path, int start, Statu
 
     /** Returns a copy that a non-job writer with this reason allows. For internal use. */
     public WriteSite ofNonJobWriter(String reason) {
-        return allowed(NON_JOB + reason); }
+        return allowed(NON_JOB + reason);
+    }
 
     /** Whether a non-job writer allows this write. For internal use. */
     public boolean isOfNonJobWriter() {

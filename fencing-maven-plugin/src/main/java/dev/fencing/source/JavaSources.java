@@ -280,7 +280,8 @@ public final class JavaSources {
         if (writes.isEmpty() || declarations.fenced().stream().noneMatch(FencedTable::hasEpochColumn)) {
             return new Checked(CheckResult.empty(), List.of(), Set.of());
         }
-        CounterCheck.Result found = new CounterCheck(index(), declarations, leaseCounter, mapperSql.get()).check(writes);
+        CounterCheck.Result found =
+                new CounterCheck(index(), declarations, leaseCounter, mapperSql.get()).check(writes);
         return new Checked(new CheckResult(found.findings(), List.of()), found.workers(), Set.of());
     }
 

@@ -1,5 +1,4 @@
 package dev.fencing.runtime;
-import org.jspecify.annotations.Nullable;
 
 import dev.fencing.runtime.internal.claim.Cancellation;
 import dev.fencing.runtime.internal.claim.ClaimState;
@@ -13,6 +12,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs jobs and keeps their leases alive meanwhile.
@@ -101,7 +101,8 @@ public final class LeaseKeeper implements AutoCloseable {
      *
      * @throws IllegalArgumentException if the duration is not positive
      */
-    public <R extends @Nullable Object> R run(Claim claim, Duration maxRunTime, ExecutionHandler<R> handler) throws Exception {
+    public <R extends @Nullable Object> R run(Claim claim, Duration maxRunTime, ExecutionHandler<R> handler)
+            throws Exception {
         return runWithin(claim, Optional.of(requireRunTime(maxRunTime)), handler);
     }
 
@@ -112,7 +113,8 @@ public final class LeaseKeeper implements AutoCloseable {
         return maxRunTime;
     }
 
-    private <R extends @Nullable Object> R runWithin(Claim claim, Optional<Duration> maxRunTime, ExecutionHandler<R> handler) throws Exception {
+    private <R extends @Nullable Object> R runWithin(
+            Claim claim, Optional<Duration> maxRunTime, ExecutionHandler<R> handler) throws Exception {
         arbiter.epochs().requireOwn(claim.token());
         running.incrementAndGet();
         try {
@@ -160,7 +162,8 @@ public final class LeaseKeeper implements AutoCloseable {
         return arbiter;
     }
 
-    private <R extends @Nullable Object> R execute(Claim claim, Optional<Duration> maxRunTime, ExecutionHandler<R> handler) throws Exception {
+    private <R extends @Nullable Object> R execute(
+            Claim claim, Optional<Duration> maxRunTime, ExecutionHandler<R> handler) throws Exception {
         ClaimState state = ClaimState.of(claim.token());
         Renewals.Running run = renewals.begin(claim.issued());
         Cancellation cancellation = run.claim().cancellation();

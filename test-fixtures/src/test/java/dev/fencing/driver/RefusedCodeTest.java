@@ -1,17 +1,16 @@
 package dev.fencing.driver;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import dev.fencing.baseline.run.BaselineRun;
-import dev.fencing.migration.run.MigrationRun;
-import dev.fencing.migration.run.MigrationOptions;
-import dev.fencing.guard.run.Dependencies;
-import dev.fencing.guard.run.BuildModule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.baseline.run.BaselineRun;
 import dev.fencing.fixtures.cases.Javac;
 import dev.fencing.fixtures.database.DatabaseServer;
 import dev.fencing.fixtures.database.H2Server;
 import dev.fencing.fixtures.database.PostgreSqlServer;
+import dev.fencing.guard.run.BuildModule;
+import dev.fencing.guard.run.Dependencies;
+import dev.fencing.migration.run.MigrationOptions;
+import dev.fencing.migration.run.MigrationRun;
 import dev.fencing.report.ReportedFinding;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
@@ -34,6 +33,7 @@ import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** A write of Java code is named in a warning exactly if the guards refuse it, and the printed fixes let it pass. */
 final class RefusedCodeTest {
@@ -68,63 +68,100 @@ final class RefusedCodeTest {
     @ValueSource(strings = {"postgresql", "h2"})
     void theWarningsNameTheWritesThatTheDatabaseRefuses(String dialect) throws Exception {
         ACCEPTED.forEach((how, annotation) -> WRITES.forEach(sql -> methods.put(
-                how + WRITES.indexOf(sql), annotation + " METHOD { NON_JOB c.createStatement().executeUpdate(\"" + sql + "\"); }")));
-        methods.put("nonJob", "@NonJobWriter(tables = \"wallet\", reason = \"form\") METHOD { NON_JOB c.createStatement().executeUpdate(\"DELETE FROM wallet\"); }");
-        methods.put("marked", "@NonJobWriter(tables = \"wallet\", reason = \"form\") METHOD { try (var mark = dev.fencing.runtime.NonJobWrite.inTransaction(c)) { c.createStatement().executeUpdate(\"DELETE FROM wallet\"); } }");
-        methods.put("fencedUpdate", fenced("UPDATE shelf SET n = 1, writer_epoch = ? WHERE writer_epoch < ?", "s.setLong(2, epoch);"));
-        methods.put("fencedDelete", "@FencedWrite(\"shelf\") METHOD { EPOCH" + fenced("DELETE FROM shelf WHERE writer_epoch < ?", "").split("METHOD \\{")[1]);
+                how + WRITES.indexOf(sql),
+                annotation + " METHOD { NON_JOB c.createStatement().executeUpdate(\"" + sql + "\"); }")));
+        methods.put(
+                "nonJob",
+                "@NonJobWriter(tables = \"wallet\", reason = \"form\") METHOD { NON_JOB c.createStatement().executeUpdate(\"DELETE FROM wallet\"); }");
+        methods.put(
+                "marked",
+                "@NonJobWriter(tables = \"wallet\", reason = \"form\") METHOD { try (var mark = dev.fencing.runtime.NonJobWrite.inTransaction(c)) { c.createStatement().executeUpdate(\"DELETE FROM wallet\"); } }");
+        methods.put(
+                "fencedUpdate",
+                fenced("UPDATE shelf SET n = 1, writer_epoch = ? WHERE writer_epoch < ?", "s.setLong(2, epoch);"));
+        methods.put(
+                "fencedDelete",
+                "@FencedWrite(\"shelf\") METHOD { EPOCH"
+                        + fenced("DELETE FROM shelf WHERE writer_epoch < ?", "").split("METHOD \\{")[1]);
         TemporaryProject project = new TemporaryProject(folder).with("~/db/migration/V1__init.sql", SCHEMA);
-        CheckConfig config = project.config().withTables("wallet:-:TRANSACTION,shelf,note:writer_epoch:REENTRANT", "").withDialect(dialect);
+        CheckConfig config = project.config()
+                .withTables("wallet:-:TRANSACTION,shelf,note:writer_epoch:REENTRANT", "")
+                .withDialect(dialect);
         write(project, "", "");
         BaselineRun.write(List.of(ModuleConfig.alone(config)), line -> {});
         MigrationRun.Result migration = MigrationRun.of(
-                List.of(new BuildModule(config, () -> new Dependencies(List.of(), List.of()))), MigrationOptions.NONE, LocalDateTime.of(2030, 2, 3, 4, 5));
+                List.of(new BuildModule(config, () -> new Dependencies(List.of(), List.of()))),
+                MigrationOptions.NONE,
+                LocalDateTime.of(2030, 2, 3, 4, 5));
         List<Finding> warnings = warnings(config);
 
         try (DatabaseServer server = dialect.equals("h2") ? H2Server.start() : PostgreSqlServer.start()) {
             DataSource database = new DriverManagerDataSource(server.url());
-            Flyway.configure().dataSource(database).locations("filesystem:" + project.resources().resolve("db/migration")).load().migrate();
+            Flyway.configure()
+                    .dataSource(database)
+                    .locations("filesystem:" + project.resources().resolve("db/migration"))
+                    .load()
+                    .migrate();
 
             assertThat(named(warnings)).hasSize(dialect.equals("h2") ? 14 : 17).isEqualTo(refused(database));
             assertThat(warnings).map(Finding::table).doesNotHaveDuplicates();
-            assertThat(warnings).allMatch(each -> migration.steps().stream().anyMatch(step -> step.startsWith(each.message())));
+            assertThat(warnings)
+                    .allMatch(each -> migration.steps().stream().anyMatch(step -> step.startsWith(each.message())));
 
-            String remedy = warnings.stream().map(each -> each.remedy().orElseThrow()).collect(Collectors.joining("\n"));
-            write(project, "c.createStatement().execute(\"" + printed(remedy, "non_job") + "\");",
-                    "try (var p = c.prepareStatement(\"" + printed(remedy, "[._]epoch") + "\")) { p.setLong(1, epoch); p.execute(); }");
+            String remedy =
+                    warnings.stream().map(each -> each.remedy().orElseThrow()).collect(Collectors.joining("\n"));
+            write(
+                    project,
+                    "c.createStatement().execute(\"" + printed(remedy, "non_job") + "\");",
+                    "try (var p = c.prepareStatement(\"" + printed(remedy, "[._]epoch")
+                            + "\")) { p.setLong(1, epoch); p.execute(); }");
             assertThat(warnings(config)).isEmpty();
             assertThat(refused(database)).isEmpty();
         }
     }
 
     private static String fenced(String sql, String more) {
-        return "@FencedWrite(\"shelf\") METHOD { var s = c.prepareStatement(\"" + sql + "\"); s.setLong(1, epoch); " + more
-                + " if (s.executeUpdate() == 0) throw new IllegalStateException(); }";
+        return "@FencedWrite(\"shelf\") METHOD { var s = c.prepareStatement(\"" + sql + "\"); s.setLong(1, epoch); "
+                + more + " if (s.executeUpdate() == 0) throw new IllegalStateException(); }";
     }
 
     private static String printed(String remedy, String setting) {
-        return Pattern.compile("(?m)^    (S[^-\\n]*" + setting + "[^-\\n]*)").matcher(remedy).results().findFirst().orElseThrow().group(1).strip();
+        return Pattern.compile("(?m)^    (S[^-\\n]*" + setting + "[^-\\n]*)")
+                .matcher(remedy)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1)
+                .strip();
     }
 
     private void write(TemporaryProject project, String nonJob, String epoch) throws Exception {
         String source = methods.entrySet().stream()
                 .map(each -> each.getValue()
-                        .replace("METHOD", "public static void " + each.getKey() + "(Connection c"
-                                + (each.getKey().startsWith("fenced") ? ", @FencingEpoch long epoch" : "") + ") throws SQLException")
+                        .replace(
+                                "METHOD",
+                                "public static void " + each.getKey() + "(Connection c"
+                                        + (each.getKey().startsWith("fenced") ? ", @FencingEpoch long epoch" : "")
+                                        + ") throws SQLException")
                         .replace("NON_JOB", each.getKey().endsWith("3") ? "" : nonJob)
                         .replace("EPOCH", epoch))
-                .collect(Collectors.joining("\n", "import dev.fencing.annotations.*; import java.sql.*;\npublic class Shop {\n", "\n}"));
+                .collect(Collectors.joining(
+                        "\n", "import dev.fencing.annotations.*; import java.sql.*;\npublic class Shop {\n", "\n}"));
         project.with("src/main/java/Shop.java", source);
         Javac.withoutChecks(folder.resolve("classes"), List.of(folder.resolve("src/main/java/Shop.java")));
     }
 
     private static List<Finding> warnings(CheckConfig config) {
-        return CheckRun.of(config).findings().stream().map(ReportedFinding::finding).filter(each -> each.rule() == Rule.RefusedWrite).toList();
+        return CheckRun.of(config).findings().stream()
+                .map(ReportedFinding::finding)
+                .filter(each -> each.rule() == Rule.RefusedWrite)
+                .toList();
     }
 
     private static Set<String> named(List<Finding> warnings) {
         return warnings.stream()
-                .flatMap(each -> Pattern.compile("Shop\\.(\\w+)").matcher(each.message()).results())
+                .flatMap(each ->
+                        Pattern.compile("Shop\\.(\\w+)").matcher(each.message()).results())
                 .map(found -> found.group(1))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
@@ -132,14 +169,21 @@ final class RefusedCodeTest {
     /** Runs each method in a session of its own, and rolls it back. */
     private Set<String> refused(DataSource database) throws Exception {
         Set<String> refused = new TreeSet<>();
-        try (URLClassLoader classes = new URLClassLoader(new URL[] {folder.resolve("classes").toUri().toURL()}, getClass().getClassLoader())) {
+        try (URLClassLoader classes = new URLClassLoader(
+                new URL[] {folder.resolve("classes").toUri().toURL()},
+                getClass().getClassLoader())) {
             for (var method : classes.loadClass("Shop").getDeclaredMethods()) {
                 try (Connection connection = database.getConnection()) {
                     connection.setAutoCommit(false);
                     try {
-                        method.invoke(null, List.<Object>of(connection, 9L).subList(0, method.getParameterCount()).toArray());
+                        method.invoke(
+                                null,
+                                List.<Object>of(connection, 9L)
+                                        .subList(0, method.getParameterCount())
+                                        .toArray());
                     } catch (InvocationTargetException thrown) {
-                        assertThat(((SQLException) thrown.getCause()).getSQLState()).isEqualTo("45FEN");
+                        assertThat(((SQLException) thrown.getCause()).getSQLState())
+                                .isEqualTo("45FEN");
                         refused.add(method.getName());
                     }
                     connection.rollback();

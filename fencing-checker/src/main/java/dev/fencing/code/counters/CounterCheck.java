@@ -89,7 +89,10 @@ public final class CounterCheck {
                         .map(Map.Entry::getKey)
                         .toList();
                 Set<Source> found = sources.above(writers);
-                found.stream().map(each -> entryPoint(table, each.worker())).distinct().forEach(workers::add);
+                found.stream()
+                        .map(each -> entryPoint(table, each.worker()))
+                        .distinct()
+                        .forEach(workers::add);
                 if (!isSettled(table)) {
                     check(table, writers, found).ifPresent(findings::add);
                 }
@@ -111,17 +114,21 @@ public final class CounterCheck {
 
     /** The runtime refuses every token for rows that do not say whose epochs they hold. */
     private Stream<Finding> withoutCounter(FencedTable table) {
-        return CounterSettings.of(graph).rowsOf(table.name())
+        return CounterSettings.of(graph)
+                .rowsOf(table.name())
                 .filter(rows -> rows.isBound() && rows.counter().isEmpty() && !rows.isOfOneJob())
                 .filter(rows -> !Suppressions.cover(graph.annotations(rows.member()), Rule.IncomparableEpochs))
-                .map(rows -> new Finding(
-                        Rule.IncomparableEpochs,
-                        rows.member().in().file().path(),
-                        rows.start().span().start(),
-                        rows.start().span().end(),
-                        Optional.of(table.name().toString()),
-                        "These rows of " + table.name() + " do not say which counter their epochs come from, so every use of them throws.",
-                        Optional.of("Add .sharedCounter(\"job_epoch\"), with the counter of the claims. If each row belongs to one job, add .ofOneJob() instead.")));
+                .map(
+                        rows -> new Finding(
+                                Rule.IncomparableEpochs,
+                                rows.member().in().file().path(),
+                                rows.start().span().start(),
+                                rows.start().span().end(),
+                                Optional.of(table.name().toString()),
+                                "These rows of " + table.name()
+                                        + " do not say which counter their epochs come from, so every use of them throws.",
+                                Optional.of(
+                                        "Add .sharedCounter(\"job_epoch\"), with the counter of the claims. If each row belongs to one job, add .ofOneJob() instead.")));
     }
 
     private boolean isSettled(FencedTable table) {

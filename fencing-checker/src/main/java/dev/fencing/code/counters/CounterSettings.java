@@ -37,7 +37,13 @@ record CounterSettings(List<Chain> jobTables, List<Chain> rows) {
      * @param start the call that names the table
      * @param isBound whether all of it is known, and a statement or a read takes the object
      */
-    record Chain(Member member, Expression.Call start, String table, Optional<String> counter, boolean isOfOneJob, boolean isBound) {}
+    record Chain(
+            Member member,
+            Expression.Call start,
+            String table,
+            Optional<String> counter,
+            boolean isOfOneJob,
+            boolean isBound) {}
 
     private static final Pattern JOB_PARAMETER = Pattern.compile(":job\\b");
 
@@ -70,7 +76,9 @@ record CounterSettings(List<Chain> jobTables, List<Chain> rows) {
     /** Follows the object through the calls on it, and through the variables and fields that it initialises. */
     private static Chain chain(CallGraph graph, Mention start) {
         Optional<String> counter = Optional.empty();
-        boolean isOfOneJob = false; boolean isKnown = true; boolean isBound = false;
+        boolean isOfOneJob = false;
+        boolean isKnown = true;
+        boolean isBound = false;
         Set<Expression> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         for (Deque<Mention> pending = new ArrayDeque<>(List.of(start)); !pending.isEmpty(); ) {
             Mention next = pending.pop();
@@ -80,13 +88,24 @@ record CounterSettings(List<Chain> jobTables, List<Chain> rows) {
                 isOfOneJob |= call.name().equals("ofOneJob")
                         || (call.name().equals("where")
                                 && JOB_PARAMETER.matcher(argument).find());
-    isKnown &= !call.name().equals("where") || !argument.equals(UNKNOWN); }
-    TypedBody body = graph.body(next.member());
-    isBound |= body.syntax().consumer(next.at()).map(body::owner).filter(Set.of(FencingRuntime.STATEMENT, FencingRuntime.READ)::contains).isPresent();
+                isKnown &= !call.name().equals("where") || !argument.equals(UNKNOWN);
+            }
+            TypedBody body = graph.body(next.member());
+            isBound |= body.syntax()
+                    .consumer(next.at())
+                    .map(body::owner)
+                    .filter(Set.of(FencingRuntime.STATEMENT, FencingRuntime.READ)::contains)
+                    .isPresent();
             uses(graph, next).filter(use -> seen.add(use.at())).forEach(pending::add);
         }
         Expression.Call first = (Expression.Call) start.at();
-        return new Chain(start.member(), first, argument(graph, start.member(), first), counter, isOfOneJob && counter.isEmpty(), isKnown && isBound);
+        return new Chain(
+                start.member(),
+                first,
+                argument(graph, start.member(), first),
+                counter,
+                isOfOneJob && counter.isEmpty(),
+                isKnown && isBound);
     }
 
     private static Stream<Mention> uses(CallGraph graph, Mention value) {

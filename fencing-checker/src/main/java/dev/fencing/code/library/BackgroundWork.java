@@ -126,7 +126,8 @@ public final class BackgroundWork {
                 || type.endsWith("ScheduledTaskRegistrar")
                 || type.endsWith("LockingTaskExecutor")
                 || type.startsWith("org.springframework.scheduling.config.")
-                || storesCalls(type) || type.startsWith("com.github.kagkarlsson.scheduler.task.");
+                || storesCalls(type)
+                || type.startsWith("com.github.kagkarlsson.scheduler.task.");
     }
 
     /** Whether a scheduler does not run the lambda that it is given, but stores the call in it. */

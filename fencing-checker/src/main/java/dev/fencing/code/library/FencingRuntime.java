@@ -152,6 +152,7 @@ public final class FencingRuntime {
         return type.equals("dev.fencing.runtime.PresentedEpoch")
                 || type.equals(JOBS)
                 || (type.equals("dev.fencing.runtime.WriteScope") && method.equals("job"))
-                || (type.startsWith("dev.fencing.runtime.") && method.matches("(?:run|join)?(?:[iI]n)?Transaction|runFenced"));
+                || (type.startsWith("dev.fencing.runtime.")
+                        && method.matches("(?:run|join)?(?:[iI]n)?Transaction|runFenced"));
     }
 }

@@ -130,6 +130,7 @@ public final class MyBatisPlus {
 
     /** Whether a step of a wrapper tests the state of a row, rather than a key. */
     public static boolean testsState(String step, boolean isAssigned) {
-        return step.matches("ne|notIn|[lg][te]|(?:notB|b)etween|is(?:Not)?Null") || (isAssigned && step.matches("eq|in"));
+        return step.matches("ne|notIn|[lg][te]|(?:notB|b)etween|is(?:Not)?Null")
+                || (isAssigned && step.matches("eq|in"));
     }
 }

@@ -82,9 +82,10 @@ final class EarlierReads {
             Set<Guard> locks = EnumSet.noneOf(Guard.class);
             locks.addAll(before.locks());
             body.syntax().calls().stream()
-     .filter(call -> call.span().end() < at.span().end() && isIn(transaction, call))
-     .filter(call -> !Set.of(Read.PLAIN).containsAll(reads(body, call)) && !isLate(body, call, at, before))
-     .flatMap(call -> reads(body, call).stream())
+                    .filter(call -> call.span().end() < at.span().end() && isIn(transaction, call))
+                    .filter(call ->
+                            !Set.of(Read.PLAIN).containsAll(reads(body, call)) && !isLate(body, call, at, before))
+                    .flatMap(call -> reads(body, call).stream())
                     .filter(read -> read != Read.PLAIN)
                     .forEach(read -> locks.add(read == Read.SKIPPING ? Guard.SKIP_LOCKED : Guard.ROW_LOCK));
             return new State(
@@ -101,21 +102,24 @@ final class EarlierReads {
      * query does no harm, and neither does one of an entity that the lock loads again.
      */
     private boolean isLate(TypedBody body, Expression.Call lock, Expression at, State before) {
-        List<Expression> used = (at instanceof Expression.Call call ? body.syntax().pipeline(call).map(Expression.class::cast) : Stream.of(at))
+        List<Expression> used = (at instanceof Expression.Call call
+                        ? body.syntax().pipeline(call).map(Expression.class::cast)
+                        : Stream.of(at))
                 .flatMap(body.syntax()::ingredients)
                 .toList();
         boolean reselects = EntityLocking.reloads(lock.name()) || body.syntax().isUsed(lock);
         List<Expression> keys = reselects ? ingredients(body, lock).toList() : List.of();
         return used.stream()
-                .filter(part -> part.span().end() <= lock.span().start() && BodySyntax.position(keys, part) < 0)
-                .anyMatch(part -> reads(body, part).equals(Set.of(Read.PLAIN)))
+                        .filter(part -> part.span().end() <= lock.span().start() && BodySyntax.position(keys, part) < 0)
+                        .anyMatch(part -> reads(body, part).equals(Set.of(Read.PLAIN)))
                 || (before.source() != Source.OTHER
                         && !reselects
                         && used.stream().anyMatch(part -> isParameter(body, part)));
     }
 
     private static boolean isParameter(TypedBody body, Expression value) {
-        return body.syntax().variable(value)
+        return body.syntax()
+                .variable(value)
                 .filter(each -> BodySyntax.position(body.member().method().parameters(), each.declaration()) >= 0)
                 .isPresent();
     }
@@ -173,7 +177,7 @@ final class EarlierReads {
     }
 
     private Source oldest(TypedBody body, Stream<Expression> parts, Source passed, Optional<Span> transaction) {
-        
+
         return parts.map(part -> !reads(body, part).isEmpty()
                         ? isIn(transaction, part) ? Source.READ : Source.OLD_READ
                         : isParameter(body, part) ? passed : Source.OTHER)

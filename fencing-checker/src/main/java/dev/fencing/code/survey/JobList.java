@@ -88,7 +88,8 @@ final class JobList {
                         || name.endsWith("IfFree"))
                 .collect(Collectors.toSet());
         graph.members()
-                .filter(member -> member.method().body().isPresent()) .forEach(member -> whole(member)
+                .filter(member -> member.method().body().isPresent())
+                .forEach(member -> whole(member)
                         .or(() -> starting.contains(member)
                                         || paths.steps(member).stream()
                                                 .anyMatch(step -> step.start().isPresent())
@@ -97,12 +98,18 @@ final class JobList {
                         .ifPresent(this::add));
         // JobRunr stores the one call that its lambda makes, so that method is the job.
         graph.members()
-                .filter(member -> member.in().file().text().contains("jobrunr") && member.method().body().isPresent())
+                .filter(member -> member.in().file().text().contains("jobrunr")
+                        && member.method().body().isPresent())
                 .flatMap(member -> Links.of(graph).from(member).stream())
-                .filter(link -> isStored(graph.body(link.caller()), link.call()) && callees(link).contains(link.callee()))
+                .filter(link -> isStored(graph.body(link.caller()), link.call())
+                        && callees(link).contains(link.callee()))
                 .map(Links.Link::callee)
                 .filter(callee -> !callee.isCompiled())
-                .forEach(callee -> add(new Job(callee, PathMessages.kind(Start.SCHEDULED), protection(callee, Protection.NONE), code -> true)));
+                .forEach(callee -> add(new Job(
+                        callee,
+                        PathMessages.kind(Start.SCHEDULED),
+                        protection(callee, Protection.NONE),
+                        code -> true)));
         List<Run> runs = new ArrayList<>();
         while (!pending.isEmpty()) {
             runs.add(follow(pending.pop()));
@@ -145,7 +152,8 @@ final class JobList {
                                 .anyMatch(link -> link.call().span().equals(call.span()))
                         || !BackgroundWork.maySchedule(call.name()))
                 .filter(call -> !isStored(body, call) && !BackgroundWork.storesCalls(body.owner(call)))
-    .flatMap(call -> jobCode.at(body, call).stream()) .findFirst()
+                .flatMap(call -> jobCode.at(body, call).stream())
+                .findFirst()
                 .map(kind -> new Job(
                         member,
                         kind == JobCode.Kind.SCHEDULED ? CALLBACK : PathMessages.kind(Start.of(kind)),
@@ -160,7 +168,8 @@ final class JobList {
         return syntax.consumer(call).filter(outer -> !syntax.isReference(call)).isEmpty()
                 && syntax.calls().stream()
                         .anyMatch(outer -> outer.arguments().stream()
-                                        .anyMatch(each -> (each instanceof Expression.Lambda || each instanceof Expression.Reference)
+                                        .anyMatch(each -> (each instanceof Expression.Lambda
+                                                        || each instanceof Expression.Reference)
                                                 && each.span().contains(call.span()))
                                 && BackgroundWork.storesCalls(body.owner(outer)));
     }

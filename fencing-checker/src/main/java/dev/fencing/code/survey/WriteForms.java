@@ -48,7 +48,9 @@ final class WriteForms {
                 .map(sql -> SqlForms.of(graph.module().sql().parse(sql), table))
                 .toList();
         Form form = ofSql.isEmpty() ? generated(write, source, hasLoaded) : SqlForms.riskiest(ofSql.stream());
-        if (write.at() instanceof Expression.Call call && form != Form.INSERTS && testsStateInWrapper(graph.body(write.member()), call)) {
+        if (write.at() instanceof Expression.Call call
+                && form != Form.INSERTS
+                && testsStateInWrapper(graph.body(write.member()), call)) {
             return Form.CONDITIONAL;
         } else if (form == Form.DELETES_BY_KEY && source != EarlierReads.Source.OTHER) {
             return source == EarlierReads.Source.RESELECTED ? Form.DELETES_RESELECTED : Form.DELETES_READ;
@@ -57,8 +59,8 @@ final class WriteForms {
     }
 
     /**
-     * The check keeps only those parts of a MyBatis-Plus wrapper that can prove a fence, so its SQL may lack a condition,
-     * or the columns that an entity argument assigns.
+     * The check keeps only those parts of a MyBatis-Plus wrapper that can prove a fence, so its SQL may lack a
+     * condition, or the columns that an entity argument assigns.
      */
     private static boolean testsStateInWrapper(TypedBody body, Expression.Call write) {
         BodySyntax syntax = body.syntax();
@@ -70,9 +72,12 @@ final class WriteForms {
                                 .flatMap(variable -> syntax.uses(variable.declaration()).stream())
                                 .flatMap(use -> syntax.parent(use).stream())))
                 .filter(each -> each instanceof Expression.Call || each instanceof Expression.New)
-                .flatMap(each -> each instanceof Expression.Call call ? syntax.pipeline(call) : Stream.of(syntax.asCall(each)))
+                .flatMap(each ->
+                        each instanceof Expression.Call call ? syntax.pipeline(call) : Stream.of(syntax.asCall(each)))
                 .toList();
-        if (steps.stream().flatMap(each -> body.operations(each).stream()).noneMatch(Operation.CreatesWrapper.class::isInstance)
+        if (steps.stream()
+                        .flatMap(each -> body.operations(each).stream())
+                        .noneMatch(Operation.CreatesWrapper.class::isInstance)
                 || steps.stream().anyMatch(each -> each.name().equals("or"))) {
             return false;
         }
@@ -90,7 +95,9 @@ final class WriteForms {
         Expression first = step.arguments().isEmpty() ? step : step.arguments().get(0);
         return first instanceof Expression.Reference getter
                 ? Names.property(getter.name())
-                : first instanceof Expression.Text name ? Entities.camelCase(name.text().text()) : "";
+                : first instanceof Expression.Text name
+                        ? Entities.camelCase(name.text().text())
+                        : "";
     }
 
     boolean isVersioned(TableName table) {

@@ -50,7 +50,8 @@ final class ClaimRules {
 
     private final SqlOrigin origin;
     private final EpochBindings bindings;
-    private final ClaimTableEvidence evidence; private final EpochCounters counters;
+    private final ClaimTableEvidence evidence;
+    private final EpochCounters counters;
 
     /**
      * The row locks of the stored routine that was checked last, so that its body is searched once for all of its
@@ -58,7 +59,9 @@ final class ClaimRules {
      */
     private final Map<List<Object>, RoutineLocks> lastRoutine = new HashMap<>();
 
-    ClaimRules(SqlOrigin origin, EpochBindings bindings, ClaimTableEvidence evidence, EpochCounters counters) { this.counters = counters; this.origin = origin;
+    ClaimRules(SqlOrigin origin, EpochBindings bindings, ClaimTableEvidence evidence, EpochCounters counters) {
+        this.counters = counters;
+        this.origin = origin;
         this.bindings = bindings;
         this.evidence = evidence;
     }
@@ -95,8 +98,8 @@ final class ClaimRules {
                         && !(fixed.acknowledges() && omitsKey(corrected, table));
         Diagnostic diagnostic;
         if (verdict instanceof ClaimVerdict.UnfencedClaim claim) {
-            diagnostic = advisor.forClaimTable(counters, 
-                    ClaimMessages.claim(table, write, claim.why(), wording), target, true, isSound);
+            diagnostic = advisor.forClaimTable(
+                    counters, ClaimMessages.claim(table, write, claim.why(), wording), target, true, isSound);
         } else if (verdict instanceof ClaimVerdict.UnfencedAcknowledgement acknowledgement) {
             Diagnostic plain = ClaimMessages.acknowledgement(table, write, acknowledgement.why(), wording);
             boolean mayBeRequest = write instanceof Write.Update

@@ -279,7 +279,8 @@ public final class SqlChecker {
     }
 
     private ScriptChecker scriptChecker(ProtectionTimeline timeline, SqlOrigin origin, EpochBindings bindings) {
-        WriteChecker writes = new WriteChecker(tables, timeline.resolver(), origin, bindings, evidence.orElseThrow(), counters);
+        WriteChecker writes =
+                new WriteChecker(tables, timeline.resolver(), origin, bindings, evidence.orElseThrow(), counters);
         return new ScriptChecker(tables, timeline, origin, writes, counters, schema, indirect);
     }
 

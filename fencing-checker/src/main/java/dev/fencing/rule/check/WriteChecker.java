@@ -64,7 +64,9 @@ final class WriteChecker {
             DeclaredTables tables,
             TableResolver resolver,
             SqlOrigin origin,
-            EpochBindings bindings, ClaimTableEvidence evidence, EpochCounters counters) {
+            EpochBindings bindings,
+            ClaimTableEvidence evidence,
+            EpochCounters counters) {
         this.tables = tables;
         this.resolver = resolver;
         this.origin = origin;
@@ -103,7 +105,8 @@ final class WriteChecker {
                     .withWording(origin.wording(target.declared().name()));
             WriteOutcome outcome = check(new DeclaredWrite(step, write, target, schema, rules));
             TableName table = target.declared().name();
-            PendingResult pending = PendingResult.ofWrite(step, write, List.of(table), outcome.diagnostic()).settingEpoch(setsEpoch(write, target));
+            PendingResult pending = PendingResult.ofWrite(step, write, List.of(table), outcome.diagnostic())
+                    .settingEpoch(setsEpoch(write, target));
             Result result = new Result(
                     write.writeScope().isTriggered() && !target.declared().hasEpochColumn()
                             ? pending.through(Indirection.ofLink(IndirectWrites.link(table, write)))
@@ -195,6 +198,8 @@ final class WriteChecker {
         return update.assignments().stream()
                 .map(Assignment::column)
                 .anyMatch(column -> column.equalsIgnoreCase(table.epochColumn())
-                        || table.sequenceColumn().filter(column::equalsIgnoreCase).isPresent());
+                        || table.sequenceColumn()
+                                .filter(column::equalsIgnoreCase)
+                                .isPresent());
     }
 }

@@ -31,7 +31,8 @@ public record EpochCounters(Set<String> names, Map<String, String> nextValues) {
             "(?i)\\s*+=\\s*+(?:nextval\\s*+\\(\\s*+'?+([\\w.]++)|next\\s++value\\s++for\\s++([\\w.]++)|([\\w.]+)\\.nextval)");
 
     public EpochCounters {
-        names = Set.copyOf(names); nextValues = Map.copyOf(nextValues);
+        names = Set.copyOf(names);
+        nextValues = Map.copyOf(nextValues);
     }
 
     public boolean has(TableName written) {
@@ -42,7 +43,8 @@ public record EpochCounters(Set<String> names, Map<String, String> nextValues) {
     public EpochCounters and(Stream<String> written) {
         Stream<String> more =
                 written.flatMap(name -> TableName.parse(name).stream()).map(TableName::name);
-        return new EpochCounters(Stream.concat(names.stream(), more).collect(Collectors.toSet()), nextValues); }
+        return new EpochCounters(Stream.concat(names.stream(), more).collect(Collectors.toSet()), nextValues);
+    }
 
     /** Adds other counters. */
     public EpochCounters and(EpochCounters other) {
@@ -63,7 +65,9 @@ public record EpochCounters(Set<String> names, Map<String, String> nextValues) {
             sequences.add(name);
             expressions.putIfAbsent(
                     column.toLowerCase(Locale.ROOT),
-                    next.start(1) >= 0 ? "nextval('" + name + "')" : next.start(2) >= 0 ? "NEXT VALUE FOR " + name : name + ".NEXTVAL");
+                    next.start(1) >= 0
+                            ? "nextval('" + name + "')"
+                            : next.start(2) >= 0 ? "NEXT VALUE FOR " + name : name + ".NEXTVAL");
         });
         return and(sequences.stream()).and(new EpochCounters(Set.of(), expressions));
     }
@@ -75,9 +79,11 @@ public record EpochCounters(Set<String> names, Map<String, String> nextValues) {
         return found;
     }
 
-    private static void search(List<? extends CharSequence> files, Declarations declarations, BiConsumer<String, Matcher> found) {
+    private static void search(
+            List<? extends CharSequence> files, Declarations declarations, BiConsumer<String, Matcher> found) {
         declarations.claims().stream()
-                .flatMap(table -> Stream.of(table.epochColumn(), table.epochColumn().toUpperCase(Locale.ROOT)))
+                .flatMap(table ->
+                        Stream.of(table.epochColumn(), table.epochColumn().toUpperCase(Locale.ROOT)))
                 .distinct()
                 .forEach(column -> files.stream().map(Chars::of).forEach(text -> {
                     for (int at = text.indexOf(column, 0); at >= 0; at = text.indexOf(column, at + 1)) {

@@ -15,7 +15,8 @@ final class ClaimFixes {
     private final EpochClauses clauses;
     private final StatementLayout layout;
     private final Dialect dialect;
-    private final Tokens statement; private final Optional<String> nextValue;
+    private final Tokens statement;
+    private final Optional<String> nextValue;
 
     /**
      * Creates a generator for one claim.
@@ -23,7 +24,8 @@ final class ClaimFixes {
      * @param statement the whole statement that contains the claim, including any WITH clause or enclosing SELECT
      * @param nextValue the expression with which the other claims take their epochs from a sequence
      */
-    ClaimFixes(EpochClauses clauses, Dialect dialect, Tokens statement, Optional<String> nextValue) { this.nextValue = nextValue;
+    ClaimFixes(EpochClauses clauses, Dialect dialect, Tokens statement, Optional<String> nextValue) {
+        this.nextValue = nextValue;
         this.statement = statement;
         this.clauses = clauses;
         this.layout = clauses.layout();

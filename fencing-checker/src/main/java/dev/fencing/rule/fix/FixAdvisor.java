@@ -56,7 +56,12 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
      * @param isClaim whether the write claims a job, as opposed to changing a job that is already claimed
      * @param isSound tests whether a corrected write satisfies the rules for claim tables
      */
-    public Diagnostic forClaimTable(EpochCounters counters, Diagnostic diagnostic, ClaimTable table, boolean isClaim, Predicate<Write.ToTable> isSound) {
+    public Diagnostic forClaimTable(
+            EpochCounters counters,
+            Diagnostic diagnostic,
+            ClaimTable table,
+            boolean isClaim,
+            Predicate<Write.ToTable> isSound) {
         if (ClaimWrites.discardsRows(write)) {
             return withoutClaim(table.name()).map(diagnostic::withFurtherStep).orElse(diagnostic);
         }
@@ -67,7 +72,9 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
             return withAdditions(diagnostic, Additions.to(write, table, isClaim, origin, wording));
         }
         Supplier<Optional<Diagnostic>> corrected = () -> withVerifiedFix(
-                diagnostic, Fixes.of(write, step.statement().tokens(), table, isClaim, origin, dialect(), counters), isSound);
+                diagnostic,
+                Fixes.of(write, step.statement().tokens(), table, isClaim, origin, dialect(), counters),
+                isSound);
         // A claim produces the epoch and needs no epoch parameter, so it can be corrected even in a script without
         // parameters.
         return isClaim

@@ -74,7 +74,10 @@ final class Fixes {
             Write.ToTable write,
             Tokens statement,
             ClaimTable table,
-            boolean isClaim, SqlOrigin origin, Dialect dialect, EpochCounters counters) {
+            boolean isClaim,
+            SqlOrigin origin,
+            Dialect dialect,
+            EpochCounters counters) {
         if (!VerifiedFix.mayBeShown(write)) {
             return List.of();
         }
@@ -84,7 +87,12 @@ final class Fixes {
         List<String> spellings = EpochSpelling.in(write, layout, table.epochColumn(), origin, Wording.PLAIN);
         if (isClaim) {
             String epoch = spellings.stream().findFirst().orElse(origin.placeholder());
-            return new ClaimFixes(clauses, dialect, statement, Optional.ofNullable(counters.nextValues().get(table.epochColumn()))).candidates(write, epoch);
+            return new ClaimFixes(
+                            clauses,
+                            dialect,
+                            statement,
+                            Optional.ofNullable(counters.nextValues().get(table.epochColumn())))
+                    .candidates(write, epoch);
         }
         if (ClaimWrites.hasNoCondition(write)) {
             return List.of();

@@ -34,7 +34,8 @@ public record PendingResult(
         List<TableName> tables,
         Optional<String> kind,
         Optional<Diagnostic> diagnostic,
-        Optional<Indirection> indirection, boolean setsEpoch) {
+        Optional<Indirection> indirection,
+        boolean setsEpoch) {
 
     public PendingResult {
         extents = List.copyOf(extents);
@@ -57,7 +58,10 @@ public record PendingResult(
                 List.of(Extent.of(extent)),
                 tables,
                 kind,
-                diagnostic, Optional.empty(), false); }
+                diagnostic,
+                Optional.empty(),
+                false);
+    }
 
     /** Creates the result for a write. Its range runs from the verb to the end of the table name. */
     public static PendingResult ofWrite(
@@ -83,11 +87,14 @@ public record PendingResult(
     }
 
     public PendingResult with(Optional<String> newKind, Optional<Diagnostic> newDiagnostic) {
-        return new PendingResult(script, statement, start, end, extents, tables, newKind, newDiagnostic, indirection, setsEpoch);
+        return new PendingResult(
+                script, statement, start, end, extents, tables, newKind, newDiagnostic, indirection, setsEpoch);
     }
 
     public PendingResult through(Indirection other) {
-        return new PendingResult(script, statement, start, end, extents, tables, kind, diagnostic, Optional.of(other), setsEpoch); }
+        return new PendingResult(
+                script, statement, start, end, extents, tables, kind, diagnostic, Optional.of(other), setsEpoch);
+    }
 
     public PendingResult settingEpoch(boolean sets) {
         return new PendingResult(script, statement, start, end, extents, tables, kind, diagnostic, indirection, sets);
@@ -112,7 +119,8 @@ public record PendingResult(
                 tables,
                 kind,
                 diagnostic,
-                Indirection.ofAll(Stream.of(indirection, other.indirection)), setsEpoch && other.setsEpoch);
+                Indirection.ofAll(Stream.of(indirection, other.indirection)),
+                setsEpoch && other.setsEpoch);
     }
 
     /** Compares by identity, because two separate writes may have the same result. */

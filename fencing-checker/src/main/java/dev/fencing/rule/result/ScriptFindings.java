@@ -81,8 +81,15 @@ public final class ScriptFindings {
                 ? List.of("*")
                 : result.tables().stream().map(TableName::toString).toList();
         return tables.stream()
-                .map(table ->
-                        new WriteSite(table, kind, script.path(), result.start(), status, note, result.indirection(), result.setsEpoch()))
+                .map(table -> new WriteSite(
+                        table,
+                        kind,
+                        script.path(),
+                        result.start(),
+                        status,
+                        note,
+                        result.indirection(),
+                        result.setsEpoch()))
                 .toList();
     }
 }

@@ -54,7 +54,8 @@ public final class UnprovedWrites {
             findings.add(new Finding(
                     rule, site.path(), site.start(), end, Optional.of(site.table()), message, Optional.of(fix)));
             sites.add(new WriteSite(
-                    site.table(), site.kind(), site.path(), site.start(), WriteSite.Status.VIOLATING, rule.id()).passing(site.passesGuards()));
+                            site.table(), site.kind(), site.path(), site.start(), WriteSite.Status.VIOLATING, rule.id())
+                    .passing(site.passesGuards()));
         }
         return new CheckResult(findings, sites);
     }

@@ -60,7 +60,8 @@ public final class KotlinFindings {
                                         start(site.path(), site.start()),
                                         site.status(),
                                         site.note(),
-                                        site.indirection(), site.passesGuards()))
+                                        site.indirection(),
+                                        site.passesGuards()))
                                 .toList());
     }
 

@@ -141,19 +141,20 @@ public final class ProgramCheck {
                 (module, result) -> migrations(module, checker).inHistory(result));
         Map<LoadedModule, Found> found = new LinkedHashMap<>();
         JavaSources.Checked counters = incomparableEpochs(java.result(), mappers);
- CheckResult refused = new RefusedCode(program, group, statements().toList())
-                .in(Stream.concat(Stream.of(java.result()), mappers.stream().map(MapperCheck.Result::found))
-                        .flatMap(each -> each.sites().stream())
-                        .toList(), declarations);
-        stages.apply(java.result().and(counters.result()).and(refused))
-                .forEach((module, result) -> {
-                    Set<String> paths = module.sourcePaths();
-                    List<EntryPoint> entryPoints = Stream.concat(java.entryPoints().stream(), counters.entryPoints().stream())
-                            .filter(each -> paths.contains(each.path()))
-                            .map(kotlin::moved)
-                            .toList();
-                    found.put(module, new Found(result, entryPoints, schema(module)));
-                });
+        CheckResult refused = new RefusedCode(program, group, statements().toList())
+                .in(
+                        Stream.concat(Stream.of(java.result()), mappers.stream().map(MapperCheck.Result::found))
+                                .flatMap(each -> each.sites().stream())
+                                .toList(),
+                        declarations);
+        stages.apply(java.result().and(counters.result()).and(refused)).forEach((module, result) -> {
+            Set<String> paths = module.sourcePaths();
+            List<EntryPoint> entryPoints = Stream.concat(java.entryPoints().stream(), counters.entryPoints().stream())
+                    .filter(each -> paths.contains(each.path()))
+                    .map(kotlin::moved)
+                    .toList();
+            found.put(module, new Found(result, entryPoints, schema(module)));
+        });
         return found;
     }
 

@@ -1,12 +1,11 @@
 package dev.fencing.driver.find;
 
+import dev.fencing.baseline.BaselineEntry;
+import dev.fencing.code.checks.guards.MarkedSessions;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.read.LoadedModule;
 import dev.fencing.driver.read.Program;
 import dev.fencing.driver.verdict.Baselines;
-
-import dev.fencing.baseline.BaselineEntry;
-import dev.fencing.code.checks.guards.MarkedSessions;
 import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.GuardState;
 import dev.fencing.guard.GuardedTable;
@@ -36,8 +35,8 @@ import java.util.stream.Stream;
 final class RefusedCode {
 
     private static final int LISTED = 10;
-    private static final Set<String> UNCERTAIN = Set.of(
-            Rule.UnverifiableWrite.id(), Rule.UnverifiableSql.id(), Rule.UnparsableSql.id());
+    private static final Set<String> UNCERTAIN =
+            Set.of(Rule.UnverifiableWrite.id(), Rule.UnverifiableSql.id(), Rule.UnparsableSql.id());
 
     /** What lets a write pass. */
     private enum Need {
@@ -75,7 +74,8 @@ final class RefusedCode {
                 .flatMap(step -> step.javaFiles().stream())
                 .collect(Collectors.toSet());
         Map<String, List<WriteSite>> byTable = sites.stream()
-                .filter(site -> !site.passesGuards() && !UNCERTAIN.contains(site.note()) && !migrations.contains(site.path()))
+                .filter(site ->
+                        !site.passesGuards() && !UNCERTAIN.contains(site.note()) && !migrations.contains(site.path()))
                 .filter(site -> site.status() != WriteSite.Status.VIOLATING || baselined.contains(site.table()))
                 .collect(Collectors.groupingBy(WriteSite::table));
         MarkedSessions sessions = program.sources().sessions(sites);
@@ -87,7 +87,9 @@ final class RefusedCode {
                     .map(guard -> guard.function().isPresent())
                     .collect(Collectors.toCollection(TreeSet::new));
             List<Refused> refused = new ArrayList<>();
-            for (WriteSite site : onPostgreSql.isEmpty() ? List.<WriteSite>of() : byTable.getOrDefault(table.name().toString(), List.of())) {
+            for (WriteSite site : onPostgreSql.isEmpty()
+                    ? List.<WriteSite>of()
+                    : byTable.getOrDefault(table.name().toString(), List.of())) {
                 Need need = need(site, table.order(), onPostgreSql.contains(true));
                 if (need != Need.NOTHING) {
                     sessions.unmarked(site, mapperMethod(site), need == Need.MARK)
@@ -95,7 +97,8 @@ final class RefusedCode {
                 }
             }
             if (!refused.isEmpty()) {
-                boolean enforces = states.stream().anyMatch(state -> state.mode(table.name()).equals(Optional.of(GuardMode.ENFORCE)));
+                boolean enforces = states.stream()
+                        .anyMatch(state -> state.mode(table.name()).equals(Optional.of(GuardMode.ENFORCE)));
                 findings.add(finding(table.name().toString(), refused, onPostgreSql, enforces));
             }
         }
@@ -110,7 +113,8 @@ final class RefusedCode {
             return onPostgreSql ? Need.DELETE : Need.NOTHING;
         } else if (order == GuardedTable.Order.TRANSACTION) {
             // The paths to a fenced write have been followed to their jobs, unless the statement checks the claim.
-            boolean isWrite = site.status() != WriteSite.Status.FENCED || kind.matches("INSERT|UPDATE|DELETE|UPSERT|MERGE");
+            boolean isWrite =
+                    site.status() != WriteSite.Status.FENCED || kind.matches("INSERT|UPDATE|DELETE|UPSERT|MERGE");
             return isWrite && !kind.matches("ALTER.*|CREATE.*|DROP.*") ? Need.MARK : Need.NOTHING;
         } else if (kind.matches("DELETE|REPLACE|(?:delete|remove).*")) {
             return Need.MARK;
@@ -118,17 +122,21 @@ final class RefusedCode {
         // Only PostgreSQL can tell that an update of a reentrant table left the epoch out.
         boolean isStrict = order == GuardedTable.Order.STRICT;
         return (kind.equals("UPDATE") && (isStrict || onPostgreSql))
-                        || (isStrict && site.status() != WriteSite.Status.FENCED && kind.matches("DIRTY CHECK|update.*"))
+                        || (isStrict
+                                && site.status() != WriteSite.Status.FENCED
+                                && kind.matches("DIRTY CHECK|update.*"))
                 ? Need.NEW_EPOCH
                 : Need.NOTHING;
     }
 
     private static Finding finding(String table, List<Refused> refused, Set<Boolean> onPostgreSql, boolean enforces) {
         List<Refused> sorted = refused.stream()
-                .sorted(Comparator.comparing((Refused each) -> each.writer().path()).thenComparing(each -> each.writer().start()))
+                .sorted(Comparator.comparing((Refused each) -> each.writer().path())
+                        .thenComparing(each -> each.writer().start()))
                 .toList();
         List<String> writes = sorted.stream()
-                .map(each -> (each.kind().equals("CALL") ? "a call" : each.kind()) + " in " + each.writer().name())
+                .map(each -> (each.kind().equals("CALL") ? "a call" : each.kind()) + " in "
+                        + each.writer().name())
                 .distinct()
                 .toList();
         Set<Need> needs = sorted.stream().map(Refused::need).collect(Collectors.toSet());
@@ -141,12 +149,17 @@ final class RefusedCode {
         }
         if (needs.contains(Need.MARK)) {
             remedy.add("In a job, write in a fenced transaction, or present the epoch first in the same transaction:");
-            onPostgreSql.forEach(each -> remedy.add(each ? "    SELECT set_config('fencing.epoch', CAST(? AS TEXT), true)"
-                    : "    SET @fencing_epoch = ?    -- and afterwards: SET @fencing_epoch = NULL"));
+            onPostgreSql.forEach(each -> remedy.add(
+                    each
+                            ? "    SELECT set_config('fencing.epoch', CAST(? AS TEXT), true)"
+                            : "    SET @fencing_epoch = ?    -- and afterwards: SET @fencing_epoch = NULL"));
         }
-        remedy.add("Outside a job, use a Spring bean with @NonJobWriter and Fencing's runtime, or execute this first in the same transaction:");
-        onPostgreSql.forEach(each -> remedy.add(each ? "    SELECT set_config('fencing.non_job', 'on', true)"
-                : "    SET @fencing_non_job = 1    -- and afterwards: SET @fencing_non_job = NULL"));
+        remedy.add(
+                "Outside a job, use a Spring bean with @NonJobWriter and Fencing's runtime, or execute this first in the same transaction:");
+        onPostgreSql.forEach(each -> remedy.add(
+                each
+                        ? "    SELECT set_config('fencing.non_job', 'on', true)"
+                        : "    SET @fencing_non_job = 1    -- and afterwards: SET @fencing_non_job = NULL"));
         MarkedSessions.Writer first = sorted.get(0).writer();
         return new Finding(
                 Rule.RefusedWrite,

@@ -55,6 +55,12 @@ public final class BuildView implements SourceView {
                 .collect(Collectors.groupingBy(each -> each.site().path()));
     }
 
+    @Override
+    public boolean isDeclared(String table) {
+        return modules.stream()
+                .anyMatch(each -> each.report().coverage().tables().contains(table));
+    }
+
     /** Returns the test whether some of the modules would have matched an entry if its finding still existed. */
     public Predicate<BaselineEntry> checkedBy(List<CheckedModule> some) {
         List<BaselineScope> own = scopes(some);

@@ -24,10 +24,10 @@ final class IndirectWriters {
     private IndirectWriters() {}
 
     /** Returns the steps for the user. There are none if all such code is in a fenced job or a non-job writer. */
- static List<String> in(List<ModuleConfig> build, List<Loaded> checked, boolean enforces) {
+    static List<String> in(List<ModuleConfig> build, List<Loaded> checked, boolean enforces) {
         List<LoadedModule> all = checked.stream().map(Loaded::module).toList();
         // The whole check takes time, and few schemas need it while the guards observe.
-  if (!enforces && checked.stream().noneMatch(module -> hasParents(module, all))) {
+        if (!enforces && checked.stream().noneMatch(module -> hasParents(module, all))) {
             return List.of();
         }
         BuildRun run = BuildRun.of(build, line -> {});
@@ -35,14 +35,27 @@ final class IndirectWriters {
                 .map(ModuleConfig::name)
                 .filter(run::hasReport)
                 .map(run::report)
-                .flatMap(IndirectWriters::findings).toList();
-  List<String> lines = findings.stream().flatMap(each -> describe(each).stream()).distinct().toList();
-  Stream<String> refused = findings.stream()
-        .map(ReportedFinding::finding)
-        .filter(each -> enforces && each.rule() == Rule.RefusedWrite && each.path().matches(".*\\.(?:java|kt)"))
-        .map(each -> each.message() + "\n" + each.remedy().orElse(""));
-  return Stream.concat(refused, lines.isEmpty() ? Stream.empty() : Stream.of("This code writes a guarded table through a foreign key or a trigger, so enforcing guards can"
-                        + " refuse it. Annotate it as the check says:\n" + String.join("\n", lines))).toList();
+                .flatMap(IndirectWriters::findings)
+                .toList();
+        List<String> lines = findings.stream()
+                .flatMap(each -> describe(each).stream())
+                .distinct()
+                .toList();
+        Stream<String> refused = findings.stream()
+                .map(ReportedFinding::finding)
+                .filter(each -> enforces
+                        && each.rule() == Rule.RefusedWrite
+                        && each.path().matches(".*\\.(?:java|kt)"))
+                .map(each -> each.message() + "\n" + each.remedy().orElse(""));
+        return Stream.concat(
+                        refused,
+                        lines.isEmpty()
+                                ? Stream.empty()
+                                : Stream.of(
+                                        "This code writes a guarded table through a foreign key or a trigger, so enforcing guards can"
+                                                + " refuse it. Annotate it as the check says:\n"
+                                                + String.join("\n", lines)))
+                .toList();
     }
 
     private static boolean hasParents(Loaded module, List<LoadedModule> all) {

@@ -3,13 +3,13 @@ package dev.fencing.migration.run;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.FrontEnd;
 import dev.fencing.driver.Shown;
-import dev.fencing.guard.GuardMode;
 import dev.fencing.driver.complete.ForeignDeclarations;
 import dev.fencing.driver.complete.RefusedWrites;
 import dev.fencing.driver.read.Build;
 import dev.fencing.driver.read.DeclaredNames;
 import dev.fencing.driver.read.LoadedModule;
 import dev.fencing.driver.read.NamedCounters;
+import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.GuardedTable;
 import dev.fencing.guard.run.BuildModule;
 import dev.fencing.guard.run.RealTables;
@@ -150,8 +150,10 @@ public final class MigrationRun {
         run.messages.addAll(effects);
         run.brokenFiles.forEach(each -> run.steps.addAll(each.get()));
         if (!run.files.isEmpty() && !targets.isEmpty()) {
-            run.steps.addAll(
-                    IndirectWriters.in(modules.stream().map(BuildModule::module).toList(), run.modules, !options.modes().mode().equals(Optional.of(GuardMode.OBSERVE))));
+            run.steps.addAll(IndirectWriters.in(
+                    modules.stream().map(BuildModule::module).toList(),
+                    run.modules,
+                    !options.modes().mode().equals(Optional.of(GuardMode.OBSERVE))));
         }
         return new Result(
                 List.copyOf(run.files.keySet()),

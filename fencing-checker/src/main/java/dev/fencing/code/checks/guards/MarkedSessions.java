@@ -69,15 +69,19 @@ public final class MarkedSessions {
      */
     public Optional<Writer> unmarked(WriteSite site, Optional<String> mapperMethod, boolean epochIsEnough) {
         return mapperMethod
-                .map(id -> graph.declared(Names.parent(id), Names.simple(id)).stream().filter(each -> !each.isCompiled()))
+                .map(id -> graph.declared(Names.parent(id), Names.simple(id)).stream()
+                        .filter(each -> !each.isCompiled()))
                 .orElseGet(() -> around(site))
                 .filter(any -> !site.isOfNonJobWriter() || !hasProxies())
-                .filter(member -> (mapperMethod.isEmpty() && leavesThread(member, site)) || hasUnmarkedPath(member, epochIsEnough))
+                .filter(member -> (mapperMethod.isEmpty() && leavesThread(member, site))
+                        || hasUnmarkedPath(member, epochIsEnough))
                 .findFirst()
                 .map(member -> new Writer(
                         KotlinLibrary.sourceName(CodeSummaries.fullName(member)),
                         member.in().file().path(),
-                        member.in().file().path().equals(site.path()) ? site.start() : member.method().span().start()));
+                        member.in().file().path().equals(site.path())
+                                ? site.start()
+                                : member.method().span().start()));
     }
 
     private boolean hasUnmarkedPath(Member writer, boolean epochIsEnough) {
@@ -109,7 +113,7 @@ public final class MarkedSessions {
                 .findFirst();
         return field.map(each -> new Usages(module).reads(each).map(Mention::member))
                 .orElseGet(() -> graph.members(file).stream()
-                        .filter(member ->  member.method().span().contains(at)));
+                        .filter(member -> member.method().span().contains(at)));
     }
 
     /** A mark belongs to a thread, so it does not apply to a task, unless the task sets its own. */
@@ -123,18 +127,25 @@ public final class MarkedSessions {
 
     private boolean isMarked(Member member, boolean epochIsEnough) {
         Roles roles = new Roles(module);
-        return (epochIsEnough && (EntryPoints.of(graph).isJob(member) || roles.takes(member, FencingRuntime.TRANSACTION)))
-                || (hasProxies() && !roles.nonJobTables(member).isEmpty() && Components.of(graph).mayIntercept(member))
+        return (epochIsEnough
+                        && (EntryPoints.of(graph).isJob(member) || roles.takes(member, FencingRuntime.TRANSACTION)))
+                || (hasProxies()
+                        && !roles.nonJobTables(member).isEmpty()
+                        && Components.of(graph).mayIntercept(member))
                 || setsMark(member, epochIsEnough)
                 || Links.of(graph).from(member).stream()
                         .map(Links.Link::callee)
-                        .anyMatch(helper -> !helper.isCompiled() && !writing.contains(helper) && setsMark(helper, epochIsEnough));
+                        .anyMatch(helper ->
+                                !helper.isCompiled() && !writing.contains(helper) && setsMark(helper, epochIsEnough));
     }
 
-    /** Only Fencing's runtime in Spring acts on {@code @NonJobWriter}. Without a class path, it is taken to be there. */
+    /**
+     * Only Fencing's runtime in Spring acts on {@code @NonJobWriter}. Without a class path, it is taken to be there.
+     */
     private boolean hasProxies() {
         return Components.of(graph).areUsed()
-                && (!module.outside().exists("org.springframework.stereotype.Component") || module.outside().exists(FencingRuntime.TOKEN));
+                && (!module.outside().exists("org.springframework.stereotype.Component")
+                        || module.outside().exists(FencingRuntime.TOKEN));
     }
 
     private boolean setsMark(Member member, boolean epochIsEnough) {
@@ -151,7 +162,8 @@ public final class MarkedSessions {
                                     Trees.find(member.method(), Expression.Text.class),
                                     constants.flatMap(each -> Trees.find(each, Expression.Text.class)))
                             .map(each -> each.text().text())
-                            .anyMatch(sql -> NON_JOB.matcher(sql).find() || (epochIsEnough && EPOCH.matcher(sql).find()));
+                            .anyMatch(sql -> NON_JOB.matcher(sql).find()
+                                    || (epochIsEnough && EPOCH.matcher(sql).find()));
         });
     }
 }

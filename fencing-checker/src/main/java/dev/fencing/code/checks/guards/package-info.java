@@ -3,4 +3,3 @@
 package dev.fencing.code.checks.guards;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -187,12 +187,15 @@ public final class PathCheck {
             if (route.verdict() == Verdict.REJECTED) {
                 Optional<WriteSite> own = route.step().own().flatMap(Write::site);
                 WriteSite site = new WriteSite(
-                        table(route),
-                        own.map(WriteSite::kind).orElse("CALL"),
-                        member.in().file().path(),
-                        own.map(WriteSite::start).orElse(finding.start()),
-                        WriteSite.Status.VIOLATING,
-                        finding.rule().id()).passing(group.stream().allMatch(each -> each.step().reach().isCovered())); findings.add(allowance.map(each -> site.allowed(each.reason())).orElse(site));
+                                table(route),
+                                own.map(WriteSite::kind).orElse("CALL"),
+                                member.in().file().path(),
+                                own.map(WriteSite::start).orElse(finding.start()),
+                                WriteSite.Status.VIOLATING,
+                                finding.rule().id())
+                        .passing(group.stream()
+                                .allMatch(each -> each.step().reach().isCovered()));
+                findings.add(allowance.map(each -> site.allowed(each.reason())).orElse(site));
             }
         }
         return allowed;

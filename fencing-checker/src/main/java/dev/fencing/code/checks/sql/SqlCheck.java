@@ -179,7 +179,9 @@ public record SqlCheck(
                 site.path(),
                 site.start(),
                 site.status(),
-                site.note(), site.indirection(), site.passesGuards());
+                site.note(),
+                site.indirection(),
+                site.passesGuards());
     }
 
     /** Checks SQL with the permissions that apply at its use. */

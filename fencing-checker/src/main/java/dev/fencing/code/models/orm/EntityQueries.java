@@ -289,7 +289,13 @@ public final class EntityQueries {
 
     private static WriteSite withTableName(WriteSite site, EntityTables mapping) {
         return new WriteSite(
-                table(site.table(), mapping), site.kind(), site.path(), site.start(), site.status(), site.note()).passing(site.passesGuards());
+                        table(site.table(), mapping),
+                        site.kind(),
+                        site.path(),
+                        site.start(),
+                        site.status(),
+                        site.note())
+                .passing(site.passesGuards());
     }
 
     private static String table(String entity, EntityTables mapping) {
