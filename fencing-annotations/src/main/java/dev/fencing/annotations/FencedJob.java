@@ -20,6 +20,17 @@ import java.lang.annotation.Target;
  *
  * <p>In the name, the value of an expression can be text, a number, an enum, a UUID, a date or time, a path, a record,
  * or a class with one field or only final fields.
+ *
+ * <p>For a repair from a controller, write a second method with the same lease name, and call it outside any
+ * transaction. It cannot overlap a scheduled run, and is skipped during that job's minimum interval. Declare it as
+ * {@code boolean} to learn whether it ran, or give it {@code ifTaken = THROW}.
+ *
+ * <p><b>Give that method no {@code minInterval}, and do not call the scheduled method yourself.</b> A repair in the
+ * afternoon would otherwise start an interval that cancels the next night's run. Do not give it {@code resume} or
+ * {@code STAND_BY} either, which could start it later without the caller's security context.
+ *
+ * <p>To spread a job over instances, give each part of the data its own name, as in
+ * {@code @FencedJob("booking-#{#region}")}. On every instance, let another bean call the method once for each region.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
@@ -56,13 +67,46 @@ public @interface FencedJob {
      */
     String maxWait() default "";
 
-    /** Whether an unfinished run is resumed. */
+    /**
+     * Whether an unfinished run is resumed.
+     *
+     * <p>Fencing resumes a run only if the lease table shows that the same job of the same application began it. Any
+     * other unfinished run under that name, such as a repair, is only logged.
+     *
+     * <ul>
+     *   <li>The application is recognised by {@code spring.application.name}, or else by its
+     *       {@code @SpringBootApplication} class. Applications that share a lease table need different job names, such
+     *       as {@code ${spring.application.name}-cleanup}.
+     *   <li>The job is recognised by its bean and method, or by the text of a {@code @Scheduled}. A release can move or
+     *       rename the method, or change the schedule, but not both at once.
+     *   <li>An instance also repeats its own latest call, if that was skipped because of the lost run or could not
+     *       reach the database. This needs no {@code @Scheduled}, but a restart forgets the call.
+     *   <li>A repeated call does not have the thread-local values of the original caller. Set a tenant in an aspect on
+     *       the job's method.
+     * </ul>
+     *
+     * <p>In a Kubernetes CronJob, a restarted pod would skip its call and exit with 0 while the dead pod's lease is
+     * still valid. With {@code AFTER_CRASH}, a call from {@code main} or a runner therefore waits for the other run,
+     * logs that, and takes over if necessary. It throws {@code LeaseTakenException} if the other run fails, or after
+     * {@code maxWait}.
+     *
+     * <p>An application with a web server, a listener or a timer is taken for a service, and its call returns at once
+     * so that it becomes ready. If {@code main} then closes such an application, as {@code SpringApplication.exit}
+     * does, it waits at that point. The outcome does not affect its exit code.
+     */
     Resume resume() default Resume.DEFAULT;
 
     /** How often Fencing starts one run of a job that is resumed, including the first time. */
     int maxAttempts() default 5;
 
-    /** Whether the method runs in one transaction or keeps its own. */
+    /**
+     * Whether the method runs in one transaction or keeps its own.
+     *
+     * <p>With {@code ONE}, {@code @Transactional} sets only the timeout and the isolation level of the job's
+     * transaction. A {@code ONE} job gets {@code IllegalStateException} if it calls a {@code @Transactional} method
+     * that asks for a stronger level. For a {@code TransactionTemplate}, Spring makes this check only with
+     * {@code setValidateExistingTransaction(true)}.
+     */
     Transactions transactions() default Transactions.ONE;
 
     /** Which unfinished runs of a job are resumed. */
@@ -123,12 +167,18 @@ public @interface FencedJob {
          * Waits for the run that holds the name, and takes over if its lease expires. The call is then skipped if that
          * run has succeeded within {@link #minInterval}, and runs otherwise. After {@link #maxWait} it throws
          * {@code LeaseTakenException}. This suits messages and one-off jobs: none is lost, and duplicates are dropped.
+         *
+         * <p>The waiting call runs the method if the holder throws, or if the holder has died or is paused and its
+         * lease expires. Without a {@code minInterval}, it also runs the method after the holder has succeeded. After a
+         * {@code LeaseTakenException}, a broker delivers the message again.
          */
         WAIT,
 
         /**
          * As {@link Resume#AFTER_CRASH}, and also repeats a run that throws, up to {@link #maxAttempts} times in all
          * and with growing pauses. Whatever the method does before it throws is then done again.
+         *
+         * <p>A job that sends a mail and then throws would send five, and {@code @Retryable} multiplies that number.
          */
         STAND_BY
     }

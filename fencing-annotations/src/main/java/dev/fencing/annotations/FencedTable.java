@@ -40,7 +40,27 @@ public @interface FencedTable {
      * {@code app} and unqualified names. The checks ignore case and quotes; guards keep the case of a quoted name.
      *
      * <p>If empty on an entity class, it defaults to the name in JPA's {@code @Table}, then that in {@code @Entity},
-     * then the class name in snake case.
+     * then the class name, after Hibernate's naming strategy.
+     *
+     * <p>Fencing reads the naming strategy from Boot's or Hibernate's configuration, or else takes the name from your
+     * migrations. Failing that, and always in javac, it protects the names that each standard strategy would give. It
+     * also reads MyBatis-Plus's {@code table-prefix} and {@code keepGlobalPrefix}. A subclass inherits
+     * {@code @TableName} and Spring Data's {@code @Table}.
+     *
+     * <p>With a strategy of your own, or a prefix that is set in code, give the real name in the annotation, as in
+     * {@code @FencedTable("t_wallet")}. An entity can also declare other tables, such as those of its children. A name
+     * counts as the entity's own if it is the mapped name with a prefix or in the plural, or if it is the only one and
+     * your migrations create it. It never does if your migrations create the mapped name, or if another mapping has
+     * that table. If Fencing cannot tell, it prints a warning.
+     *
+     * <p>On a mapped superclass or an abstract table-per-class root, an annotation without a name declares the table of
+     * each entity below it.
+     *
+     * <p>If several schemas have such a table, the entity's schema selects one. It comes from {@code @FencedTable},
+     * {@code @Table(schema)} or {@code default_schema}.
+     *
+     * <p>If the name is empty on a class that is not an entity, the class declares the name in its mapping annotation,
+     * or else its own name in snake case.
      */
     String value() default "";
 

@@ -22,6 +22,10 @@ import java.lang.annotation.Target;
  * <p>It does not cover job code: {@link FencedJob}, {@link FencedWrite} and {@link FencedHandler} methods, and methods
  * that take a claim or its epoch. Scheduled methods, message listeners, batch steps and background loops are job code
  * too, unless their own method has this annotation. Job code that reaches a non-job writer without a fence is reported.
+ *
+ * <p>In a table with an epoch column, the checks report a statement that assigns the epoch or sequence column, or
+ * inserts a value other than 0. They also report writes that might do so: {@code REPLACE}, bulk loads, unknown columns,
+ * and entities whose mapping could write back an old epoch. {@code TRUNCATE} is always reported.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

@@ -41,6 +41,9 @@ public final class CurrentJob {
      * not count as done, even if the job catches the exception. If the job is one to be resumed, another instance
      * continues it without waiting for the lease. Outside a job with a named lease, this does nothing.
      *
+     * <p>A run that the shutdown interrupts is treated in the same way. Do not use a flag of your own: a method that
+     * returns counts as done, and one that throws its own exception counts as failed.
+     *
      * @throws java.util.concurrent.CancellationException if the application is shutting down
      */
     public static void stopIfShuttingDown() {
@@ -55,6 +58,27 @@ public final class CurrentJob {
      * <pre>{@code
      * executor.submit(CurrentJob.carry(() -> invoices.send(id))).get();
      * }</pre>
+     *
+     * <p>This method starts several tasks, and then waits for all of them:
+     *
+     * <pre>{@code
+     * void raisePrices(ExecutorService executor, JdbcTemplate jdbc, List<Long> ids) throws Exception {
+     *     List<Future<Integer>> tasks = new ArrayList<>();
+     *     for (long id : ids) {
+     *         tasks.add(executor.submit(CurrentJob.carry(
+     *                 () -> jdbc.update("UPDATE offer SET price = list_price WHERE id = ?", id))));
+     *     }
+     *     for (Future<Integer> task : tasks) {
+     *         task.get();
+     *     }
+     * }
+     * }</pre>
+     *
+     * <p>A task cannot see the job's uncommitted changes, and has to wait for rows that the job has locked.
+     *
+     * <p>If a library submits the tasks, as Spring does for {@code @Async} methods, call
+     * {@code executor.setTaskDecorator(CurrentJob::carry)}. The checks do not recognise such a decorator, and may still
+     * report the writes of those tasks.
      */
     @CheckReturnValue
     public static Runnable carry(Runnable task) {
@@ -99,6 +123,10 @@ public final class CurrentJob {
      * Runs a task on this thread without the fence, so that a job can record a failure after it has lost its lease. The
      * task must use a transaction of its own, because one that is already open stays fenced. Guards refuse its writes
      * to fenced tables.
+     *
+     * <p>After recording the failure, rethrow the job's exception. Insert a new row, because an update could overwrite
+     * the status that the successor has written. In a job with {@code transactions = ONE}, call a {@code REQUIRES_NEW}
+     * method inside the task.
      */
     public static void runUnfenced(Runnable task) {
         // A lost lease interrupts the thread, and pools lend no connection to an interrupted thread.

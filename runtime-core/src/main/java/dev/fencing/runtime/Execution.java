@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
  * One run of a job under one claim, started by {@link LeaseKeeper#run}.
  *
  * <p>It is cancelled when a write is fenced out, a renewal is rejected, or the lease expires while the database is
- * unreachable. The {@link #onCancel} callbacks then run, the handler's thread is interrupted, and every later call
- * throws the same {@link ExecutionCancelledException}. A cancelled execution does not complete or release its job, and
- * runs no more statements.
+ * unreachable. It is also cancelled when the database refuses another of its operations because the claim is lost, and
+ * after its maximum run time. The {@link #onCancel} callbacks then run, the handler's thread is interrupted, and every
+ * later call throws the same {@link ExecutionCancelledException}, as does {@link LeaseKeeper#run}. A cancelled
+ * execution does not complete or release its job, and runs no more statements.
  *
  * <p>Bind a {@code FencedStatement} to the execution, and not only to its token. With the token, the database still
  * refuses a stale write, but the run is not cancelled and no listener hears of it.
@@ -188,8 +189,19 @@ public final class Execution {
     /**
      * Checks that the claim is current and locks it until the caller's transaction ends, which fences that
      * transaction's inserts. Call it last, because the lock blocks background renewals. If this transaction has already
-     * delayed a renewal, the lease is renewed in it. On PostgreSQL above READ COMMITTED, call it first instead: it gets
-     * a serialization failure if a renewal has changed the job's row since the transaction's snapshot.
+     * delayed a renewal, the lease is renewed in it.
+     *
+     * <p>If you begin a transaction above READ COMMITTED yourself, call {@code execution.confirm(connection)} first,
+     * which locks the job's row. Otherwise a renewal makes the check at the end fail on PostgreSQL, H2, and MariaDB
+     * with {@code innodb_snapshot_isolation}. Fenced transactions take the lock for you. Without a {@code LeaseKeeper},
+     * such a transaction must be shorter than the lease.
+     *
+     * <p>At MySQL's REPEATABLE READ, a plain {@code SELECT} returns the snapshot even after the row was locked. Take
+     * the values from the locking read itself.
+     *
+     * <p>If a transaction of your own locks the row of a queued job, call {@code execution.confirm(connection)} or
+     * {@code execution.complete(connection)} just before you commit. Otherwise another worker can take the job between
+     * the commit and the next renewal.
      *
      * @throws FencedOutException if the claim was lost
      */

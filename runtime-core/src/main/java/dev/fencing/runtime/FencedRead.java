@@ -51,6 +51,9 @@ public final class FencedRead {
     /**
      * Returns a read whose write follows in the same transaction. The lock keeps all other writers out until then.
      *
+     * <p>Call {@code execution.complete(connection)} in that transaction too, or a later claim may apply the change
+     * again.
+     *
      * @param columns an SQL select list, such as {@code "quantity, reserved"}; never user input
      */
     public static FencedRead locking(String columns, FencedRows rows) {

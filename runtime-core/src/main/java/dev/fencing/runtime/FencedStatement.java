@@ -26,6 +26,18 @@ import java.util.List;
  *
  * <p>With a {@code Connection}, the statement joins your transaction. With a {@code DataSource}, it runs in its own,
  * which commits only if the whole write was applied.
+ *
+ * <p>In bulk writes and batches, roll back after {@code IncompleteWriteException} or {@code UnreportedCountException}.
+ *
+ * <p>With the epoch predicate on plain JDBC, the transactions that you or {@code execute(dataSource)} open are not
+ * marked, so nobody ends the session of a worker that is paused in one. No stale write overwrites a newer one, but the
+ * successor has to wait for the paused worker's locks. Fencing reports that wait only if the locked row is the job's
+ * own.
+ *
+ * <p>To avoid the wait, write in a fenced transaction or in auto-commit mode. Otherwise set {@code lock_timeout} or
+ * {@code innodb_lock_wait_timeout}. PostgreSQL's {@code idle_in_transaction_session_timeout} also frees the locks.
+ * However, it ends healthy jobs that wait for a remote call, and misses a worker that was paused while receiving a
+ * result.
  */
 @CheckReturnValue
 public final class FencedStatement {

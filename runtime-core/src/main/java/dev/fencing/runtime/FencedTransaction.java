@@ -29,6 +29,19 @@ import org.jspecify.annotations.Nullable;
  * <p>Any exception from your code rolls the transaction back. A deadlock, serialization failure or lock timeout becomes
  * {@code SQLTransactionRollbackException}, even if a library has wrapped it. Catch it around the call, not inside your
  * callback, and retry.
+ *
+ * <p>A {@code JdbcTemplate} on the pool would write outside the transaction, so create it on the connection:
+ *
+ * <pre>{@code
+ * final class TemplateAccounts {
+ *
+ *     @FencedWrite("account")
+ *     void credit(FencedTransaction tx, long id, long amount) {
+ *         JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(tx.connection(), true));
+ *         jdbc.update("UPDATE account SET balance = balance + ? WHERE id = ?", amount, id);
+ *     }
+ * }
+ * }</pre>
  */
 public final class FencedTransaction {
 
@@ -42,6 +55,15 @@ public final class FencedTransaction {
      * Returns the transaction's connection. It throws {@link IllegalStateException} on {@code commit()},
      * {@code rollback()}, {@code setAutoCommit} and {@code setTransactionIsolation}, and on any use after the
      * transaction. Savepoints work. Closing it has no effect. To roll back, throw an exception.
+     *
+     * <p>The checks follow {@code tx.connection()} through local variables, private methods, {@code DSL.using},
+     * {@code Jdbi.create}, {@code Jdbi.open} and a {@code SingleConnectionDataSource}. They do not follow it into a
+     * field, a method that is not private, or a lambda's parameter, as in JDBI's {@code useHandle}. Use the transaction
+     * itself there. A helper that receives both the SQL and the connection is assumed to use that connection. An early
+     * commit is reported, unless it happens in another file or a stored procedure.
+     *
+     * <p>Leave the commit to Fencing. A {@code COMMIT} statement, DDL that commits, or a commit on an unwrapped driver
+     * object would skip the check.
      */
     public Connection connection() {
         return body.connection();

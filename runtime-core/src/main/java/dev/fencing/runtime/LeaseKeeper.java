@@ -33,6 +33,20 @@ import javax.sql.DataSource;
  * a machine sleeps. Fencing does not depend on it, and holds in both cases.
  *
  * <p>Thread-safe; one keeper serves a whole process.
+ *
+ * <p>A job's own transaction can lock the job's row, so that the lease cannot be renewed there. Nobody takes over while
+ * the worker keeps running. However, once such a transaction of a queued job has outlasted the lease, a pause of one
+ * second lets another worker take the job.
+ *
+ * <p>The keeper also queries the lease table while it is idle. With JDBC tracing, each of these queries and each
+ * renewal becomes a trace of its own. In Boot, this bean keeps them out:
+ *
+ * <pre>{@code
+ * @Bean
+ * ObservationPredicate withoutLeaseQueries() {
+ *     return (name, context) -> !Thread.currentThread().getName().startsWith("fencing-renewal");
+ * }
+ * }</pre>
  */
 public final class LeaseKeeper implements AutoCloseable {
 
@@ -68,6 +82,9 @@ public final class LeaseKeeper implements AutoCloseable {
     /**
      * Returns a keeper that borrows a connection for each renewal and keeps none. While that pool is down, or cannot
      * write the arbiter's own table, the keeper warns and uses the arbiter's pool.
+     *
+     * <p>Give that pool two or three connections. In Boot, set {@code fencing.runtime.renewal-url}, or define a
+     * {@code DataSource} named {@code fencingRenewals} with {@code @Bean(defaultCandidate = false)}.
      *
      * @param renewals a small pool for the job table's database that handlers do not use; the caller closes it
      */

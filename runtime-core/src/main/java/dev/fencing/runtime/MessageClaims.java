@@ -18,6 +18,12 @@ import java.util.Optional;
  *
  * <p>The row is kept after completion, to detect redeliveries and preserve the epoch. Delete it only when the broker
  * can no longer deliver the message.
+ *
+ * <p>If the result is {@code Ended}, only acknowledge the message. If it is neither that nor {@code Claimed}, another
+ * worker holds the message, so do not acknowledge it.
+ *
+ * <p>A handler that releases its claim must also throw, so that the message is not acknowledged. With the epoch
+ * predicate, use a shared counter.
  */
 @CheckReturnValue
 public final class MessageClaims {

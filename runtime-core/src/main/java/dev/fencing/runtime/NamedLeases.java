@@ -27,6 +27,45 @@ import java.util.OptionalLong;
  * steps. The other nodes call {@code runIfFree} periodically. A task cannot take its own name again, and waiting
  * callers get a name in no particular order. Keep leases out of a queue's table, because {@code claimDue} would mistake
  * a free lease for a job.
+ *
+ * <p>For a job on plain JDBC, declare the table and its writer:
+ *
+ * <pre>{@code
+ * @FencedTable(value = "account", fence = Fence.TRANSACTION)
+ * final class Accounts {
+ *
+ *     @FencedWrite("account")
+ *     void credit(FencedTransaction tx, long id, long amount) throws SQLException {
+ *         try (PreparedStatement update =
+ *                 tx.connection().prepareStatement("UPDATE account SET balance = balance + ? WHERE id = ?")) {
+ *             update.setLong(1, amount);
+ *             update.setLong(2, id);
+ *             update.executeUpdate();
+ *         }
+ *     }
+ * }
+ * }</pre>
+ *
+ * <p>Create these objects once per process, and close the keeper at shutdown:
+ *
+ * <pre>{@code
+ * LeaseKeeper keeper = LeaseKeeper.of(Arbiter.of(dataSource, JobTable.of("fencing_lease")));
+ * NamedLeases leases = NamedLeases.of(keeper);
+ * }</pre>
+ *
+ * <p>Then call this from the timer of every node:
+ *
+ * <pre>{@code
+ * boolean ran = leases.withMinInterval(Duration.ofHours(12))
+ *         .runIfFree("daily-bonus", "worker-7", Duration.ofSeconds(30), execution ->
+ *                 execution.runInTransaction(dataSource, tx -> {
+ *                     accounts.credit(tx, 42, 100);
+ *                     tx.completeOnCommit();
+ *                 }));
+ * }</pre>
+ *
+ * <p>The {@code with…} methods correspond to the options of {@code @FencedJob}. At shutdown, stop your timer and call
+ * {@code keeper.stopWaiting()}, which ends the calls that wait or stand by.
  */
 public final class NamedLeases {
 
@@ -171,6 +210,9 @@ public final class NamedLeases {
      * epoch above every one that it has had. Jobs can run meanwhile.
      *
      * <p>Call it only when all workers run version 0.3.0 or later. Earlier ones would start such a name at epoch 1.
+     *
+     * <p>The name of a dead worker stays claimed until it is used again, or until {@code arbiter.rescue()} frees it.
+     * Names that begin with {@code !fencing:}, such as {@code !fencing:purged}, are reserved for Fencing's own rows.
      *
      * @return the number of names deleted
      * @throws IllegalArgumentException if the duration is negative

@@ -23,6 +23,34 @@ import java.util.Optional;
  *
  * <p>It takes one round trip, and one more to close. It is not needed without guards, or in a
  * {@link FencedTransaction}, which presents its epoch itself. Not thread-safe.
+ *
+ * <p>In a transaction that a framework has begun, if you cannot use the Spring integration, check the claim in each
+ * statement, and tell the guards the epoch with this class. Roll back after any exception. On MariaDB and H2, replace
+ * {@code FOR SHARE} with {@code LOCK IN SHARE MODE} and {@code FOR UPDATE} respectively.
+ *
+ * <pre>{@code
+ * final class ManagedAccounts {
+ *
+ *     @FencedWrite("account")
+ *     void credit(Connection connection, FencingToken token, long id, long amount) throws SQLException {
+ *         try (PresentedEpoch presented = PresentedEpoch.inTransaction(connection, token);
+ *                 PreparedStatement update = connection.prepareStatement("""
+ *                         UPDATE account SET balance = balance + ? WHERE id = ?
+ *                            AND EXISTS (SELECT 1 FROM jobs WHERE id = ? AND lease_epoch = ? FOR SHARE)""")) {
+ *             update.setLong(1, amount);
+ *             update.setLong(2, id);
+ *             update.setObject(3, token.jobId().value());
+ *             update.setLong(4, token.epoch());
+ *             if (update.executeUpdate() == 0) {
+ *                 throw new IllegalStateException("The claim was lost, or there is no account " + id);
+ *             }
+ *         }
+ *     }
+ * }
+ * }</pre>
+ *
+ * <p>In Spring, get the connection from {@code DataSourceUtils.getConnection}. A runtime method that takes a
+ * {@code DataSource} commits on its own, so give it the plain pool, not a {@code TransactionAwareDataSourceProxy}.
  */
 public final class PresentedEpoch implements AutoCloseable {
 
@@ -49,6 +77,8 @@ public final class PresentedEpoch implements AutoCloseable {
      * Presents the token's epoch until this is closed. In a PostgreSQL transaction it also ends with the transaction.
      * In auto-commit mode it is set on the server session, which a pooler such as PgBouncer shares with other clients:
      * prefer {@link #inTransaction}. On the connection of a {@link FencedTransaction} it has no effect.
+     *
+     * <p>In auto-commit mode behind such a pooler, the guards could accept the deletes of those other clients.
      *
      * @throws UnsupportedDatabaseException if the database is not supported
      */

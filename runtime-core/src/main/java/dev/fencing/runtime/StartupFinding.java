@@ -3,7 +3,11 @@ package dev.fencing.runtime;
 /** A problem with the database or driver that can silently break fencing. */
 public sealed interface StartupFinding {
 
-    /** A required table is missing. Its columns are not checked. */
+    /**
+     * A required table is missing. Its columns are not checked.
+     *
+     * <p>Usually a migration has not run.
+     */
     record MissingTable(String table, String reason) implements StartupFinding {
         @Override
         public String message() {
@@ -20,7 +24,11 @@ public sealed interface StartupFinding {
         }
     }
 
-    /** A required column is missing. */
+    /**
+     * A required column is missing.
+     *
+     * <p>Usually a migration has not run.
+     */
     record MissingColumn(String table, String column, String reason) implements StartupFinding {
         @Override
         public String message() {
@@ -37,7 +45,11 @@ public sealed interface StartupFinding {
         }
     }
 
-    /** A table's storage engine has no transactions, so the fence cannot roll a stale write back. */
+    /**
+     * A table's storage engine has no transactions, so the fence cannot roll a stale write back.
+     *
+     * <p>For a table that is not protected, this is only a warning.
+     */
     record NonTransactionalTable(String table, String engine) implements StartupFinding {
         @Override
         public String message() {
@@ -55,7 +67,11 @@ public sealed interface StartupFinding {
         }
     }
 
-    /** The driver reports no update counts for a batch, so fenced-out entries cannot be identified. */
+    /**
+     * The driver reports no update counts for a batch, so fenced-out entries cannot be identified.
+     *
+     * <p>Boot reports this only if {@code fencing.runtime.epoch-tables} is set.
+     */
     record UnreportedBatchCounts() implements StartupFinding {
         @Override
         public String message() {
@@ -64,7 +80,11 @@ public sealed interface StartupFinding {
         }
     }
 
-    /** A trigger or rule may discard writes, which then report 0 rows despite a valid epoch. */
+    /**
+     * A trigger or rule may discard writes, which then report 0 rows despite a valid epoch.
+     *
+     * <p>That includes one that restores the old row.
+     */
     record SwallowingTrigger(String table, String name) implements StartupFinding {
         @Override
         public String message() {
@@ -91,7 +111,12 @@ public sealed interface StartupFinding {
         }
     }
 
-    /** Commits are not durable. A crash can lose claims and reissue their epochs, giving two workers the same token. */
+    /**
+     * Commits are not durable. A crash can lose claims and reissue their epochs, giving two workers the same token.
+     *
+     * <p>The cause is {@code synchronous_commit = off}, {@code fsync = off}, or {@code innodb_flush_log_at_trx_commit}
+     * set to 0 or 2.
+     */
     record ForgetfulCommits(String setting, String value) implements StartupFinding {
         @Override
         public String message() {
@@ -101,7 +126,12 @@ public sealed interface StartupFinding {
         }
     }
 
-    /** The driver repeats a transaction on a new connection without looking at the result of its claim check. */
+    /**
+     * The driver repeats a transaction on a new connection without looking at the result of its claim check.
+     *
+     * <p>The cause is the option {@code transactionReplay} of MariaDB's driver. It can repeat a transaction whose
+     * session a successor has ended.
+     */
     record TransactionReplay() implements StartupFinding {
         @Override
         public String message() {

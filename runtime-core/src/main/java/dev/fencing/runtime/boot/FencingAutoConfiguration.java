@@ -72,6 +72,10 @@ import org.springframework.transaction.PlatformTransactionManager;
  * <p>Jobs and non-job writers may be part of a circular reference if Spring allows those. For ahead-of-time processing,
  * the {@code @Bean} method of a job, non-job writer or pool must declare its class, not an interface. Native images are
  * not tested.
+ *
+ * <p>At shutdown, Fencing renews a lease for as long as the scheduler waits for the job. If a bean that is neither a
+ * scheduler, an executor nor a job waits for jobs, give it {@code @DependsOn("fencedJobs")}, so that Spring destroys it
+ * before Fencing's runtime.
  */
 @AutoConfiguration
 @ConditionalOnClass(name = RuntimeCondition.SPRING_JDBC)

@@ -24,6 +24,12 @@ import java.util.concurrent.atomic.LongAdder;
  * Counts the runtime's events. Pass it to {@link Arbiter#withListener} and bind it to a registry. The number of job ids
  * is unbounded, so only declared jobs get meters of their own, and {@code fencing.takeovers.blocked} has tags only for
  * its first hundred sessions. Thread-safe.
+ *
+ * <p>In Boot without Actuator, call {@code bindTo(registry)} on the beans {@code fencingMetrics} and
+ * {@code fencingBackgroundWrites}.
+ *
+ * <p>Jobs of {@code FencedJobs} or {@code NamedLeases} are counted as {@code other}, unless you name them with
+ * {@code declare}.
  */
 public final class FencingMetrics implements FencingListener, MeterBinder {
 

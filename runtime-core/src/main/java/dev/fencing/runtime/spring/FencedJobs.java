@@ -23,6 +23,13 @@ import org.springframework.transaction.annotation.Isolation;
  * <pre>{@code
  * boolean ran = jobs.runIfFree("repricing", tx -> prices.reprice(tx));
  * }</pre>
+ *
+ * <p>Use this bean for settings that are known only at run time:
+ *
+ * <pre>{@code
+ * boolean ran = jobs.withMinInterval(Duration.ofHours(12))
+ *         .runIfFree("daily-bonus", tx -> accounts.credit(tx, 42, 100));
+ * }</pre>
  */
 public final class FencedJobs {
 

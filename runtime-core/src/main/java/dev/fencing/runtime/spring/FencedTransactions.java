@@ -134,6 +134,19 @@ public final class FencedTransactions {
      * {@code @NonJobWriter} that {@link NonJobWriterPostProcessor} does not proxy needs to call it. It does nothing
      * where a job fences the transaction.
      *
+     * <p>{@code @NonJobWriter} works through a Spring proxy, so the guards still refuse writes in these places:
+     *
+     * <ul>
+     *   <li>a {@code @PostConstruct} method, or an object that is not a bean;
+     *   <li>a class that is final or has final methods;
+     *   <li>a callback that runs on another thread, or after the method has returned;
+     *   <li>an annotated method that is called on {@code this} by a method without the annotation.
+     * </ul>
+     *
+     * <p>In those places, begin a transaction and call this method before the first write.
+     *
+     * <p>The runtime logs no warning for such a write on a background thread, nor for one through {@code NonJobWrite}.
+     *
      * @throws IllegalStateException if no transaction is open, or this thread is running job code that is not fenced
      */
     public void declareNonJobWrite() {

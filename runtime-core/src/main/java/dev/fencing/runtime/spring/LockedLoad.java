@@ -17,6 +17,22 @@ import org.jspecify.annotations.Nullable;
  * and stores this claim's epoch in it. Older claims cannot overwrite what the transaction then writes through the
  * entity. Thread-safe.
  *
+ * <p>Create it in a bean's constructor, and use it in a job:
+ *
+ * <pre>{@code
+ * FencedRows rows = FencedRows.of("stock").reentrant().ofOneJob().where("id = :id");
+ * LockedLoad<Stock> stock = LockedLoad.of(entities, Stock.class, rows);
+ * }</pre>
+ *
+ * <pre>{@code
+ * jobs.runIfFree("count", tx -> stock.find(tx, 1L).orElseThrow().quantity++);
+ * }</pre>
+ *
+ * <p>The job may change, save or delete that entity, and persist new ones, in its own method, a private method or a
+ * {@code @FencedWrite} method. The entity needs a single-column id, and must be in the lease table's database. A new
+ * row gets the column's default. Without a {@code LockedLoad}, a fenced job may still persist a new entity that it
+ * gives its epoch. Associated entities are not locked, and cascades from other entities are reported.
+ *
  * @param <T> the entity
  */
 public final class LockedLoad<T> {

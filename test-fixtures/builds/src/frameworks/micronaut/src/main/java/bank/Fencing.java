@@ -17,7 +17,7 @@ import javax.sql.DataSource;
 
 @Factory
 public class Fencing {
-    /** Runs first, so that Micronaut's transactions take their connections from the wrapper. */
+    // Runs first, so that Micronaut's transactions take their connections from the wrapper.
     @Singleton
     @Order(Ordered.HIGHEST_PRECEDENCE)
     static class PoolWrapper implements BeanCreatedEventListener<DataSource> {

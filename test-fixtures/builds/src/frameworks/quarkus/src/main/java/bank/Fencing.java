@@ -13,7 +13,7 @@ import java.sql.SQLException;
 
 @Singleton
 public class Fencing implements AgroalPoolInterceptor {
-    /** Lets Fencing clear the session before other code borrows it. */
+    // Lets Fencing clear the session before other code borrows it.
     @Override
     public void onConnectionReturn(Connection connection) {
         try {
