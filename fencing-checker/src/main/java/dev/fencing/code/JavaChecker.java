@@ -16,6 +16,9 @@ import dev.fencing.code.checks.file.Suppressions;
 import dev.fencing.code.checks.jobs.JobStartCheck;
 import dev.fencing.code.checks.paths.PathCheck;
 import dev.fencing.code.checks.paths.UnreadCodeCheck;
+import dev.fencing.code.commit.CheckedWrites;
+import dev.fencing.code.commit.LockProofs;
+import dev.fencing.code.commit.TransactionModel;
 import dev.fencing.code.counters.SharedCounters;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.View;
@@ -87,6 +90,7 @@ public final class JavaChecker {
     private final OrmAnalysis orm;
     private final PathCheck pathCheck;
     private final Paths paths;
+    private final CheckedWrites checkedWrites;
     private final DeclaredWrites declaredWrites;
     private final UnexplainedCalls unexplained;
     private final boolean followsPaths;
@@ -142,7 +146,7 @@ public final class JavaChecker {
                 sources,
                 declarations,
                 checker,
-                new Surroundings(answering, Map.of(), Map.of(), Set.of(), List.of()),
+                new Surroundings(answering, Map.of(), Map.of(), Set.of(), List.of(), Set.of()),
                 today,
                 suppressions,
                 false);
@@ -167,23 +171,28 @@ public final class JavaChecker {
         this.declarations = declarations;
         this.checker = InternalAccess.engine(checker).withCounters(SharedCounters.in(module, declarations));
         this.queries = EntityQueries.of(Entities.of(module), declarations, this.checker.indirect(), today);
+        DeclaredSql declaredSql = new DeclaredSql(module, mapperSql, surroundings.unreliable());
         this.summaries = new MethodSummaries(
                 module,
                 new WriteClassifier(
                         module.sql(), new UpdateCountRules(declarations), new UpdateCountRules(queries.declarations())),
-                new DeclaredSql(module, mapperSql)::of);
+                declaredSql::of);
+        TransactionModel transactions =
+                new TransactionModel(declarations, queries.declarations(), summaries, declaredSql);
+        new LockProofs(transactions).applyTo(module);
+        this.checkedWrites = new CheckedWrites(transactions, declarations, this::writesOf, this::reachesWrite);
         this.demand = new Demand(module, summaries, answering, declarations);
         this.orm = new OrmAnalysis(module, declarations, this.checker.indirect(), surroundings.otherFiles());
         this.declaredWrites = new DeclaredWrites(orm, surroundings.statements(), mapperSql, queries);
         this.unexplained = new UnexplainedCalls(orm, mapperSql.keySet());
         this.followsPaths =
                 orm.isNeeded() || module.files().stream().anyMatch(file -> SourceText.contains(file, "NonJobWriter"));
-        this.paths = new Paths(orm, new OrmRules(orm), this::writesOf, this::writing, this::allows);
-        this.pathCheck = new PathCheck(orm, paths, followsPaths, seesBuild);
+        this.paths = new Paths(orm, new OrmRules(orm), this::writesOf, this::writing, this::allows, checkedWrites);
+        this.pathCheck = new PathCheck(orm, paths, checkedWrites, followsPaths, seesBuild);
         this.unreadCode = new UnreadCodeCheck(orm.graph(), paths, demand);
         this.jobStarts = new JobStartCheck(orm, paths);
         this.claimEntities = new ClaimEntityCheck(module, declarations);
-        this.workerCalls = new WorkerCallCheck(new DeclaredSql(module, mapperSql), declarations, queries, summaries);
+        this.workerCalls = new WorkerCallCheck(declaredSql, declarations, queries, summaries);
         this.requestAdvice = new RequestAdvice(orm.graph(), declarations);
         this.today = today;
         this.suppressions = suppressions;
@@ -276,6 +285,10 @@ public final class JavaChecker {
             stored = new StoredStatements(orm, found, named, this::allows);
         }
         return stored;
+    }
+
+    private boolean reachesWrite(Member member) {
+        return paths.mayReach(member);
     }
 
     private List<Write> writesOf(Member member) {

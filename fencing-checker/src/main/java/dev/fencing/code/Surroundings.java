@@ -16,13 +16,16 @@ import java.util.Set;
  * @param mapperSql the texts of each statement of a mapper file, by the qualified name of its method
  * @param named the writes in other files that code can run by a name
  * @param otherFiles the paths of the sources that are known but not checked
+ * @param unreliable the mappers that have a cache, and the statements of which {@code mapperSql} does not have every
+ *     text
  */
 public record Surroundings(
         Set<String> answering,
         Map<String, List<TableName>> statements,
         Map<String, List<SqlSource>> mapperSql,
         Set<String> otherFiles,
-        List<NamedWrite> named) {
+        List<NamedWrite> named,
+        Set<String> unreliable) {
 
     public Surroundings {
         answering = Set.copyOf(answering);

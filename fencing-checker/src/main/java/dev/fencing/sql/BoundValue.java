@@ -45,6 +45,10 @@ public record BoundValue(
         public Selected(Tokens query, String column) {
             this(query, column, token -> Optional.empty());
         }
+
+        public String queryText() {
+            return query.asWritten();
+        }
     }
 
     /**

@@ -187,6 +187,7 @@ final class ProgramCheck {
                 statements()
                         .collect(Collectors.toMap(
                                 MapperStatement::method, MapperStatement::variants, (one, other) -> one)),
+                MapperStatement.unreliable(statements().toList()),
                 named,
                 progress.counting("source file", sources.size()));
         return new JavaSources.Checked(unseen.and(java.result()), java.entryPoints(), java.followed());

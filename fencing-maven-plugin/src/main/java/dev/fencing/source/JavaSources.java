@@ -248,7 +248,7 @@ public final class JavaSources {
      *     result says whether it was fenced out
      */
     public CheckResult check(Declarations declarations, FenceChecker checker, LocalDate today, Set<String> answering) {
-        return check(declarations, checker, today, answering, Map.of(), Map.of(), List.of(), path -> {})
+        return check(declarations, checker, today, answering, Map.of(), Map.of(), Set.of(), List.of(), path -> {})
                 .result();
     }
 
@@ -322,6 +322,7 @@ public final class JavaSources {
      * @param statements the tables that the statements of mapper files leave to their callers to fence, by method
      * @param named the writes of other files; the result has those whose callers were followed
      * @param mapperSql the texts of those statements, by method
+     * @param unreliable see {@link Surroundings}
      */
     public Checked check(
             Declarations declarations,
@@ -330,6 +331,7 @@ public final class JavaSources {
             Set<String> answering,
             Map<String, List<TableName>> statements,
             Map<String, List<SqlSource>> mapperSql,
+            Set<String> unreliable,
             List<NamedWrite> named,
             Consumer<String> progress) {
         if (declarations.isEmpty()) {
@@ -339,7 +341,7 @@ public final class JavaSources {
                 module,
                 declarations,
                 checker,
-                new Surroundings(answering, statements, mapperSql, others, named),
+                new Surroundings(answering, statements, mapperSql, others, named, unreliable),
                 today);
         List<Finding> findings = new ArrayList<>();
         List<WriteSite> sites = new ArrayList<>();

@@ -49,6 +49,11 @@ public record DeclaredTransactions(CallGraph graph) {
         if (member.method().isFinal() || member.method().name().equals("<init>")) {
             return Optional.empty();
         }
+        return written(member);
+    }
+
+    /** The same, even if no proxy can override the method. */
+    public Optional<Declared> written(Member member) {
         Stream<Declared> methods = Stream.concat(Stream.of(member), graph.overridden(member))
                 .flatMap(each -> each.method().annotations().stream()
                         .flatMap(annotation -> graph.withMetaAnnotations(each.in(), annotation)))

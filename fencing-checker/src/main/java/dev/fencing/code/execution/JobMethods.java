@@ -79,12 +79,9 @@ public record JobMethods(CallGraph graph) {
     private Stream<Mention> sources(Mention use) {
         Member member = use.member();
         TypedBody body = graph.body(member);
-        if (use.at() instanceof Expression.Cast cast) {
-            return Stream.of(new Mention(member, cast.value()));
-        } else if (use.at() instanceof Expression.Assignment assignment) {
-            return Stream.of(new Mention(member, assignment.value()));
-        } else if (use.at() instanceof Expression.Conditional choice) {
-            return Stream.of(new Mention(member, choice.whenTrue()), new Mention(member, choice.whenFalse()));
+        List<Expression> same = body.syntax().sources().operands(use.at());
+        if (!same.isEmpty()) {
+            return same.stream().map(each -> new Mention(member, each));
         } else if (use.at() instanceof Expression.Call call) {
             return body.targets(call).stream()
                     .filter(callee -> callee.method().annotations().stream()

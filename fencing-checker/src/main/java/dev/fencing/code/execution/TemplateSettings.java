@@ -3,28 +3,50 @@ package dev.fencing.code.execution;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.library.DataSources;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.library.TransactionSettings;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.scope.LocalVariable;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Usages;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Traces a {@code TransactionTemplate} to the code that configures it. */
-final class TemplateSettings {
+/** Traces a {@code TransactionTemplate} to the code that creates it, and finds the setters that may be called on it. */
+public final class TemplateSettings {
+
+    /**
+     * What a template may be configured with.
+     *
+     * @param propagations each that it may have; an empty one is unknown
+     * @param isTraced whether the sources, or else Boot, create it
+     * @param managers the transaction managers that the sources give it
+     */
+    public record Settings(Set<String> propagations, boolean isReadOnly, boolean isTraced, List<Mention> managers) {}
+
+    /** Where a template comes from, if not from a {@code new}. */
+    private enum Origin {
+        BOOT,
+        UNKNOWN
+    }
 
     private final CallGraph graph;
     private final Usages usages;
     private final List<Member> beans;
-    private final Fixpoint<Mention, Boolean> separate = new Fixpoint<>(this::trace);
+    private final List<Mention> setters;
+    private final Fixpoint<Mention, Object> origins = new Fixpoint<>(this::trace);
 
-    TemplateSettings(CallGraph graph) {
+    private TemplateSettings(CallGraph graph) {
         this.graph = graph;
         this.usages = new Usages(graph.module());
         this.beans = graph.module().files().stream()
@@ -32,59 +54,114 @@ final class TemplateSettings {
                 .filter(each -> TransactionSettings.isTemplate(each.method().result())
                         && graph.methodAnnotations(each).anyMatch(ThreadTransactions::declaresBean))
                 .toList();
+        this.setters = graph.calling(TransactionSettings::configuresTemplate)
+                .map(graph::body)
+                .flatMap(body -> body.syntax().calls().stream()
+                        .filter(call -> TransactionSettings.configuresTemplate(call.name())
+                                && call.arguments().size() == 1)
+                        .filter(call -> graph.module().withSupertypes(body.owner(call)).stream()
+                                .anyMatch(TransactionSettings::isTemplate))
+                        .map(call -> new Mention(body.member(), call)))
+                .toList();
     }
 
-    /** Whether a template joins the thread's transaction, and otherwise commits a writable one of its own. */
+    public static TemplateSettings of(CallGraph graph) {
+        return graph.module().shared(TemplateSettings.class, "", () -> new TemplateSettings(graph));
+    }
+
+    /** Whether nothing shows that a template would not join the thread's transaction, or commit a writable one. */
     boolean joinsOrCommits(Member member, Expression template) {
-        return separate.get(new Mention(member, template)).isEmpty();
+        Settings settings = of(member, template);
+        return !settings.isReadOnly() && settings.propagations().stream().allMatch(TransactionSettings::joins);
     }
 
-    private Set<Boolean> trace(Mention use) {
-        // A definition among the arguments, or an anonymous subclass, may set anything.
-        boolean configured = use.at() instanceof Expression.New created
-                ? created.arguments().size() > 1 || created.body().isPresent()
-                : otherUses(use).anyMatch(this::separates);
-        return configured || sources(use).map(separate::get).toList().contains(Set.of(true)) ? Set.of(true) : Set.of();
+    /** A setter counts wherever it is called on the same object, and it may also not have been called. */
+    public Settings of(Member member, Expression template) {
+        Set<Object> own = origins.get(new Mention(member, template));
+        Set<String> propagations = new HashSet<>(Set.of("REQUIRED"));
+        List<Mention> managers = new ArrayList<>();
+        boolean isReadOnly = false;
+        for (Object origin : own) {
+            if (origin instanceof Mention use && use.at() instanceof Expression.New created) {
+                created.arguments().stream().limit(1).forEach(each -> managers.add(new Mention(use.member(), each)));
+                // A definition among the arguments, or a subclass, may set anything.
+                if (created.arguments().size() > 1
+                        || created.body().isPresent()
+                        || graph.isApplication(graph.module()
+                                .qualified(created.type(), use.member().in()))) {
+                    propagations.add("");
+                }
+            }
+        }
+        boolean isTraced = !own.isEmpty() && !own.contains(Origin.UNKNOWN);
+        for (Mention setter : setters) {
+            Expression.Call call = (Expression.Call) setter.at();
+            Set<Object> changed = origins.get(
+                    new Mention(setter.member(), graph.body(setter.member()).receiver(call)));
+            Expression argument = call.arguments().get(0);
+            if (Collections.disjoint(own, changed)) {
+                isTraced &= !changed.contains(Origin.UNKNOWN);
+            } else if (call.name().equals("setReadOnly")) {
+                isReadOnly |= !Trees.isLiteral(argument, "false");
+            } else if (call.name().equals("setTransactionManager")) {
+                managers.add(new Mention(setter.member(), argument));
+            } else {
+                propagations.add(TransactionSettings.propagation(
+                        argument instanceof Expression.Text text ? text.text().text() : Trees.nameOf(argument)));
+            }
+        }
+        return new Settings(propagations, isReadOnly, isTraced, managers);
     }
 
-    private Stream<Mention> otherUses(Mention use) {
-        TypedBody body = graph.body(use.member());
-        Optional<LocalVariable> variable = body.syntax().variable(use.at());
-        return variable.isPresent()
-                ? body.syntax().uses(variable.get().declaration()).stream().map(each -> new Mention(use.member(), each))
-                : body.field(use.at()).stream().flatMap(usages::accesses);
-    }
-
-    private boolean separates(Mention use) {
-        return graph.body(use.member()).syntax().parent(use.at()).orElse(null) instanceof Expression.Call setter
-                && setter.arguments().stream()
-                        .map(each -> each instanceof Expression.Text text
-                                ? text.text().text()
-                                : each instanceof Expression.Value literal ? literal.asWritten() : Trees.nameOf(each))
-                        .anyMatch(argument -> TransactionSettings.separates(setter.name(), argument));
-    }
-
-    private Stream<Mention> sources(Mention use) {
+    private Set<Object> trace(Mention use) {
         Member member = use.member();
         TypedBody body = graph.body(member);
-        if (use.at() instanceof Expression.New) {
-            return Stream.empty();
-        } else if (use.at() instanceof Expression.Assignment assignment) {
-            return Stream.of(new Mention(member, assignment.value()));
+        List<Expression> same = body.syntax().sources().of(use.at());
+        if (!same.isEmpty()) {
+            return from(same.stream().map(each -> new Mention(member, each)));
+        } else if (use.at() instanceof Expression.New) {
+            return Set.of(use);
+        } else if (Trees.isLiteral(use.at(), "null")) {
+            return Set.of();
         } else if (use.at() instanceof Expression.Call call) {
-            return body.targets(call).stream().flatMap(graph::results);
+            List<Mention> results =
+                    body.targets(call).stream().flatMap(graph::results).toList();
+            return results.isEmpty() ? Set.of(Origin.UNKNOWN) : from(results.stream());
         }
         int position = graph.parameter(use);
-        List<Mention> known = position < 0
-                ? usages.definitions(use).toList()
-                : graph.arguments(member, position).toList();
-        return known.isEmpty() ? injected(Trees.nameOf(use.at())) : known.stream();
+        List<Mention> known = (position < 0
+                        ? usages.definitions(use)
+                        : Stream.concat(usages.definitions(use), graph.arguments(member, position)))
+                .toList();
+        if (!known.isEmpty()) {
+            return from(known.stream());
+        }
+        Optional<List<Annotation>> annotations = position < 0
+                ? body.types().ownField(use.at()).map(field -> field.field().annotations())
+                : Optional.of(member.method().parameters().get(position).annotations());
+        return annotations.map(each -> injected(Trees.nameOf(use.at()), each)).orElse(Set.of(Origin.UNKNOWN));
     }
 
-    /** Among several beans of a type, Spring injects the one that has the variable's name. */
-    private Stream<Mention> injected(String name) {
+    /**
+     * Among several beans of a type, Spring injects the one that is named, the primary one, or that of the variable's
+     * name.
+     */
+    private Set<Object> injected(String name, List<Annotation> annotations) {
+        boolean isQualified = annotations.stream()
+                .anyMatch(each -> DataSources.qualifier(Names.simple(each.type()))
+                        .flatMap(each::value)
+                        .isPresent());
         List<Member> named =
                 beans.stream().filter(each -> each.method().name().equals(name)).toList();
-        return (named.isEmpty() ? beans : named).stream().flatMap(graph::results);
+        boolean hasPrimary = beans.stream().flatMap(graph::methodAnnotations).anyMatch(DataSources::isPrimary);
+        if (beans.isEmpty()) {
+            return Set.of(isQualified ? Origin.UNKNOWN : Origin.BOOT);
+        }
+        return from((named.isEmpty() || isQualified || hasPrimary ? beans : named)
+                .stream().flatMap(graph::results));
+    }
+
+    private Set<Object> from(Stream<Mention> values) {
+        return values.flatMap(each -> origins.get(each).stream()).collect(Collectors.toSet());
     }
 }

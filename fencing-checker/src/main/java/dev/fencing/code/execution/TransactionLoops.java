@@ -53,7 +53,7 @@ public final class TransactionLoops {
         this.jobs = new JobMethods(graph);
         this.thread = new JobThread(graph);
         this.declared = new DeclaredTransactions(graph);
-        this.templates = new TemplateSettings(graph);
+        this.templates = TemplateSettings.of(graph);
     }
 
     /** Returns a transaction that a method or one of its callees commits in a loop. */

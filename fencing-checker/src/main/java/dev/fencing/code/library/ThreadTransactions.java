@@ -77,7 +77,7 @@ public final class ThreadTransactions {
     public static boolean runsCallbackInPlace(String type, String method) {
         return Transactions.bindsToThread(type, method)
                 || KotlinLibrary.runsInPlace(type)
-                || Transactions.joins(type)
+                || Transactions.looksLikeDatabase(type)
                 || RUNS_IN_PLACE.matcher(method).matches()
                 || (type.startsWith("dev.fencing.runtime.") && method.endsWith("nTransaction"))
                 || type.endsWith(".RetryTemplate")

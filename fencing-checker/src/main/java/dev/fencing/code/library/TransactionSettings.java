@@ -12,11 +12,17 @@ public final class TransactionSettings {
         return Transactions.bindsToThread(type, "execute");
     }
 
-    /** Whether a call of a template's setter makes the template read-only, or stops it from joining a transaction. */
-    public static boolean separates(String method, String argument) {
+    /** Whether a setter of a template decides in which transaction its callback runs. */
+    public static boolean configuresTemplate(String method) {
         return method.equals("setReadOnly")
-                ? !argument.equals("false")
-                : method.startsWith("setPropagationBehavior") && !joins(argument);
+                || method.startsWith("setPropagationBehavior")
+                || method.equals("setTransactionManager");
+    }
+
+    /** Returns the propagation that a constant or string such as {@code PROPAGATION_NESTED} names; empty if none. */
+    public static String propagation(String constant) {
+        String name = constant.replaceFirst("^PROPAGATION_", "");
+        return !name.equals(constant) && SpringTransactions.PROPAGATIONS.contains(name) ? name : "";
     }
 
     /**
@@ -34,7 +40,7 @@ public final class TransactionSettings {
     }
 
     /** A nested transaction is only a savepoint of the one around it. */
-    private static boolean joins(String propagation) {
+    public static boolean joins(String propagation) {
         return propagation.endsWith("REQUIRED") || propagation.endsWith("NESTED");
     }
 }

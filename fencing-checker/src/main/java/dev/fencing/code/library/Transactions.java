@@ -8,6 +8,11 @@ public final class Transactions {
 
     private static final Pattern OPTIONAL = Pattern.compile("\\b(SUPPORTS|NOT_SUPPORTED|NEVER)\\b");
 
+    private static final Pattern JOINING = Pattern.compile(
+            "org\\.springframework\\.(jdbc\\.core\\..*Jdbc(Template|Operations|Client|Insert|DaoSupport)|data\\.jdbc\\.core\\.JdbcAggregate\\w+|orm\\..*Template)"
+                    + "|(jakarta|javax)\\.persistence\\.EntityManager|org\\.hibernate\\.Session|org\\.jooq\\.DSLContext"
+                    + "|org\\.apache\\.ibatis\\.session\\.SqlSession|org\\.mybatis\\.spring\\.SqlSessionTemplate|com\\.querydsl\\.jpa\\..*Factory");
+
     public static final String ANNOTATION = "Transactional";
 
     private Transactions() {}
@@ -41,18 +46,25 @@ public final class Transactions {
                 .anyMatch(method::equals);
     }
 
-    /** Whether a method returns an object that executes on its first argument, as {@code DSL.using} does. */
-    public static boolean wraps(String method) {
-        return method.equals("using");
-    }
-
     /** Whether objects of a type keep one session, even between transactions. */
     public static boolean isSession(String type) {
         return type.endsWith("Connection") || type.endsWith("Handle");
     }
 
-    /** Whether objects of a type take part in the transaction of the thread. A plain connection does not. */
+    /** Whether a callback with that handle becomes a savepoint inside another transaction, rather than joining it. */
+    public static boolean nestsBySavepoint(String method) {
+        return method.startsWith("transaction");
+    }
+
+    /** Whether objects of a library's type take their connection from Spring. A plain connection does not. */
     public static boolean joins(String type) {
+        return JOINING.matcher(type).matches();
+    }
+
+    /**
+     * Whether a type is likely to be a template, a repository or a mapper, judging only by its name. It proves nothing.
+     */
+    public static boolean looksLikeDatabase(String type) {
         return Stream.of(
                         "JdbcTemplate",
                         "JdbcOperations",
@@ -66,7 +78,7 @@ public final class Transactions {
 
     /** Whether calls on objects of a type are likely to run queries, judging only by its name. */
     public static boolean mayQuery(String type) {
-        return joins(type) || type.endsWith("QueryFactory");
+        return looksLikeDatabase(type) || type.endsWith("QueryFactory");
     }
 
     /** Whether a method of a connection or transaction manager may release locks. */

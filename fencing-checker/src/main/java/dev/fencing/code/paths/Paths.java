@@ -44,6 +44,22 @@ public final class Paths {
         boolean test(Member member, FencedTable table, Rule rule);
     }
 
+    /** Tells whether the application's own transactions check their claims. */
+    public interface ClaimChecks {
+
+        /** Whether there are tables for which that matters. */
+        boolean isNeeded();
+
+        /** Returns what is proved about the writes that some code reaches, given what its callee has proved. */
+        Reach.Check at(Member member, Expression code, Reach reach);
+
+        /** Whether a member, or one of its callees, has a statement that is meant to check a claim. */
+        boolean mayCheck(Member member);
+
+        /** Whether the missing step of a proof belongs in a callee, rather than in its caller. */
+        boolean isAtFault(Member caller, Expression call, Member callee);
+    }
+
     private static final Comparator<Reach> ORDER = Comparator.comparing(
                     (Reach each) -> each.table().name().toString())
             .thenComparing(Reach::cover)
@@ -51,6 +67,7 @@ public final class Paths {
             .thenComparing(Reach::onJobConnection)
             .thenComparing(Reach::managed)
             .thenComparing(Reach::receiver)
+            .thenComparing(Reach::check)
             .thenComparing(each -> each.open().map(OpenType::toString).orElse(""));
 
     private final CallGraph graph;
@@ -63,6 +80,8 @@ public final class Paths {
     private final CompiledCallees compiled;
     private final Function<Member, List<Write>> writes;
     private final Allowances allows;
+    private final ClaimChecks checks;
+    private final Map<Member, Boolean> belowCheck = new HashMap<>();
     private final Map<Step.Key, List<ReachedWrite>> below = new HashMap<>();
     private final Fixpoint<Member, Reach> reached = new Fixpoint<>(this::leftToCallers);
     /** A cycle of calls is solved in many rounds, each of which adds only a few writes. */
@@ -82,7 +101,9 @@ public final class Paths {
             CallRules rules,
             Function<Member, List<Write>> writes,
             Supplier<Stream<Member>> writing,
-            Allowances allows) {
+            Allowances allows,
+            ClaimChecks checks) {
+        this.checks = checks;
         this.graph = orm.graph();
         this.contexts = orm.scopes();
         this.rules = rules;
@@ -99,7 +120,8 @@ public final class Paths {
         return mayReach(member) ? steps.computeIfAbsent(member.method(), key -> find(member)) : List.of();
     }
 
-    private boolean mayReach(Member member) {
+    /** Whether a member may have a write, or call one that has. */
+    public boolean mayReach(Member member) {
         return reachingWrites().contains(member) || !graph.isIndexed(member);
     }
 
@@ -248,7 +270,8 @@ public final class Paths {
                 link.caller(), link.call(), Optional.of(link.callee()), otherPool ? seen.offJobConnection() : seen);
     }
 
-    private Step step(Member member, Expression at, Placement place, Reach below, Step.Next next) {
+    private Step step(Member member, Expression at, Placement place, Reach unchecked, Step.Next next) {
+        Reach below = unchecked.with(checks.at(member, at, unchecked));
         Optional<Start> fixed = EntryPoints.of(graph).at(member, at, place);
         if (fixed.isPresent()) {
             return new Step(member, at, below, fixed, next);
@@ -298,17 +321,18 @@ public final class Paths {
     private Step ended(Step step, Reach reach, Optional<Start> start) {
         Member member = step.member();
         Optional<Start> end = start;
-        if (end.isEmpty() && reach.isLost() && contexts.isChecked(member)) {
+        if (end.isEmpty() && reach.isLost() && contexts.isChecked(member) && !mayBeChecked(member, reach)) {
             // A scheduled method that is also @Async needs its own lease, not its caller's.
             boolean async = Placements.of(graph).of(member, step.at()).equals(Set.of(Placement.SEPARATE));
             end = EntryPoints.of(graph)
                     .of(member)
                     .filter(entry -> async && entry.isBackground())
                     .or(() -> Optional.of(Start.ESCAPED));
-        } else if (end.isEmpty() && canFenceItself(step)) {
+        } else if (end.isEmpty() && !mayBeChecked(member, reach) && canFenceItself(step)) {
             end = Optional.of(Start.CLAIMED);
         } else if (end.isEmpty()
                 && !reach.isCovered()
+                && reach.check() != Reach.Check.PROVED
                 && allows.test(member, reach.table(), Rule.UnfencedWrite)
                 && !(contexts.isChecked(member) && reach.onJobConnection() && contexts.isFenced(member, step.at()))) {
             end = Optional.of(Start.UNKNOWN);
@@ -325,7 +349,10 @@ public final class Paths {
     private Optional<Start> ofUnknownType(Step step, Reach reach) {
         Member member = step.member();
         boolean unknown = reach.open().filter(OpenType::isUnknown).isPresent();
-        if (reach.cover() != Cover.NONE || !contexts.isChecked(member) || !(unknown || types.isOneOfMany(member))) {
+        if (reach.cover() != Cover.NONE
+                || mayBeChecked(member, reach)
+                || !contexts.isChecked(member)
+                || !(unknown || types.isOneOfMany(member))) {
             return Optional.empty();
         }
         return contexts.at(member, step.at()).stream()
@@ -346,6 +373,40 @@ public final class Paths {
         }
         Set<Contexts.Context> all = contexts.at(step.member(), step.at());
         return !all.isEmpty() && all.stream().allMatch(each -> each.start().hasClaim());
+    }
+
+    /** Whether a caller may check the claim in its transaction, so that the path must go on. */
+    private boolean mayBeChecked(Member member, Reach reach) {
+        return !reach.table().hasEpochColumn()
+                && checks.isNeeded()
+                && belowCheck.computeIfAbsent(
+                        member,
+                        key -> Links.of(graph).above(Stream.of(member)).stream().anyMatch(checks::mayCheck));
+    }
+
+    /** Whether a claim check fences a write on every path that is a job's, and there is such a path. */
+    public boolean isChecked(Step write) {
+        return mayBeChecked(write.member(), write.reach())
+                && Links.of(graph).above(Stream.of(write.member())).stream()
+                                .flatMap(member -> steps(member).stream())
+                                .filter(step -> step.reach()
+                                                .table()
+                                                .equals(write.reach().table())
+                                        && start(step).isPresent())
+                                .filter(step -> writes(step).stream()
+                                        .anyMatch(each -> each.path()
+                                                .get(each.path().size() - 1)
+                                                .key()
+                                                .equals(write.key())))
+                                .map(step -> step.reach().check() == Reach.Check.PROVED
+                                        ? 1
+                                        : step.reach().from(start(step).orElseThrow()) == Verdict.ACCEPTED ? 0 : -1)
+                                .reduce(0, (one, other) -> one < 0 || other < 0 ? -1 : Math.max(one, other))
+                        > 0;
+    }
+
+    ClaimChecks checks() {
+        return checks;
     }
 
     private static List<Placement> sorted(Set<Placement> places) {

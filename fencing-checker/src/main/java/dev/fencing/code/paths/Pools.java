@@ -17,6 +17,7 @@ import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Usages;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
@@ -129,18 +130,25 @@ public final class Pools {
     }
 
     private boolean isOtherPool(Mention start) {
+        return origins(start).isEmpty();
+    }
+
+    /** Returns a value and all from which it gets its pool, or nothing if that is another pool than a job's. */
+    public Optional<List<Mention>> origins(Mention start) {
+        List<Mention> origins = new ArrayList<>();
         Set<Expression> visited = Collections.newSetFromMap(new IdentityHashMap<>());
         for (Deque<Mention> pending = new ArrayDeque<>(List.of(start)); !pending.isEmpty(); ) {
             Mention next = pending.pop();
             if (visited.add(next.at())) {
                 Optional<Stream<Mention>> sources = sources(next);
                 if (sources.isEmpty()) {
-                    return true;
+                    return Optional.empty();
                 }
+                origins.add(next);
                 sources.get().forEach(pending::add);
             }
         }
-        return false;
+        return Optional.of(origins);
     }
 
     /** Returns the expressions from which a value gets its pool, or nothing if that is known to be another pool. */

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param managed whether it goes through JPA or Spring Data
  * @param open what decides whether the table is written, unless the class of the written object is known
  * @param receiver the class that {@code this} must have for the write to be reached, or empty
+ * @param check whether the application's own transaction checks the claim
  */
 public record Reach(
         FencedTable table,
@@ -20,11 +21,12 @@ public record Reach(
         boolean onJobConnection,
         boolean managed,
         Optional<OpenType> open,
-        String receiver) {
+        String receiver,
+        Check check) {
 
     /** Creates a write as its own member sees it. */
     public Reach(FencedTable table, boolean onJobConnection, boolean managed) {
-        this(table, Cover.NONE, false, onJobConnection, managed, Optional.empty(), "");
+        this(table, Cover.NONE, false, onJobConnection, managed, Optional.empty(), "", Check.NONE);
     }
 
     /** Whether a {@code @NonJobWriter} lies between the caller and the write. */
@@ -37,6 +39,14 @@ public record Reach(
         IMPOSSIBLE
     }
 
+    /** Whether the write commits only with a successful claim check. */
+    public enum Check {
+        NONE,
+        /** That depends on code that javac does not see. */
+        UNSEEN,
+        PROVED
+    }
+
     /** The result for one path. */
     public enum Verdict {
         ACCEPTED,
@@ -47,6 +57,11 @@ public record Reach(
 
     /** Returns the rule: the verdict for a path that reaches this write from a start. */
     public Verdict from(Start start) {
+        Verdict verdict = check == Check.PROVED ? Verdict.ACCEPTED : withoutCheck(start);
+        return check == Check.UNSEEN && verdict == Verdict.REJECTED ? Verdict.UNKNOWN : verdict;
+    }
+
+    private Verdict withoutCheck(Start start) {
         if (cover == Cover.BACKGROUND
                 && start != Start.CLAIMED
                 && start != Start.UNPROXIED
@@ -73,7 +88,7 @@ public record Reach(
 
     /** Whether nothing around the caller can make the write acceptable. */
     boolean isLost() {
-        return cover == Cover.IMPOSSIBLE && !onJobConnection;
+        return cover == Cover.IMPOSSIBLE && !onJobConnection && check != Check.PROVED;
     }
 
     /** Returns the write as seen from outside a non-job writer for its table. */
@@ -84,7 +99,7 @@ public record Reach(
     /** The same for the annotation of the object that is running. */
     public Reach coveredByOwnObject() {
         return cover == Cover.NONE
-                ? new Reach(table, Cover.DECLARED, true, onJobConnection, managed, open, receiver)
+                ? new Reach(table, Cover.DECLARED, true, onJobConnection, managed, open, receiver, check)
                 : this;
     }
 
@@ -95,7 +110,7 @@ public record Reach(
 
     /** Returns the write as seen from another object. */
     Reach throughProxy() {
-        return byOwnObject ? new Reach(table, cover, false, onJobConnection, managed, open, receiver) : this;
+        return byOwnObject ? new Reach(table, cover, false, onJobConnection, managed, open, receiver, check) : this;
     }
 
     Reach uncovered() {
@@ -108,19 +123,23 @@ public record Reach(
     }
 
     Reach withJobConnection() {
-        return new Reach(table, cover, byOwnObject, true, managed, open, receiver);
+        return new Reach(table, cover, byOwnObject, true, managed, open, receiver, check);
     }
 
     Reach offJobConnection() {
-        return new Reach(table, cover, byOwnObject, false, managed, open, receiver);
+        return new Reach(table, cover, byOwnObject, false, managed, open, receiver, check);
     }
 
     public Reach of(Optional<OpenType> type) {
-        return new Reach(table, cover, byOwnObject, onJobConnection, managed, type, receiver);
+        return new Reach(table, cover, byOwnObject, onJobConnection, managed, type, receiver, check);
+    }
+
+    Reach with(Check other) {
+        return new Reach(table, cover, byOwnObject, onJobConnection, managed, open, receiver, other);
     }
 
     Reach on(String type) {
-        return new Reach(table, cover, byOwnObject, onJobConnection, managed, open, type);
+        return new Reach(table, cover, byOwnObject, onJobConnection, managed, open, type, check);
     }
 
     /** Whether the rules for a write of an entity are still to be applied. */
@@ -130,7 +149,7 @@ public record Reach(
 
     Reach with(Cover other) {
         boolean covers = other == Cover.DECLARED || other == Cover.BACKGROUND;
-        return new Reach(table, other, byOwnObject && covers, onJobConnection, managed, open, receiver);
+        return new Reach(table, other, byOwnObject && covers, onJobConnection, managed, open, receiver, check);
     }
 
     private static Verdict acceptedIf(boolean accepted) {

@@ -60,6 +60,7 @@ public final class Remedies {
                         .thenComparing(each -> each.method().span().start()))
                 .flatMap(this::beginningIn)
                 .toList();
+        toTransactions(all);
         toGenericHelpers(all);
         toServices(all);
         toOtherThreads(all);
@@ -74,6 +75,45 @@ public final class Remedies {
     /** Whether the paths that begin at a step are reported further down. */
     public boolean areMoved(Step step) {
         return moved.contains(step.key());
+    }
+
+    /**
+     * A transaction that fails to check its claim is at fault, and not the worker that calls it. But if another caller
+     * gets the same code right, this call is wrong.
+     */
+    private void toTransactions(List<Route> all) {
+        Paths.ClaimChecks checks = paths.checks();
+        if (!checks.isNeeded()) {
+            return;
+        }
+        Set<Member> proper = paths.reachingWrites().stream()
+                .filter(member -> contexts.isChecked(member) && checks.mayCheck(member))
+                .flatMap(this::stepsIn)
+                .filter(step -> step.reach().check() == Reach.Check.PROVED
+                        && step.next() instanceof Step.Call call
+                        && call.reach().check() != Reach.Check.PROVED)
+                .flatMap(step -> paths.writes(step).stream())
+                .flatMap(write -> write.path().stream().skip(1))
+                .map(Step::member)
+                .collect(Collectors.toSet());
+        move(
+                all,
+                route -> !route.first().reach().table().hasEpochColumn()
+                        && route.start().hasClaim(),
+                (step, call) -> hasSource(call)
+                        && call.reach().check() != Reach.Check.PROVED
+                        && !proper.contains(call.callee())
+                        && checks.isAtFault(step.member(), step.at(), call.callee()),
+                found -> found);
+    }
+
+    private Stream<Step> stepsIn(Member member) {
+        try {
+            return paths.steps(member).stream();
+        } catch (RuntimeException | StackOverflowError e) {
+            // It fails again when the member's own file is checked, and must not cost the other files their check.
+            return Stream.empty();
+        }
     }
 
     /** What is unknown about the objects of many callers is a property of the helper that they share. */

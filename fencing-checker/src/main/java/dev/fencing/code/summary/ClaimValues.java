@@ -1,10 +1,13 @@
 package dev.fencing.code.summary;
 
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.transaction.LockedValues;
+import dev.fencing.code.transaction.Locks;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.check.ClaimStatements;
@@ -35,7 +38,7 @@ public final class ClaimValues implements LockedValues.Evaluated {
                     .method()
                     .filter(method -> method.body().isPresent())
                     .map(method ->
-                            new LockedValues(body.file(), body.place().in().type(), method, this))
+                            new LockedValues(new Member(body.place().in(), method), Locks.of(body.module()), this))
                     .orElse(null);
         }
         return Optional.ofNullable(traced);
@@ -50,6 +53,11 @@ public final class ClaimValues implements LockedValues.Evaluated {
         // With optional parts, only a name identifies a parameter.
         if (forms.isEmpty() || (forms.size() > 1 && name.isEmpty())) {
             return Optional.empty();
+        }
+        Optional<Method> declaration =
+                body.place().method().filter(method -> method.body().isEmpty());
+        if (declaration.isPresent()) {
+            return Locks.of(body.module()).boundIn(new Member(body.place().in(), declaration.get()), name, ordinal);
         }
         Placeholders all = forms.get(0);
         return use.bound(name, ordinal, all).flatMap(bound -> {

@@ -4,9 +4,11 @@ import dev.fencing.budget.Budget;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.dataflow.EpochFields;
 import dev.fencing.code.dataflow.Invocation;
+import dev.fencing.code.execution.View;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.Operation;
+import dev.fencing.code.models.mybatis.MapperInterfaces;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.results.CallFacts;
@@ -25,6 +27,7 @@ import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.rule.parse.StatementKinds;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -124,6 +127,14 @@ public final class MethodSummaries {
         if (!statements.isEmpty() && statements.stream().allMatch(sql::isPlainInsert)) {
             return RejectionSummary.NONE;
         }
+        // A query without a row gives null, and not 0, unless it counts. javac does not see the SQL of a mapper file.
+        boolean mayBeNull = callee.result().matches("(java\\.lang\\.)?(Long|Integer|Boolean)")
+                && declared.result().isPresent();
+        if (mayBeNull && !statements.isEmpty() && statements.stream().allMatch(StatementKinds::returnsOnlyFoundRows)) {
+            return RejectionSummary.returning(Fact.NULL);
+        } else if (mayBeNull && statements.isEmpty() && View.of(module) == View.ONE_MODULE && isMapperMethod(callee)) {
+            return RejectionSummary.returning(Fact.OPAQUE);
+        }
         List<Callee> implementations = implementations(callee).toList();
         boolean areSeen = statements.isEmpty()
                 && !implementations.isEmpty()
@@ -135,6 +146,13 @@ public final class MethodSummaries {
                 : implementations.stream()
                         .map(this::rejection)
                         .reduce(areSeen ? RejectionSummary.NONE : declared, RejectionSummary::join);
+    }
+
+    private boolean isMapperMethod(Callee callee) {
+        return !callee.isFencedWrite()
+                && module.signature(callee.owner())
+                        .filter(in -> new MapperInterfaces(module).isMapper(in.file(), in.type()))
+                        .isPresent();
     }
 
     /** Whether a method returns nothing but the results of other fenced writes, whose summaries then stand for it. */

@@ -39,6 +39,13 @@ public final class WriteClassifier {
                 && Expansion.of(use.text()).stream().anyMatch(each -> isAny(use, each, UpdateCountRules::areFenced));
     }
 
+    /** Whether a query compares a claim's epoch, and locks its row or may be made to by JPA. */
+    public boolean checksClaim(SqlUse use, ParsedSql text) {
+        return use.language() == Language.ENTITIES
+                ? outcomesOfQueries.checksClaim(text, true)
+                : outcomes.checksClaim(text, false);
+    }
+
     /** Whether executed SQL may insert rows into a fenced table. */
     public boolean insertsFenced(SqlUse use) {
         return use.isRun()

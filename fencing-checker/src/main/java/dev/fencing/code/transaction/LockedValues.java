@@ -2,8 +2,9 @@ package dev.fencing.code.transaction;
 
 import dev.fencing.code.library.JavaTime;
 import dev.fencing.code.library.QueryResults;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
@@ -15,6 +16,7 @@ import dev.fencing.text.Expansion;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Describes the values that a method binds, and traces them back to a query of the same method and transaction. */
 public final class LockedValues {
@@ -41,20 +43,32 @@ public final class LockedValues {
     private final SourceFile file;
     private final Evaluated evaluated;
     private final MethodVariables variables;
-    private final MethodTransactions transactions;
+    private final Member member;
+    private final Locks locks;
     private final ResultColumns columns;
 
-    public LockedValues(SourceFile file, TypeDeclaration type, Method method, Evaluated evaluated) {
-        this.file = file;
+    public LockedValues(Member member, Locks locks, Evaluated evaluated) {
+        this.file = member.in().file();
         this.evaluated = evaluated;
-        this.variables = new MethodVariables(type, method);
-        this.transactions = new MethodTransactions(file, type, method, variables);
+        this.variables = new MethodVariables(member.in().type(), member.method());
+        this.member = member;
+        this.locks = locks;
         this.columns = new ResultColumns(
-                variables, file, call -> !evaluated.executedBy(call).isEmpty(), evaluated::type);
+                variables,
+                file,
+                call -> !evaluated.executedBy(call).isEmpty(),
+                (call, component) -> locks.returnedBy(member, call, component),
+                evaluated::type);
     }
 
-    public MethodTransactions transactions() {
-        return transactions;
+    /** Whether the locks of the first call are still held when the second is executed. */
+    public boolean holdsLocks(Expression.Call first, Expression.Call second) {
+        return locks.areHeld(member, first.span(), second.span(), false);
+    }
+
+    /** Whether the second call is executed in the session of the first. */
+    public boolean sharesSession(Expression.Call first, Expression.Call second) {
+        return locks.areHeld(member, first.span(), second.span(), true);
     }
 
     /** Returns the argument at a position, or the value of the call there that binds it. */
@@ -91,7 +105,7 @@ public final class LockedValues {
         return new BoundValue(
                 variables.identity(base, file) + (total == increment ? "" : "-" + (total - increment)),
                 total,
-                column.flatMap(each -> selected(each, writes)),
+                column.flatMap(each -> selected(each, writes)).or(() -> passed(base)),
                 evaluated.constant(source),
                 kind(source));
     }
@@ -99,6 +113,42 @@ public final class LockedValues {
     /** Returns the column that a value was read from, whether or not its row is locked. */
     public Optional<QueryColumn> column(Expression value) {
         return columns.of(value).map(column -> new QueryColumn(column.query(), column.label()));
+    }
+
+    /**
+     * Returns the column that the method returns, or that a component of its result holds, unless it returns nothing.
+     */
+    public Optional<BoundValue.Selected> result(Optional<String> component) {
+        List<Expression> results = variables.syntax().results(member.method()).stream()
+                .flatMap(this::contents)
+                .toList();
+        return results.size() != 1
+                ? Optional.empty()
+                : columns.of(results.get(0), component)
+                        .filter(column -> column.increment() == 0)
+                        .flatMap(this::selected);
+    }
+
+    private Stream<Expression> contents(Expression result) {
+        List<Expression> choices = variables.syntax().sources().operands(result);
+        if (result instanceof Expression.Call call
+                && Trees.nameOf(Trees.root(call)).equals("Optional")
+                && Trees.chain(call).size() == 1) {
+            return call.arguments().stream().flatMap(this::contents);
+        }
+        return choices.isEmpty()
+                ? Stream.of(result).filter(each -> !Trees.isLiteral(each, "null"))
+                : choices.stream().flatMap(this::contents);
+    }
+
+    private Optional<BoundValue.Selected> passed(Expression value) {
+        Expression source = variables.source(value);
+        return variables
+                .variable(source)
+                .filter(any -> variables.isStable(source))
+                .map(variable -> BodySyntax.position(member.method().parameters(), variable.declaration()))
+                .filter(position -> position >= 0)
+                .flatMap(position -> locks.passedTo(member, position));
     }
 
     static boolean binds(Expression.Call call) {
@@ -133,14 +183,19 @@ public final class LockedValues {
     }
 
     private Optional<BoundValue.Selected> selected(ResultColumns.Column column, List<Expression.Call> writes) {
+        return selected(column)
+                .filter(any ->
+                        !writes.isEmpty() && writes.stream().allMatch(write -> holdsLocks(column.query(), write)));
+    }
+
+    private Optional<BoundValue.Selected> selected(ResultColumns.Column column) {
         List<SqlUse> uses = evaluated.executedBy(column.query());
         List<SqlText> texts = uses.stream()
                 .flatMap(use -> Expansion.of(use.text()).stream())
                 .map(each -> each.atUse())
                 .toList();
-        boolean held = texts.stream().map(SqlText::text).distinct().count() == 1
-                && !writes.isEmpty()
-                && writes.stream().allMatch(write -> transactions.holdsLocks(column.query(), write));
-        return held ? Optional.of(evaluated.resultColumn(uses, texts.get(0), column.label())) : Optional.empty();
+        return texts.stream().map(SqlText::text).distinct().count() == 1
+                ? Optional.of(evaluated.resultColumn(uses, texts.get(0), column.label()))
+                : column.inCallee();
     }
 }

@@ -1,6 +1,5 @@
 package dev.fencing.code.transaction;
 
-import dev.fencing.code.library.Transactions;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.scope.SourceText;
@@ -165,36 +164,5 @@ final class MethodVariables {
                 .filter(variable ->
                         accessor || IMMUTABLE.contains(variable.type().name()))
                 .isPresent();
-    }
-
-    /** Returns the connection, handle or template on which a chain of calls executes. */
-    Optional<LocalVariable> connection(Expression call) {
-        Expression current = call;
-        while (true) {
-            if (scopes.sources().operands(current).size() == 1) {
-                current = step(current).orElseThrow();
-            } else if (current instanceof Expression.Call wrapper
-                    && Transactions.wraps(wrapper.name())
-                    && !wrapper.arguments().isEmpty()) {
-                current = wrapper.arguments().get(0);
-            } else if (current instanceof Expression.Call chained
-                    && chained.receiver().isPresent()
-                    && !opens(chained)) {
-                current = chained.receiver().get();
-            } else if (step(current)
-                    .filter(next -> !(next instanceof Expression.Call made
-                            && opens(made)
-                            && step(made).isEmpty()))
-                    .isPresent()) {
-                current = step(current).orElseThrow();
-            } else {
-                return scopes.variable(current)
-                        .filter(variable -> changes(variable).isEmpty());
-            }
-        }
-    }
-
-    private static boolean opens(Expression.Call call) {
-        return call.receiver().isEmpty() || call.name().matches("(?i).*connect.*|open.*");
     }
 }

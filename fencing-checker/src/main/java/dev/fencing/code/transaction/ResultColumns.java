@@ -13,11 +13,13 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.sql.BoundValue;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -30,8 +32,14 @@ final class ResultColumns {
      *
      * @param label the label, or the position counted from 1
      * @param increment the constant that is added to it
+     * @param inCallee the column, if {@code query} calls a method of the application that runs the query
      */
-    record Column(Expression.Call query, String label, long increment) {}
+    record Column(Expression.Call query, String label, long increment, Optional<BoundValue.Selected> inCallee) {
+
+        Column(Expression.Call query, String label, long increment) {
+            this(query, label, increment, Optional.empty());
+        }
+    }
 
     /** The part of a row that is wanted. The whole row is also its first column. */
     private sealed interface Part {}
@@ -48,6 +56,7 @@ final class ResultColumns {
     private final MethodVariables variables;
     private final SourceFile file;
     private final Predicate<Expression> executes;
+    private final BiFunction<Expression.Call, Optional<String>, Optional<BoundValue.Selected>> returned;
     private final Function<String, Optional<TypeDeclaration>> types;
 
     /** The expressions that are being traced. A list may be filled from its own elements. */
@@ -58,15 +67,22 @@ final class ResultColumns {
             MethodVariables variables,
             SourceFile file,
             Predicate<Expression> executes,
+            BiFunction<Expression.Call, Optional<String>, Optional<BoundValue.Selected>> returned,
             Function<String, Optional<TypeDeclaration>> types) {
         this.variables = variables;
         this.file = file;
         this.executes = executes;
+        this.returned = returned;
         this.types = types;
     }
 
     Optional<Column> of(Expression value) {
         return trace(value, new Whole());
+    }
+
+    /** Traces a value, or one of its components. */
+    Optional<Column> of(Expression value, Optional<String> component) {
+        return trace(value, component.<Part>map(Component::new).orElseGet(Whole::new));
     }
 
     /** Returns the positive constant of {@code x + 1}, or 0. */
@@ -94,7 +110,8 @@ final class ResultColumns {
         boolean whole = part instanceof Whole;
         if (value instanceof Expression.Concatenation sum && whole && increment(sum) > 0) {
             return trace(sum.parts().get(0), part)
-                    .map(column -> new Column(column.query(), column.label(), column.increment() + increment(sum)));
+                    .map(column -> new Column(
+                            column.query(), column.label(), column.increment() + increment(sum), column.inCallee()));
         }
         if (value instanceof Expression.Element element
                 && whole
@@ -110,7 +127,13 @@ final class ResultColumns {
             return index < 0 ? Optional.empty() : of(created.arguments().get(index));
         }
         if (value instanceof Expression.Call call) {
-            return call(call, part);
+            Optional<String> name =
+                    part instanceof Component component ? Optional.of(component.name()) : Optional.empty();
+            return Optional.of(call)
+                    .filter(any -> (whole || name.isPresent()) && !executes.test(call))
+                    .flatMap(any -> returned.apply(call, name))
+                    .map(column -> new Column(call, column.column(), 0, Optional.of(column)))
+                    .or(() -> call(call, part));
         }
         if (variables.syntax().inputOf(value).orElse(null) instanceof Expression.Lambda lambda) {
             return input(

@@ -56,7 +56,7 @@ public final class ClaimCheck {
     public record Absent() implements Result {}
 
     /** SQL Server's table hints that hold a lock until the transaction ends. */
-    private static final String[] LOCK_HINTS = {"UPDLOCK", "XLOCK", "HOLDLOCK", "REPEATABLEREAD", "SERIALIZABLE"};
+    static final String[] LOCK_HINTS = {"UPDLOCK", "XLOCK", "HOLDLOCK", "REPEATABLEREAD", "SERIALIZABLE"};
 
     private final Write.ToTable write;
     private final ProofRules rules;
@@ -222,7 +222,7 @@ public final class ClaimCheck {
     }
 
     /** Returns the operands of each {@code a = b} test that the condition requires, both as (a, b) and as (b, a). */
-    private static Stream<List<Term>> equalities(Tokens condition) {
+    static Stream<List<Term>> equalities(Tokens condition) {
         return BooleanExpression.conjuncts(condition).stream().flatMap(part -> {
             if (BooleanExpression.of(part, true) instanceof BooleanExpression.Comparison each
                     && each.operator() == BooleanExpression.Operator.EQUAL) {

@@ -39,6 +39,11 @@ public final class UpdateCountRules {
                 resolved, (write, table) -> context.nonJobReason(table).isEmpty() && matters(write, table, setting));
     }
 
+    /** Whether a statement is a claim check; see {@link StatementRole#of}. */
+    public boolean checksClaim(ParsedSql sql, boolean isLocked) {
+        return StatementRole.of(sql, declarations, isLocked).check().isPresent();
+    }
+
     /** Whether any statement writes a fenced table, including by a plain insert. */
     public boolean areFenced(ParsedSql sql) {
         return anyWrite(sql, (write, table) -> declarations.fenced(table).isPresent());

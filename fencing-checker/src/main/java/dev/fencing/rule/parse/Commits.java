@@ -14,6 +14,18 @@ public final class Commits {
         return sql.statements().stream().map(Statement::tokens).anyMatch(Commits::mayCommit);
     }
 
+    /** Whether each statement is a query or changes rows, and so is known to leave its transaction open. */
+    public static boolean areRuledOut(ParsedSql sql) {
+        return !sql.statements().isEmpty()
+                && sql.statements().stream()
+                        .map(Statement::tokens)
+                        .allMatch(statement -> !mayCommit(statement)
+                                && Stream.of(
+                                                "SELECT", "WITH", "(", "FROM", "VALUES", "INSERT", "UPDATE", "DELETE",
+                                                "MERGE", "REPLACE", "SET", "SHOW", "NOTIFY")
+                                        .anyMatch(verb -> statement.is(0, verb)));
+    }
+
     /**
      * Whether a statement may commit. Besides COMMIT and its synonym END, this covers the implicit commits of MySQL:
      * BEGIN, START TRANSACTION, setting {@code autocommit}, and DDL other than for temporary tables.

@@ -1,6 +1,7 @@
 package dev.fencing.rule.parse;
 
 import dev.fencing.sql.Verbs;
+import dev.fencing.sql.syntax.Query;
 import dev.fencing.sql.syntax.Select;
 import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.sql.syntax.WithClause;
@@ -53,6 +54,20 @@ public final class StatementKinds {
         int verb = mainVerb(code);
         return isWriteVerb(code, verb)
                 && (verb == 0 || sql.writes().stream().allMatch(write -> startsAt(write, code, verb)));
+    }
+
+    /**
+     * Whether the statement is a query that selects only plain columns or constants, and so has no row if it finds
+     * none.
+     */
+    public static boolean returnsOnlyFoundRows(ParsedSql sql) {
+        return sql.writes().isEmpty()
+                && Query.of(sql.tokens())
+                        .plainSelect()
+                        .filter(select -> select.items().stream()
+                                .allMatch(item -> item.column().isPresent()
+                                        || item.value().size() == 1))
+                        .isPresent();
     }
 
     /** If the main verb is UPDATE, returns the names of the updated tables or entities, exactly as written. */

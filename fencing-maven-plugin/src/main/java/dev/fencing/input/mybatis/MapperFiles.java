@@ -197,7 +197,8 @@ public final class MapperFiles {
                 notation,
                 false,
                 unread,
-                tags.stream().reduce(StatementDigest::and)));
+                tags.stream().reduce(StatementDigest::and),
+                mapper.root().elements().stream().anyMatch(each -> each.name().startsWith("cache"))));
     }
 
     /**

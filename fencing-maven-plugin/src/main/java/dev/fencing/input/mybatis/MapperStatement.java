@@ -6,8 +6,10 @@ import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.rule.result.Results;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.StatementDigest;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A statement of a MyBatis mapper or an ORM mapping file.
@@ -17,6 +19,7 @@ import java.util.Optional;
  * @param runByHibernate whether Hibernate runs it in place of a generated statement, as with {@code <sql-update>}
  * @param unread set if a part of the statement could not be read
  * @param tags a digest of its dynamic tags, which becomes part of each finding's fingerprint
+ * @param cached whether its mapper keeps the results of queries between transactions
  */
 public record MapperStatement(
         String path,
@@ -25,10 +28,26 @@ public record MapperStatement(
         Notation notation,
         boolean runByHibernate,
         Optional<UnreadPart> unread,
-        Optional<StatementDigest> tags) {
+        Optional<StatementDigest> tags,
+        boolean cached) {
 
     public MapperStatement {
         variants = List.copyOf(variants);
+    }
+
+    /** Returns the mappers that have a cache, and the methods whose statement is partly unread or has a rival. */
+    public static Set<String> unreliable(List<MapperStatement> statements) {
+        Set<String> seen = new HashSet<>();
+        Set<String> found = new HashSet<>();
+        for (MapperStatement each : statements) {
+            if (!seen.add(each.method) || each.unread.isPresent()) {
+                found.add(each.method);
+            }
+            if (each.cached) {
+                found.add(each.method.substring(0, Math.max(0, each.method.lastIndexOf('.'))));
+            }
+        }
+        return found;
     }
 
     /**

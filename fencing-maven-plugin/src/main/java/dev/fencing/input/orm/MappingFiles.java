@@ -107,6 +107,7 @@ public final class MappingFiles {
                 Notation.SQL,
                 CUSTOM_SQL_ELEMENTS.contains(sql.name()),
                 Optional.empty(),
-                Optional.empty()));
+                Optional.empty(),
+                false));
     }
 }

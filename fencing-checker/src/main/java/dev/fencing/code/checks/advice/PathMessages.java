@@ -139,7 +139,7 @@ public record PathMessages(CallGraph graph) {
                 : (receiver.isEmpty() ? "" : receiver + ".") + KotlinLibrary.sourceName(call.name()) + "()";
     }
 
-    private static String calls(List<Step> chain) {
+    public static String calls(List<Step> chain) {
         List<String> names = chain.stream().map(step -> name(step.member())).toList();
         int kept = LONGEST_CHAIN / 2;
         return names.size() < 2

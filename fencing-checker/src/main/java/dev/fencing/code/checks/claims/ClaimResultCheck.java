@@ -8,7 +8,6 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.summary.BodyCalls;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.transaction.LockedValues;
-import dev.fencing.code.transaction.MethodTransactions;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
@@ -79,11 +78,10 @@ final class ClaimResultCheck {
 
     private void checkReadBack(List<ClaimSteps.Claim> before, ClaimSteps.Read read) {
         boolean session = read.query().kind() == EpochQuery.Kind.SESSION;
-        MethodTransactions transactions = values.transactions();
         if (before.stream()
                 .allMatch(claim -> session
-                        ? transactions.sharesSession(claim.call(), read.call())
-                        : transactions.holdsLocks(claim.call(), read.call()))) {
+                        ? values.sharesSession(claim.call(), read.call())
+                        : values.holdsLocks(claim.call(), read.call()))) {
             return;
         }
         body.report(

@@ -12,6 +12,7 @@ import dev.fencing.code.summary.ClaimContext;
 import dev.fencing.code.summary.ClaimValues;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.transaction.LockedValues;
+import dev.fencing.code.transaction.Locks;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
@@ -157,7 +158,11 @@ final class ClaimSteps {
                 .flatMap(bound -> parameters(body, callee).stream()
                         .filter(each -> each.span().equals(bound.at()))
                         .findFirst())
-                .map(each -> BoundValue.named(each.name()));
+                .map(each -> body.module()
+                        .methods()
+                        .signature(callee)
+                        .flatMap(method -> Locks.of(body.module()).boundIn(method, name, ordinal))
+                        .orElseGet(() -> BoundValue.named(each.name())));
     }
 
     /** Translates a grant that speaks of the callee's parameters to the arguments of a call. */

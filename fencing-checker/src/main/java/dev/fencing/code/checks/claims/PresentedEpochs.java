@@ -129,9 +129,10 @@ public final class PresentedEpochs {
                 && isFence(use, WriteContext.NONE);
     }
 
-    /** The insert of a new job is no fence, and neither is a finder. */
+    /** The insert of a new job is no fence, and neither is a finder, unless it locks the row of a claim. */
     private boolean isFence(SqlUse use, WriteContext context) {
         return sql.areFenced(use)
+                || declared.texts(use).anyMatch(text -> sql.checksClaim(use, text))
                 || Expansion.of(use.text()).stream()
                         .anyMatch(each -> sql.matters(use, each, context, WriteContext.NONE));
     }

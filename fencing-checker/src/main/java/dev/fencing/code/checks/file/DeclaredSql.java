@@ -2,22 +2,33 @@ package dev.fencing.code.checks.file;
 
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mybatis.MapperScripts;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.sql.SqlSource;
+import dev.fencing.sql.SqlText;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/** The SQL of the methods that have it in an annotation or in a mapper file. */
-public record DeclaredSql(ProgramIndex module, Map<String, List<SqlSource>> mapperSql) {
+/**
+ * The SQL of the methods that have it in an annotation or in a mapper file.
+ *
+ * @param unreliable see {@code Surroundings}
+ */
+public record DeclaredSql(ProgramIndex module, Map<String, List<SqlSource>> mapperSql, Set<String> unreliable) {
+
+    public DeclaredSql(ProgramIndex module, Map<String, List<SqlSource>> mapperSql) {
+        this(module, mapperSql, Set.of());
+    }
 
     public List<ParsedSql> of(Callee callee) {
         return Stream.concat(
@@ -32,18 +43,19 @@ public record DeclaredSql(ProgramIndex module, Map<String, List<SqlSource>> mapp
         List<SqlUse> uses = new ArrayList<>(AnnotationSql.ofSignature(module, callee));
         module.methods().signature(callee).ifPresent(member -> {
             for (SqlSource variant : mapperSql.getOrDefault(callee.owner() + "." + callee.name(), List.of())) {
-                SqlUse use = new SqlUse(
-                        new TextExpression.Literal(variant.text()),
-                        member.method().span(),
-                        true,
-                        Optional.empty(),
-                        Operation.Language.MAPPER);
-                new StatementParameters(use, module, member.in(), Parameter::span)
-                        .bind(callee.epochs(), member.method());
-                uses.add(use);
+                uses.add(bound(member, variant.text(), Operation.Language.MAPPER));
             }
         });
         return uses;
+    }
+
+    /** Binds the parameters of a method to a statement that it runs. */
+    public SqlUse bound(Member member, SqlText text, Operation.Language language) {
+        SqlUse use =
+                new SqlUse(new TextExpression.Literal(text), member.method().span(), true, Optional.empty(), language);
+        new StatementParameters(use, module, member.in(), Parameter::span)
+                .bind(module.methods().callee(member.in(), member.method()).epochs(), member.method());
+        return use;
     }
 
     public Stream<ParsedSql> texts(SqlUse use) {

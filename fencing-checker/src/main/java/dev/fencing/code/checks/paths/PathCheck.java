@@ -7,6 +7,8 @@ import dev.fencing.code.checks.entities.OrmCheck;
 import dev.fencing.code.checks.entities.OrmRules;
 import dev.fencing.code.checks.entities.OrmRules.Fault;
 import dev.fencing.code.checks.file.FileFindings;
+import dev.fencing.code.commit.CheckedWrites;
+import dev.fencing.code.commit.Gap;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.Contexts;
 import dev.fencing.code.execution.Contexts.Context;
@@ -69,6 +71,7 @@ public final class PathCheck {
     private final CallGraph graph;
     private final Contexts contexts;
     private final Paths paths;
+    private final CheckedWrites checked;
     private final OrmRules rules;
     private final PathMessages messages;
     private final Function<Language, PathFixes> fixes;
@@ -83,7 +86,8 @@ public final class PathCheck {
      * @param checksEveryFile whether a path may be left to the file of its write
      * @param seesBuild whether all modules are in view, which they are not in javac
      */
-    public PathCheck(OrmAnalysis orm, Paths paths, boolean checksEveryFile, boolean seesBuild) {
+    public PathCheck(OrmAnalysis orm, Paths paths, CheckedWrites checked, boolean checksEveryFile, boolean seesBuild) {
+        this.checked = checked;
         this.orm = orm;
         this.checksEveryFile = checksEveryFile;
         this.graph = orm.graph();
@@ -112,6 +116,15 @@ public final class PathCheck {
                     .forEach(route -> entries.add(
                             entryPoint(route, route.verdict() != Verdict.ACCEPTED && allowed.contains(table(route)))));
             paths.steps(member).forEach(step -> list(step, findings));
+            checked.mismatches(member)
+                    .forEach(each -> findings.add(
+                            member,
+                            Rule.UnfencedWrite,
+                            each.root(),
+                            each.table(),
+                            "The write of " + each.table() + " in " + PathMessages.name(each.member())
+                                    + " takes values from more than one claim, and its claim check covers only one of them.",
+                            "Take the key, the epoch and the written values from the same job."));
         }
         return List.copyOf(entries);
     }
@@ -198,7 +211,9 @@ public final class PathCheck {
         Route route = routes.get(0);
         Step step = route.step();
         Optional<Finding> ofStatement = step.own().flatMap(Write::ofStatement);
-        if (ofStatement.isPresent() && route.start().hasClaim() && !route.foreign()) {
+        if (isOwnTransaction(route)) {
+            return ofOwnTransaction(routes);
+        } else if (ofStatement.isPresent() && route.start().hasClaim() && !route.foreign()) {
             // With a claim at hand, the statement can fence itself, and the engine's advice shows how.
             return ofStatement.get();
         }
@@ -222,6 +237,54 @@ public final class PathCheck {
                 .count();
         return at.saying(messages.message(route, chain(route), subject, entryPoints), fix(routes))
                 .along(evidence);
+    }
+
+    /** Whether a path is meant to be fenced by a claim check in the application's own transaction. */
+    private boolean isOwnTransaction(Route route) {
+        Step step = route.step();
+        boolean mayBeWorker = route.start().isBackground()
+                || (route.start() == Start.UNKNOWN
+                        && route.verdict() == Verdict.REJECTED
+                        && !step.reach().isCovered());
+        return !step.reach().table().hasEpochColumn()
+                && !(step.next() instanceof Step.Refused)
+                && (step.reach().check() == Reach.Check.UNSEEN
+                        || (route.start() != Start.JOB
+                                && route.verdict() == Verdict.REJECTED
+                                && checked.mayCheck(step.member())
+                                && !step.reach().isCovered())
+                        || (mayBeWorker && checked.isOnlyFence()));
+    }
+
+    private Finding ofOwnTransaction(List<Route> routes) {
+        Route route = routes.get(0);
+        Step step = route.step();
+        String subject =
+                step.own().map(Write::subject).orElse("This call writes") + " the fenced table " + step.table();
+        String calls = PathMessages.calls(chain(route));
+        Finding at = PathEvidence.at(step);
+        if (route.verdict() == Verdict.UNKNOWN) {
+            return at.as(Rule.UnknownEntryPoint)
+                    .saying(
+                            subject + ", and its claim check may be in another module or a mapper file" + calls + ".",
+                            "Run the check of the Maven or Gradle plugin, which reads those, and decides.")
+                    .along(descriptions.of(routes));
+        }
+        Gap fault = checked.fault(step.member(), step.at(), step.reach().table());
+        Finding finding = at.saying(
+                subject + ", but " + fault.problem() + calls + ".",
+                fault.fix()
+                        + (route.start().hasClaim()
+                                ? ""
+                                : route.start().isBackground()
+                                        ? " If a stale write does no harm here, use @NonJobWriter with background = true."
+                                        : " If this is no job, use @NonJobWriter."));
+        // A statement that is reported for all of its callers has no paths.
+        boolean isForAll = step.own().flatMap(Write::ofStatement).isPresent()
+                && route.start().hasClaim()
+                && !route.foreign()
+                && !route.isMoved();
+        return isForAll ? finding : finding.along(descriptions.of(routes));
     }
 
     /** Names each remedy that some of the routes need. */
@@ -269,7 +332,9 @@ public final class PathCheck {
                     .flatMap(each -> each.reason(reach.table()).stream())
                     .sorted()
                     .toList();
-            if (all.stream()
+            if (paths.isChecked(step)) {
+                findings.addUnlessListed(site);
+            } else if (all.stream()
                     .allMatch(each -> each.isFenced()
                             ? reach.from(each.start()) == Verdict.ACCEPTED
                             : each.reason(reach.table()).isPresent()
@@ -289,7 +354,9 @@ public final class PathCheck {
         Step step = path.step();
         EntryPoint.Status status = switch (path.verdict()) {
             case ACCEPTED ->
-                path.start() == Start.JOB || path.start() == Start.ASSUMED
+                path.start() == Start.JOB
+                                || path.start() == Start.ASSUMED
+                                || step.reach().check() == Reach.Check.PROVED
                         ? EntryPoint.Status.FENCED
                         : EntryPoint.Status.NOT_A_JOB;
             case UNKNOWN -> EntryPoint.Status.UNKNOWN;

@@ -1,0 +1,241 @@
+package dev.fencing.code.commit;
+
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.StatementApis;
+import dev.fencing.code.library.Transactions;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Span;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+
+/** Runs code in the transactions of Spring, jOOQ and Jdbi, and behind the other advice of a proxy. */
+record Boundaries(Interpreter run) {
+
+    /** The code inside a boundary. {@code self} is the object on which it runs. */
+    interface Code {
+        List<State.Result> run(Frame frame, Tracked self, State state);
+    }
+
+    /** Calls a method. {@code proxied} holds each possible answer to whether the call passes its bean's proxy. */
+    List<State.Result> enter(
+            Frame frame, Member method, Span at, Set<Boolean> proxied, Tracked self, State state, Code code) {
+        ProxyAdvice advice = run.model.advice(method);
+        if (advice.isJdbiTransaction()) {
+            return ofLibrary(
+                    frame,
+                    at,
+                    self,
+                    state,
+                    true,
+                    Gap.name(method),
+                    (inner, handle, start) -> code.run(inner, self.with(handle.handle()), start));
+        }
+        List<State.Result> results = new ArrayList<>();
+        if (proxied.contains(false)) {
+            results.addAll(code.run(
+                    advice.transaction().isPresent()
+                            ? frame.with(frame.scope().doubting(Gap.bypassedProxy(method)))
+                            : frame,
+                    self,
+                    state));
+        }
+        if (proxied.contains(true) && advice.isAsynchronous()) {
+            results.add(run.detached(
+                            frame, at, state, false, (inner, start) -> advised(inner, method, at, self, start, code))
+                    .giving(Tracked.UNKNOWN));
+        } else if (proxied.contains(true)) {
+            results.addAll(intercepted(
+                    frame,
+                    state,
+                    advice.isInterceptedOutside(),
+                    (inner, start) -> advised(inner, method, at, self, start, code)));
+        }
+        return results;
+    }
+
+    private List<State.Result> advised(Frame frame, Member method, Span at, Tracked self, State state, Code code) {
+        ProxyAdvice advice = run.model.advice(method);
+        Code intercepted = (outer, object, entry) ->
+                intercepted(outer, entry, advice.isInterceptedInside(), (inner, start) -> code.run(inner, self, start));
+        if (advice.transaction().isEmpty()) {
+            return intercepted.run(frame, self, state);
+        }
+        ProxyAdvice.Rules rules = advice.transaction().get();
+        boolean isKnown = run.goal.trustsWiring() || run.model.wiring().isOwnManager(rules.manager());
+        return ofSpring(
+                frame,
+                at,
+                isKnown ? rules.propagation() : "",
+                rules::rollsBack,
+                Gap.name(method),
+                state,
+                (inner, status, start) ->
+                        intercepted.run(inner.with(inner.scope().inAspect()), self, start));
+    }
+
+    /** Advice such as a cache, a retry or a fallback may skip the code, repeat it, or swallow its exception. */
+    private List<State.Result> intercepted(
+            Frame frame, State entry, boolean isIntercepted, BiFunction<Frame, State, List<State.Result>> code) {
+        if (!isIntercepted) {
+            return code.apply(frame, entry);
+        }
+        return run
+                .repeat(List.of(entry), head -> {
+                    Frame inner = frame.nested();
+                    List<State> ends = new ArrayList<>();
+                    head.forEach(state -> ends.addAll(StatementInterpreter.states(code.apply(inner, state))));
+                    inner.exits().all().forEach(exit -> {
+                        frame.exits().add(exit);
+                        ends.add(exit.state());
+                    });
+                    return ends;
+                })
+                .stream()
+                .map(state -> state.giving(Tracked.UNKNOWN))
+                .toList();
+    }
+
+    /** Evaluates a call that runs its callback in a transaction, or on a connection of its own. */
+    Optional<List<State.Result>> callback(SourceCalls.Invocation call, State entry) {
+        Frame frame = call.frame();
+        List<Tracked> arguments = call.arguments();
+        if (arguments.isEmpty() || arguments.get(arguments.size() - 1).closure().isEmpty()) {
+            return Optional.empty();
+        }
+        Closure closure = arguments.get(arguments.size() - 1).closure().orElseThrow();
+        Code code = (inner, handle, state) -> run.closure(inner, closure, List.of(handle), state);
+        Span at = call.call().span();
+        String name = "the callback of " + call.name() + "() in " + frame.name();
+        if (run.model.wiring().isTemplateCall(frame.body(), call.call())) {
+            Set<String> propagations = arguments.size() > 1
+                    ? Set.of("")
+                    : run.model
+                            .wiring()
+                            .propagations(frame.member(), frame.body().receiver(call.call()), run.goal.trustsWiring());
+            return Optional.of(propagations.stream()
+                    .sorted()
+                    .flatMap(each -> ofSpring(frame, at, each, thrown -> true, name, entry, code).stream())
+                    .toList());
+        } else if (frame.body().operations(call.call()).stream().anyMatch(Operation.Passes.class::isInstance)
+                && Transactions.passesHandle(call.name())) {
+            return Optional.of(ofLibrary(
+                    frame, at, call.receiver(), entry, !Transactions.nestsBySavepoint(call.name()), name, code));
+        } else if (StatementApis.lendsHandle(call.owner(), call.name())) {
+            String connection = "connection " + run.place(frame, at);
+            return Optional.of(around(
+                    frame,
+                    entry.disconnect(connection),
+                    Tracked.on(connection),
+                    code,
+                    (state, thrown) -> run.commit(state, connection, Gap.mayCommit(name))));
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * An empty propagation is unknown. The caller of the first method may have a transaction, which changes nothing.
+     */
+    private List<State.Result> ofSpring(
+            Frame frame,
+            Span at,
+            String propagation,
+            Predicate<Thrown> rollsBack,
+            String name,
+            State entry,
+            Code code) {
+        Frame.Scope scope = frame.scope();
+        boolean joins = Set.of("REQUIRED", "MANDATORY", "SUPPORTS").contains(propagation);
+        if (joins && entry.on(scope.thread()).isPresent()) {
+            return around(
+                    frame,
+                    entry,
+                    Tracked.on(scope.thread()),
+                    code,
+                    (state, thrown) -> thrown.filter(rollsBack).isPresent()
+                            ? state.update(scope.thread(), Transaction::markedForRollback)
+                            : state);
+        }
+        String connection = joins ? scope.thread() : "transaction " + run.place(frame, at);
+        if (!Set.of("REQUIRED", "MANDATORY", "REQUIRES_NEW", "NESTED").contains(propagation)) {
+            Frame inner = frame.with(scope.on(connection, connection).doubting(Gap.unknownBoundary(name)));
+            return code.run(inner, Tracked.on(Tracked.Handle.ANY), entry);
+        }
+        // A savepoint is proved like a transaction of its own, but a rollback to it does not undo the changes to
+        // entities.
+        Frame inner = frame.with(
+                joins ? scope : scope.on(connection, propagation.equals("NESTED") ? Tracked.Handle.ANY : connection));
+        Gap returns = !joins && entry.on(scope.thread()).isPresent() ? Gap.separate(name) : Gap.returns(name);
+        return around(
+                inner,
+                entry.with(connection, Optional.of(Transaction.begin(false))),
+                Tracked.on(connection),
+                code,
+                (state, thrown) -> {
+                    if (!joins
+                            && thrown.isEmpty()
+                            && entry.on(scope.thread()).isPresent()
+                            && state.on(connection)
+                                    .filter(each -> !each.held().isEmpty()
+                                            && each.writes().isEmpty())
+                                    .isPresent()) {
+                        run.goal.flaw(Gap.separateCheck(name));
+                    }
+                    return thrown.filter(rollsBack).isPresent()
+                            ? state.with(connection, Optional.empty())
+                            : run.commit(
+                                    state,
+                                    connection,
+                                    thrown.map(each -> Gap.commitsOn(name, each))
+                                            .orElse(returns));
+                });
+    }
+
+    /**
+     * Runs a callback of jOOQ or Jdbi. It may commit a transaction around it. {@code mayJoin} is set if, inside another
+     * transaction, it does not roll back on an exception.
+     */
+    private List<State.Result> ofLibrary(
+            Frame frame, Span at, Tracked receiver, State entry, boolean mayJoin, String name, Code code) {
+        boolean isNested = !entry.transactions().isEmpty();
+        if (mayJoin && entry.on(receiver.connection()).isPresent()) {
+            return code.run(frame, receiver, entry);
+        }
+        boolean keepsHandle = mayJoin
+                && !receiver.connection().isEmpty()
+                && !receiver.connection().equals(Tracked.Handle.ANY);
+        String connection = keepsHandle ? receiver.connection() : "transaction " + run.place(frame, at);
+        boolean rollsBack = !mayJoin || (!isNested && !run.model.mayBeInTransaction(run.first));
+        Gap outer = Gap.mayCommit(name);
+        State start = run.mayCommit(keepsHandle ? entry : entry.disconnect(connection), outer)
+                .with(connection, Optional.of(Transaction.begin(false)));
+        return around(
+                frame,
+                start,
+                Tracked.on(connection),
+                code,
+                (state, thrown) -> run.mayCommit(
+                        thrown.isPresent() && rollsBack
+                                ? state.with(connection, Optional.empty())
+                                : run.commit(
+                                        state, connection, thrown.isPresent() ? Gap.nested(name) : Gap.returns(name)),
+                        outer));
+    }
+
+    /** Runs code, and then its end on each path, with the exception of that path. */
+    private static List<State.Result> around(
+            Frame frame, State entry, Tracked handle, Code code, BiFunction<State, Optional<Thrown>, State> end) {
+        Frame inner = frame.nested();
+        List<State.Result> results = code.run(inner, handle, entry).stream()
+                .map(each -> end.apply(each.state(), Optional.empty()).giving(each.value()))
+                .toList();
+        inner.exits()
+                .all()
+                .forEach(exit -> frame.exits().add(exit.in(end.apply(exit.state(), Optional.of(exit.thrown())))));
+        results.forEach(each -> frame.exits().raise(each.state(), Thrown.OF_LIBRARY));
+        return results;
+    }
+}

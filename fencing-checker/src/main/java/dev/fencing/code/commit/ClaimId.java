@@ -1,0 +1,31 @@
+package dev.fencing.code.commit;
+
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Tells claims apart by the place at which the code last obtained one.
+ *
+ * @param many whether it stands for a whole batch, which no single check covers
+ */
+record ClaimId(int origin, boolean many) {
+
+    /** Any claim that can no longer be named, such as that of a loop's previous iteration. */
+    static final ClaimId EARLIER = new ClaimId(-1, true);
+
+    /** Returns some claims as they are called once their place has given a new one. */
+    static Set<ClaimId> retire(Set<ClaimId> claims, ClaimId renewed) {
+        return claims.contains(renewed)
+                ? claims.stream()
+                        .map(each -> each.equals(renewed) ? EARLIER : each)
+                        .collect(Collectors.toSet())
+                : claims;
+    }
+
+    static <T> Set<T> union(Set<T> one, Set<T> other) {
+        return one.containsAll(other)
+                ? one
+                : Stream.concat(one.stream(), other.stream()).collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,15 @@
+package dev.fencing.code.commit;
+
+/** What a method may do, itself or in its callees. */
+enum Effect {
+    /** It runs a statement, or begins or ends a transaction. */
+    DATABASE,
+    /** It runs a claim check, or a query that was meant to be one. */
+    CHECKS,
+    /** It runs a write that has its claim check in the same statement. */
+    CHECKS_IN_WRITE,
+    /** It passes a claim to a method whose body or SQL javac does not see. */
+    UNSEEN,
+    /** It throws a checked exception that it does not declare. */
+    SNEAKS
+}

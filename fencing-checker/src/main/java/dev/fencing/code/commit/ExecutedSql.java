@@ -1,0 +1,370 @@
+package dev.fencing.code.commit;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.checks.file.DeclaredSql;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.DataSources;
+import dev.fencing.code.library.EntityLocking;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.Operation.Language;
+import dev.fencing.code.library.StatementApis;
+import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.mybatis.MapperInterfaces;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.state.CallSite;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.summary.ClaimValues;
+import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.transaction.LockedValues;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.Bindings;
+import dev.fencing.rule.check.StatementRole;
+import dev.fencing.rule.parse.Commits;
+import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.rule.parse.Placeholders;
+import dev.fencing.sql.SqlText;
+import dev.fencing.table.Declarations;
+import dev.fencing.text.Expansion;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Finds the statements that calls send to the database, and the operands that are bound to their parameters. */
+final class ExecutedSql {
+
+    /** One possible text of a statement. */
+    record Sql(StatementRole role, Operation.Outcome outcome, Operands bound, boolean isMapperQuery) {
+
+        Sql(StatementRole role) {
+            this(role, Operation.Outcome.NOTHING, (parameter, call, state) -> Tracked.UNKNOWN, false);
+        }
+    }
+
+    /** Looks up the value of a bind parameter. */
+    interface Operands {
+        Tracked of(StatementRole.Bind parameter, SourceCalls.Invocation call, State state);
+    }
+
+    private record Text(ParsedSql text, SqlUse use) {}
+
+    /** The statements of one method, by the call that executes them. */
+    private record Body(Map<Span, List<Sql>> executed, Map<Span, List<StatementRole>> uses, Set<Span> logs) {}
+
+    private final CallGraph graph;
+    private final ProgramIndex module;
+    private final Declarations declarations;
+    private final Declarations entities;
+    private final MethodSummaries summaries;
+    private final DeclaredSql declaredSql;
+    private final Map<Member, Body> bodies = new HashMap<>();
+    private final Map<Member, List<Sql>> declared = new HashMap<>();
+    private final IdentityHashMap<Expression, Boolean> statements = new IdentityHashMap<>();
+
+    /** {@code entities} declares the entities of the tables in {@code declarations}. */
+    ExecutedSql(Declarations declarations, Declarations entities, MethodSummaries summaries, DeclaredSql declaredSql) {
+        this.module = declaredSql.module();
+        this.graph = CallGraph.of(module);
+        this.declarations = declarations;
+        this.entities = entities;
+        this.summaries = summaries;
+        this.declaredSql = declaredSql;
+    }
+
+    /** Whether a call sends a statement, other than by a body of the application. */
+    boolean isStatement(TypedBody body, Expression.Call call) {
+        return statements.computeIfAbsent(call, key -> {
+            if (!body.targets(call).isEmpty()) {
+                return body.targets(call).stream().allMatch(this::isDeclaration);
+            }
+            String owner = body.owner(call);
+            List<Operation> operations = body.operations(call);
+            return operations.stream().anyMatch(StatementApis::sends)
+                    || isRepository(owner)
+                    || isMapper(owner)
+                    || (operations.isEmpty() && StatementApis.sends(owner, call.name()))
+                    || (!body.member().isCompiled()
+                            && StatementApis.mayExecute(call.name())
+                            && body(body.member()).executed().containsKey(call.span()));
+        });
+    }
+
+    /** Whether a call may begin or end a transaction by hand, or run code in the database that does. */
+    boolean controls(TypedBody body, Expression.Call call) {
+        return body.targets(call).isEmpty()
+                && StatementApis.controls(module.withSupertypes(body.owner(call)), call.name());
+    }
+
+    boolean logs(TypedBody body, Expression.Call call) {
+        return body.operations(call).contains(new Operation.Logs())
+                || body(body.member()).logs().contains(call.span());
+    }
+
+    /** Returns the statements of a library's call. {@code given} stands for SQL that the callers have passed. */
+    List<Sql> of(TypedBody body, Expression.Call call, List<StatementRole> given) {
+        List<Sql> known = body(body.member()).executed().getOrDefault(call.span(), List.of());
+        boolean isUnknown = known.isEmpty()
+                ? body.operations(call).stream().anyMatch(each -> StatementApis.takesAnySql(body.owner(call), each))
+                : known.stream().anyMatch(each -> each.role().equals(StatementRole.UNKNOWN));
+        List<StatementRole> passed =
+                known.isEmpty() && !passedTo(body.member(), call).isEmpty() ? passedTo(body.member(), call) : given;
+        return !isUnknown
+                ? known
+                : passed.isEmpty()
+                        ? List.of(new Sql(StatementRole.UNKNOWN))
+                        : passed.stream().map(Sql::new).toList();
+    }
+
+    /** Returns the roles of the SQL strings among the arguments of a call. */
+    List<StatementRole> passedTo(Member member, Expression call) {
+        return body(member).uses().entrySet().stream()
+                .filter(each -> call.span().contains(each.getKey()))
+                .flatMap(each -> each.getValue().stream())
+                .map(each -> each.withoutCheck(Optional.empty()))
+                .toList();
+    }
+
+    List<Sql> preparedIn(TypedBody body, Expression callback) {
+        List<StatementRole> roles = passedTo(body.member(), callback);
+        return (roles.isEmpty() ? List.of(StatementRole.UNKNOWN) : roles)
+                .stream().map(Sql::new).toList();
+    }
+
+    private Body body(Member member) {
+        return bodies.computeIfAbsent(
+                member, key -> Budget.separately(() -> read(member)).orElse(new Body(Map.of(), Map.of(), Set.of())));
+    }
+
+    private Body read(Member member) {
+        Body found = new Body(new HashMap<>(), new LinkedHashMap<>(), new HashSet<>());
+        summaries.body(module.methods().callee(member.in(), member.method())).ifPresent(body -> {
+            ClaimValues values = new ClaimValues(body);
+            for (Expression call : body.callsInOrder()) {
+                boolean isLocked = Trees.chain(call).stream()
+                        .anyMatch(step -> step.name().equals("setLockMode")
+                                && step.arguments().stream().map(Trees::nameOf).anyMatch(EntityLocking::locksRows));
+                for (MethodState.Execution each : body.executedBy(call)) {
+                    declaredSql
+                            .texts(each.use())
+                            .forEach(text -> found.executed()
+                                    .computeIfAbsent(call.span(), key -> new ArrayList<>())
+                                    .add(new Sql(
+                                            role(text, each.use(), isLocked),
+                                            each.outcome(),
+                                            inBody(values, each.use(), text),
+                                            false)));
+                }
+                Optional.ofNullable(body.calls().get(call))
+                        .filter(CallSite::logs)
+                        .ifPresent(any -> found.logs().add(call.span()));
+            }
+            for (SqlUse use : body.uses()) {
+                declaredSql
+                        .texts(use)
+                        .filter(text -> use.isRun()
+                                || !text.writes().isEmpty()
+                                || Commits.occurIn(text)
+                                || Commits.areRuledOut(text))
+                        .forEach(text -> found.uses()
+                                .computeIfAbsent(use.at(), key -> new ArrayList<>())
+                                .add(role(text, use, false)));
+            }
+        });
+        return found;
+    }
+
+    private static Operands inBody(ClaimValues values, SqlUse use, ParsedSql text) {
+        return (parameter, call, state) -> use.bound(parameter.name(), parameter.ordinal(), Placeholders.in(text))
+                .filter(SqlUse.Bound::exact)
+                .flatMap(bound -> values.traced()
+                        .flatMap(traced -> traced.argumentAt(bound.at()))
+                        .map(argument -> marked(state.get(call.frame().slot(argument.span())), bound)))
+                .orElse(Tracked.UNKNOWN);
+    }
+
+    private static Tracked marked(Tracked value, SqlUse.Bound bound) {
+        return value.asEpoch(value.epoch() || bound.source() instanceof Bindings.Source.Claim);
+    }
+
+    private StatementRole role(ParsedSql text, SqlUse use, boolean isLocked) {
+        boolean namesEntities = use.language() == Language.ENTITIES;
+        StatementRole role = StatementRole.of(text, namesEntities ? entities : declarations, isLocked && namesEntities);
+        return use.is(SqlUse.Trait.INCOMPLETE) || !Expansion.all(use.text()).complete()
+                ? role.withoutCheck(Optional.of("has too many possible texts"))
+                : role;
+    }
+
+    /** Whether a library implements a method, by its annotations, its name or a mapper file. */
+    boolean isDeclaration(Member method) {
+        return method.method().body().isEmpty()
+                && (!of(method).isEmpty() || isRepository(method.className()) || isMapper(method.className()));
+    }
+
+    /** Whether such a method takes its connection from Spring, rather than from a handle. */
+    boolean joinsThread(Member method) {
+        return isRepository(method.className()) || isMapped(method);
+    }
+
+    private boolean isMapped(Member method) {
+        return isMapper(method.className())
+                || declaredSql
+                        .mapperSql()
+                        .containsKey(method.className() + "." + method.method().name())
+                || annotations(method).anyMatch(StatementApis::isOfMapper);
+    }
+
+    boolean isDeclaredAsQuery(Member method) {
+        return annotations(method).anyMatch(StatementApis::declaresQuery)
+                && annotations(method).noneMatch(each -> each.endsWith(".Modifying"));
+    }
+
+    boolean isRepository(String type) {
+        List<String> types = module.withSupertypes(type);
+        return types.stream().anyMatch(StatementApis::isRepository)
+                && types.stream().noneMatch(DataSources::isReactive);
+    }
+
+    boolean isMapper(String type) {
+        return module.signature(type)
+                .filter(in -> new MapperInterfaces(module).isMapper(in.file(), in.type()))
+                .isPresent();
+    }
+
+    /** Returns the statements of a method that a library implements; none if it generates them. */
+    List<Sql> of(Member method) {
+        return declared.computeIfAbsent(
+                method,
+                key -> Budget.separately(() -> declared(method)).orElse(List.of(new Sql(StatementRole.UNKNOWN))));
+    }
+
+    private List<Sql> declared(Member method) {
+        if (annotations(method).anyMatch(StatementApis::callsProcedure)) {
+            return List.of(new Sql(StatementRole.UNKNOWN));
+        }
+        boolean isLocked = method.method().annotations().stream()
+                .anyMatch(each -> each.is("Lock")
+                        && Attribute.constants(each, "value").stream().anyMatch(EntityLocking::locksRows));
+        boolean isCached = isUnreliable(method);
+        List<Text> texts = new ArrayList<>(texts(method));
+        if (texts.isEmpty() && isLocked) {
+            derivedQuery(method)
+                    .ifPresent(query -> texts(declaredSql.bound(method, SqlText.of(query), Language.ENTITIES))
+                            .forEach(texts::add));
+        }
+        return texts.stream()
+                .map(each -> {
+                    StatementRole role = role(each.text(), each.use(), isLocked);
+                    return new Sql(
+                            isCached && role.isQuery()
+                                    ? role.withoutCheck(Optional.of(
+                                            "may be answered from the mapper's cache, or has a text that is not known"))
+                                    : role,
+                            Operation.Outcome.COUNT,
+                            (parameter, call, state) -> each.use()
+                                    .bound(parameter.name(), parameter.ordinal(), Placeholders.in(each.text()))
+                                    .flatMap(bound ->
+                                            argument(method, bound.at(), call).map(value -> marked(value, bound)))
+                                    .orElse(Tracked.UNKNOWN),
+                            role.isQuery() && isMapped(method));
+                })
+                .toList();
+    }
+
+    private List<Text> texts(Member method) {
+        return declaredSql.uses(module.methods().callee(method.in(), method.method())).stream()
+                .flatMap(this::texts)
+                .toList();
+    }
+
+    private Stream<Text> texts(SqlUse use) {
+        return declaredSql.texts(use).map(text -> new Text(text, use));
+    }
+
+    private boolean isUnreliable(Member method) {
+        return !Collections.disjoint(
+                        declaredSql.unreliable(),
+                        List.of(
+                                method.className(),
+                                method.className() + "." + method.method().name()))
+                || method.in().type().annotations().stream()
+                        .anyMatch(each -> StatementApis.cachesQueries(Names.simple(each.type())));
+    }
+
+    /** Returns the only text of a method that a library implements, if that is a query in SQL and always runs. */
+    Optional<ParsedSql> query(Member method) {
+        List<Text> texts = texts(method);
+        return texts.stream()
+                .filter(each ->
+                        texts.size() == 1 && each.use().language() != Language.ENTITIES && !isUnreliable(method))
+                .map(Text::text)
+                .filter(text -> text.writes().isEmpty())
+                .findFirst();
+    }
+
+    /** Returns the position of the parameter of such a method that is itself bound to a parameter of its statement. */
+    Optional<Integer> parameter(Member method, String name, int ordinal) {
+        List<Parameter> parameters = method.method().parameters();
+        return texts(method).stream()
+                .findFirst()
+                .flatMap(each -> each.use().bound(name, ordinal, Placeholders.in(each.text())))
+                .map(bound -> parameters.stream().map(Parameter::span).toList().indexOf(bound.at()))
+                .filter(position -> position >= 0
+                        && Containers.isValue(
+                                module.qualified(parameters.get(position).type(), method.in())));
+    }
+
+    Optional<LockedValues> values(Member member) {
+        return summaries
+                .body(module.methods().callee(member.in(), member.method()))
+                .flatMap(body -> new ClaimValues(body).traced());
+    }
+
+    private static Optional<Tracked> argument(Member method, Span parameter, SourceCalls.Invocation call) {
+        List<Span> all =
+                method.method().parameters().stream().map(Parameter::span).toList();
+        int position = all.indexOf(parameter);
+        return position >= 0
+                        && position == all.lastIndexOf(parameter)
+                        && position < call.arguments().size()
+                ? Optional.of(call.arguments().get(position))
+                : Optional.empty();
+    }
+
+    /** Returns the query of a repository's method such as {@code findByIdAndEpoch}, if it only tests for equality. */
+    private Optional<String> derivedQuery(Member method) {
+        List<String> attributes =
+                StatementApis.derivedEqualities(method.method().name());
+        String condition = IntStream.range(0, attributes.size())
+                .mapToObj(i -> "e." + attributes.get(i) + " = ?" + (i + 1))
+                .collect(Collectors.joining(" AND "));
+        return graph.body(method)
+                .stored(StaticType.of(method.className()))
+                .flatMap(type -> Entities.of(module).of(type.name()))
+                .filter(any -> !attributes.isEmpty()
+                        && attributes.size() == method.method().parameters().size())
+                .map(entity -> "SELECT e FROM " + entity.name() + " e WHERE " + condition);
+    }
+
+    private Stream<String> annotations(Member method) {
+        return method.method().annotations().stream().map(each -> module.qualified(each.type(), method.in()));
+    }
+}

@@ -1,0 +1,297 @@
+package dev.fencing.code.commit;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.StatementApis;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.LocalVariable;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.types.BodyTypes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Evaluates expressions. Their exceptions go to the frame's exits. */
+record ExpressionInterpreter(Interpreter run) {
+
+    List<State.Result> evaluate(Frame frame, Expression code, State state) {
+        Budget.spend(500);
+        List<State.Result> results = value(frame, code, state);
+        // A closure is followed only into a call or a variable. From anywhere else, any code may run it.
+        return State.Result.merge(results.stream()
+                .map(each -> each.value().closure().isEmpty() || isFollowed(frame, code)
+                        ? each
+                        : run.escape(frame, List.of(each.value()), each.state())
+                                .giving(each.value().holding(null)))
+                .toList());
+    }
+
+    private static boolean isFollowed(Frame frame, Expression closure) {
+        Object user = frame.syntax().container(closure).orElse(null);
+        return user instanceof Expression.Call
+                || (user instanceof Expression.Cast cast && isFollowed(frame, cast))
+                || (user instanceof Statement.Local local
+                        && !local.name().isEmpty()
+                        && !frame.syntax().isReassigned(local));
+    }
+
+    /** Evaluates operands in order, and leaves their values in their slots. */
+    List<State> operands(Frame frame, List<Expression> operands, State entry) {
+        List<State> states = List.of(entry);
+        for (Expression operand : operands) {
+            states = State.merge(states.stream()
+                    .flatMap(state -> evaluate(frame, operand, state).stream())
+                    .map(each -> each.state().with(frame.slot(operand.span()), each.value()))
+                    .toList());
+        }
+        return states;
+    }
+
+    static List<Tracked> valuesOf(Frame frame, List<Expression> operands, State state) {
+        return operands.stream().map(each -> state.get(frame.slot(each.span()))).toList();
+    }
+
+    private List<State.Result> value(Frame frame, Expression code, State state) {
+        if (code instanceof Expression.Value literal) {
+            return List.of(state.giving(Tracked.of(KnownValues.of(literal))));
+        } else if (code instanceof Expression.Text || code instanceof Expression.ClassLiteral) {
+            return List.of(state.giving(Tracked.INPUT));
+        } else if (code instanceof Expression.Name || code instanceof Expression.Select) {
+            return name(frame, code, state);
+        } else if (code instanceof Expression.Call call) {
+            return run.calls.call(frame, call, state);
+        } else if (code instanceof Expression.New created) {
+            return created(frame, created, state);
+        } else if (code instanceof Expression.Lambda) {
+            return List.of(closure(frame, code, Optional.empty(), state));
+        } else if (code instanceof Expression.Reference reference) {
+            return frame.body().types().named(reference.target()).isPresent()
+                    ? List.of(closure(frame, code, Optional.empty(), state))
+                    : evaluate(frame, reference.target(), state).stream()
+                            .map(target -> closure(frame, code, Optional.of(target.value()), target.state()))
+                            .toList();
+        } else if (code instanceof Expression.Cast cast) {
+            return evaluate(frame, cast.value(), state);
+        } else if (code instanceof Expression.Conditional choice) {
+            List<State.Result> tests = evaluate(frame, choice.condition(), state);
+            return Stream.of(true, false)
+                    .flatMap(truth -> StatementInterpreter.where(tests, truth).stream()
+                            .flatMap(each ->
+                                    evaluate(frame, truth ? choice.whenTrue() : choice.whenFalse(), each).stream()))
+                    .toList();
+        } else if (code instanceof Expression.Switch choice) {
+            return run.statements.choose(frame, choice.selector(), choice.cases(), List.of(state), true);
+        } else if (code instanceof Expression.Operation test
+                && Set.of("&&", "||").contains(test.operator())) {
+            return shortCircuit(frame, test, state);
+        } else if (code instanceof Expression.TooDeep) {
+            run.goal.giveUp(run.root(frame, code));
+            return List.of(run.mayCommit(state, Gap.UNFOLLOWED).giving(Tracked.UNKNOWN));
+        }
+        List<Expression> parts = Trees.children(code).stream()
+                .filter(Expression.class::isInstance)
+                .map(Expression.class::cast)
+                .toList();
+        return operands(frame, parts, state).stream()
+                .map(each -> computed(frame, code, valuesOf(frame, parts, each), each))
+                .toList();
+    }
+
+    private State.Result computed(Frame frame, Expression code, List<Tracked> parts, State state) {
+        Tracked value = Tracked.from(parts);
+        if (Trees.changedBy(code).isPresent()) {
+            boolean replaces = code instanceof Expression.Assignment assignment
+                    && assignment.operator().equals("=");
+            return assign(frame, code, parts.get(0), state.giving(replaces ? parts.get(1) : value));
+        } else if (code instanceof Expression.Operation operation) {
+            State bound = operation.operator().equals("instanceof")
+                    ? bind(frame, operation.operands().get(1), state.giving(parts.get(0)))
+                    : state;
+            return bound.giving(value.is(KnownValues.apply(operation.operator(), parts)));
+        }
+        boolean isPart = code instanceof Expression.Element && parts.get(0).exact();
+        return run.typed(frame, code.span(), frame.body().type(code), state.giving(value.asExact(isPart)));
+    }
+
+    private State.Result assign(Frame frame, Expression change, Tracked old, State.Result result) {
+        Expression target = Trees.changedBy(change).orElseThrow();
+        Tracked value = result.value();
+        Optional<LocalVariable> local =
+                frame.syntax().variable(target).filter(each -> !(each.declaration() instanceof Field));
+        if (local.isPresent()) {
+            return result.state().with(frame.slot(local.get()), value).giving(value);
+        }
+        // Whoever reads the field may execute the statement.
+        value.handle().prepared().forEach(site -> run.goal.fail(site, Gap.UNFOLLOWED));
+        Expression owner = target;
+        while (frame.variable(owner).isEmpty()
+                && (owner instanceof Expression.Select || owner instanceof Expression.Element)) {
+            owner = (Expression) Trees.children(owner).get(0);
+        }
+        State state = run.database.changeEntity(frame, change, old, List.of(old, value), result.state());
+        return absorb(frame, owner, List.of(value), state).giving(value);
+    }
+
+    /** Notes that some values may have been stored in the object of a variable. */
+    State absorb(Frame frame, Expression variable, List<Tracked> stored, State state) {
+        return frame.variable(variable)
+                .map(slot -> {
+                    Tracked old = state.values().getOrDefault(slot, Tracked.INPUT);
+                    boolean exact = old.exact()
+                            && stored.stream()
+                                    .allMatch(each ->
+                                            each.exact() || each.claims().isEmpty());
+                    return state.with(
+                            slot,
+                            old.with(ClaimId.union(
+                                            old.claims(), Tracked.from(stored).claims()))
+                                    .asExact(exact)
+                                    .is(""));
+                })
+                .orElse(state);
+    }
+
+    /** Gives the variables of a pattern the value that it matches. */
+    State bind(Frame frame, Expression pattern, State.Result matched) {
+        State state = matched.state();
+        for (Expression.TypePattern each :
+                Trees.find(pattern, Expression.TypePattern.class).toList()) {
+            LocalVariable variable = frame.syntax().declaredBy(each);
+            State.Result typed = run.typed(
+                    frame,
+                    each.span(),
+                    frame.body().types().type(variable),
+                    state.giving(matched.value().is("")));
+            state = typed.state().with(frame.slot(variable), typed.value());
+        }
+        return state;
+    }
+
+    private List<State.Result> name(Frame frame, Expression name, State state) {
+        BodyTypes types = frame.body().types();
+        Optional<LocalVariable> variable = frame.syntax().variable(name);
+        if (variable.isPresent()) {
+            return List.of(state.giving(state.get(frame.slot(variable.get()))));
+        } else if (Trees.isItself(name)) {
+            return List.of(state.giving(frame.call().self()));
+        }
+        Optional<KnownField> field = types.field(name);
+        String constant = KnownValues.of(name, field);
+        if (!constant.isEmpty() || types.named(name).isPresent()) {
+            return List.of(state.giving(Tracked.of(constant)));
+        } else if (name instanceof Expression.Select select && !Trees.isThis(select.target())) {
+            return evaluate(frame, select.target(), state).stream()
+                    .map(owner -> part(frame, name, owner))
+                    .toList();
+        }
+        StaticType type = types.type(name);
+        boolean holdsClaim = run.model.types().of(type) != ClaimTypes.Count.NONE;
+        Tracked self = frame.call().self();
+        if (field.isPresent() && StatementApis.keepsConnection(type.name())) {
+            // Other threads may commit on it, which only the proof of a lock has always ruled out.
+            return List.of(state.giving(
+                    Tracked.on(run.goal.trustsWiring() ? field.get().qualifiedName() : Tracked.Handle.ANY)));
+        }
+        // A field that can be replaced may hold another claim each time that it is read.
+        boolean isOfSelf = holdsClaim
+                ? field.filter(each -> each.field().isFinal()).isPresent()
+                : !type.isKnown()
+                        || type.isContainer()
+                        || Containers.isValue(type.name())
+                        || run.model.isEntity(type.name());
+        State.Result result = part(frame, name, state.giving(isOfSelf ? self : Tracked.INPUT));
+        Set<ClaimId> stored = holdsClaim
+                ? Set.of()
+                : frame.variable(name).map(state::get).map(Tracked::claims).orElse(Set.of());
+        return List.of(
+                result.with(result.value().with(ClaimId.union(result.value().claims(), stored))));
+    }
+
+    /** Returns a field of an object, or the result of its getter. */
+    State.Result part(Frame frame, Expression access, State.Result owner) {
+        Tracked whole = owner.value();
+        Tracked value = Tracked.from(List.of(whole))
+                .asExact(whole.exact())
+                .asEpoch(whole.exact() && run.model.types().readsEpoch(frame.body(), access))
+                .with(new Tracked.Handle("", whole.handle().context(), Set.of()));
+        return run.typed(frame, access.span(), frame.body().type(access), owner.with(value));
+    }
+
+    private List<State.Result> created(Frame frame, Expression.New created, State state) {
+        Optional<TypeDeclaration> type = created.body();
+        if (type.isEmpty()) {
+            String name =
+                    run.model.module().qualified(created.type(), frame.member().in());
+            return run.calls.call(frame, frame.syntax().asCall(created), state).stream()
+                    .map(each ->
+                            each.with(each.value().is(Tracked.NOT_NULL).holding(new Thrown(name, true, false, false))))
+                    .toList();
+        }
+        boolean isFunction = type.get().methods().size() == 1
+                && type.get().fields().isEmpty()
+                && created.arguments().isEmpty();
+        return operands(frame, created.arguments(), state).stream()
+                .map(each -> closure(frame, created, Optional.empty(), each))
+                .map(each -> isFunction
+                        ? each
+                        : run.escape(frame, List.of(each.value()), each.state())
+                                .giving(each.value().holding(null)))
+                .toList();
+    }
+
+    /** A closure depends on the claims of the variables that it captures. */
+    private static State.Result closure(Frame frame, Expression code, Optional<Tracked> receiver, State state) {
+        List<Tracked> captured = Trees.find(code, Expression.Name.class)
+                .flatMap(name -> frame.variable(name).stream())
+                .filter(slot -> slot.call() < 0 || !code.span().contains(slot.at()))
+                .map(state::get)
+                .toList();
+        return state.giving(Tracked.from(captured).asExact(true).holding(new Closure(code, frame, receiver)));
+    }
+
+    private List<State.Result> shortCircuit(Frame frame, Expression.Operation test, State entry) {
+        boolean decisive = test.operator().equals("||");
+        List<State.Result> results = new ArrayList<>();
+        List<State> states = List.of(entry);
+        for (Expression operand : test.operands()) {
+            List<State.Result> values = states.stream()
+                    .flatMap(state -> evaluate(frame, operand, state).stream())
+                    .toList();
+            values.stream()
+                    .filter(each -> each.value().mayBe(decisive))
+                    .forEach(each -> results.add(
+                            each.with(Tracked.from(List.of(each.value())).is(String.valueOf(decisive)))));
+            states = State.merge(StatementInterpreter.where(values, !decisive));
+        }
+        states.forEach(each -> results.add(each.giving(Tracked.UNKNOWN.is(String.valueOf(!decisive)))));
+        return results;
+    }
+
+    /**
+     * Throws a value. If the method neither declares nor catches a checked exception, the compiler has ruled one out.
+     */
+    void raise(Frame frame, State.Result exception, Optional<String> declared) {
+        Optional<Thrown> known = exception.value().thrown().or(() -> declared.map(Thrown::anyOf));
+        if (known.isPresent()) {
+            Thrown thrown = known.get();
+            frame.exits()
+                    .raise(
+                            exception.state(),
+                            new Thrown(
+                                    thrown.type(),
+                                    thrown.exact(),
+                                    thrown.foreign(),
+                                    thrown.unchecked() || frame.checked().isEmpty()));
+        } else {
+            frame.exits().raise(exception.state(), Thrown.ANY_UNCHECKED);
+            frame.checked().forEach(type -> frame.exits().raise(exception.state(), Thrown.anyOf(type)));
+        }
+    }
+}

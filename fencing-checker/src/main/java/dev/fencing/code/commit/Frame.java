@@ -1,0 +1,117 @@
+package dev.fencing.code.commit;
+
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.LocalVariable;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.rule.check.StatementRole;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Where the interpreter is.
+ *
+ * @param context identifies the chain of calls that has led here
+ * @param checked the checked exceptions that may be thrown here, because they are declared or caught
+ */
+record Frame(Call call, int context, Scope scope, List<String> checked, Exits exits) {
+
+    /** The connection that Spring binds to the thread of the first method. */
+    static final String THREAD = "thread";
+
+    /**
+     * One call of a method, which its closures share.
+     *
+     * @param root the expression of the first method that has led here, unless this is that method
+     * @param sites what any statement here stands for, because a caller has passed its SQL
+     * @param given the SQL that the caller has passed
+     */
+    record Call(
+            TypedBody body, int id, Tracked self, Optional<Span> root, Set<Site> sites, List<StatementRole> given) {}
+
+    /**
+     * What depends on the callers.
+     *
+     * @param thread the connection that Spring gives to templates and mappers
+     * @param context the connection on which JPA writes its entities
+     * @param aspect the connection of the nearest {@code @Transactional} method
+     * @param element the claim that the innermost loop over claims has reached
+     * @param doubt why the code has no transaction although it seems to
+     */
+    record Scope(String thread, String context, String aspect, Optional<ClaimId> element, Optional<Gap> doubt) {
+
+        static final Scope START = new Scope(THREAD, THREAD, "", Optional.empty(), Optional.empty());
+
+        Scope on(String connection, String entities) {
+            return new Scope(connection, entities, aspect, element, doubt);
+        }
+
+        Scope inAspect() {
+            return new Scope(thread, context, thread, element, doubt);
+        }
+
+        Scope at(Optional<ClaimId> claim) {
+            return new Scope(thread, context, aspect, claim.or(() -> element), doubt);
+        }
+
+        Scope doubting(Gap fault) {
+            return new Scope(thread, context, aspect, element, Optional.of(fault));
+        }
+    }
+
+    TypedBody body() {
+        return call.body();
+    }
+
+    Member member() {
+        return call.body().member();
+    }
+
+    BodySyntax syntax() {
+        return call.body().syntax();
+    }
+
+    Frame with(Scope other) {
+        return new Frame(call, context, other, checked, exits);
+    }
+
+    /** Returns a frame whose jumps and exceptions are collected apart. */
+    Frame nested() {
+        return catching(List.of());
+    }
+
+    Frame catching(List<String> types) {
+        return new Frame(
+                call,
+                context,
+                scope,
+                Stream.concat(checked.stream(), types.stream()).distinct().toList(),
+                new Exits());
+    }
+
+    State.Slot slot(LocalVariable variable) {
+        return new State.Slot(call.id(), variable.span(), variable.name());
+    }
+
+    State.Slot slot(Span operand) {
+        return new State.Slot(call.id(), operand, "");
+    }
+
+    /** Returns the slot of a variable, or of a field of the running object. */
+    Optional<State.Slot> variable(Expression name) {
+        return syntax().variable(name)
+                .map(this::slot)
+                .or(() -> body().types()
+                        .ownField(name)
+                        .map(field -> new State.Slot(-1, field.field().span(), field.qualifiedName())));
+    }
+
+    /** Returns the name of the method for a message. */
+    String name() {
+        return Gap.name(member());
+    }
+}

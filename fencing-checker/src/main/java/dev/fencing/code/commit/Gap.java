@@ -1,0 +1,103 @@
+package dev.fencing.code.commit;
+
+import dev.fencing.code.library.KotlinLibrary;
+import dev.fencing.code.paths.CodeSummaries;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+
+/**
+ * The step that is missing from the proof of a write.
+ *
+ * @param problem a clause that follows "but"
+ */
+public record Gap(String problem, String fix) {
+
+    private static final String CHECK =
+            "Update the job's row, or select it FOR UPDATE, by its key and the claim's epoch, in the transaction of the write.";
+
+    static final Gap NO_CHECK = new Gap(
+            "no claim check is known to run in its transaction",
+            CHECK + " Throw if that finds no row. Comparing the epoch in Java, or @Version, is not proved.");
+
+    static final Gap NO_TRANSACTION = new Gap(
+            "it is not known to run in a transaction, so it may commit without the claim check",
+            "Run the check and the write in one transaction: in a @Transactional method that another bean calls, in a TransactionTemplate, or after setAutoCommit(false).");
+
+    static final Gap OTHER_CONNECTION = new Gap(
+            "it is not known to run on the connection of the transaction",
+            "Use the connection, handle or configuration that the transaction provides. In a Spring transaction, use a template, mapper or repository on the application's own DataSource.");
+
+    static final Gap OTHER_JOB = new Gap(
+            "the claim check that has succeeded is not known to be that of the write's own job",
+            "Put the job in one variable, and take the key, the epoch and the written values from it. In a batch, check each job in the iteration that writes for it.");
+
+    static final Gap LOCK_LOST = new Gap(
+            "the transaction goes on after a failed statement, a commit or a savepoint, which may have released the lock of the claim check",
+            "Let the exception end the transaction, or check the claim again before the next write.");
+
+    static final Gap CALLBACK = new Gap(
+            "it is in a callback, listener or task that is not known to run inside the transaction",
+            "Write in a plain call or loop, or begin a transaction in the callback and check the claim there.");
+
+    static final Gap UNFOLLOWED = new Gap(
+            "the way from the claim check to the write could not be followed",
+            "Check the claim and write in one short method, without recursion, and execute the statement where it is built.");
+
+    static Gap bypassedProxy(Member method) {
+        return new Gap(
+                "the call of " + name(method) + " may not pass a proxy, so its @Transactional begins no transaction",
+                "Call it from another bean, on an object that Spring injects, or use a TransactionTemplate. It must not be private or final.");
+    }
+
+    static Gap unknownBoundary(String boundary) {
+        return new Gap(
+                boundary + " is not known to begin a transaction on the application's own DataSource",
+                "Use the default transaction manager, with the propagation REQUIRED or REQUIRES_NEW.");
+    }
+
+    static Gap flawedCheck(Member method, String why) {
+        return new Gap("the claim check in " + name(method) + " " + why, CHECK + " Throw if that finds no row.");
+    }
+
+    static Gap returns(String code) {
+        return new Gap(
+                code + " commits when it returns, also on a path without a successful claim check",
+                "Check the claim before the write, and leave if that finds no row. If the check comes last, throw an unchecked exception or call setRollbackOnly().");
+    }
+
+    static Gap separate(String code) {
+        return new Gap(
+                code + " commits a transaction of its own, without a successful claim check in it",
+                "Check the claim in that transaction, or let it join the caller's.");
+    }
+
+    static Gap separateCheck(String code) {
+        return new Gap(
+                code + " checks the claim in a transaction of its own, and the lock ends with that",
+                "Let the check join the transaction of the write, with the propagation REQUIRED or MANDATORY.");
+    }
+
+    static Gap nested(String code) {
+        return new Gap(
+                code + " may run inside another transaction, and then does not roll back on an exception",
+                "Check the claim before the write, and leave if that finds no row.");
+    }
+
+    static Gap commitsOn(String code, Thrown thrown) {
+        String type = Names.simple(thrown.type());
+        return new Gap(
+                code + " may commit on " + (thrown.type().equals(Thrown.EXCEPTION) ? "a checked exception" : type)
+                        + ", before a claim check has succeeded",
+                "Check the claim before the write. Or roll back on every exception: use rollbackFor = Exception.class, and no noRollbackFor.");
+    }
+
+    static Gap mayCommit(String code) {
+        return new Gap(
+                code + " may commit it before a claim check has succeeded",
+                "Check the claim first in each transaction. If the check comes last, call rollback() on every other path, also for a RuntimeException.");
+    }
+
+    static String name(Member member) {
+        return KotlinLibrary.sourceName(CodeSummaries.fullName(member));
+    }
+}

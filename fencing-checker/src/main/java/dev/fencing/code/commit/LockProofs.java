@@ -1,0 +1,237 @@
+package dev.fencing.code.commit;
+
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.transaction.LockedValues;
+import dev.fencing.code.transaction.Locks;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.rule.check.StatementRole;
+import dev.fencing.sql.BoundValue;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Proves that a statement runs while the locks of an earlier one are held, as a claim that locks first needs. */
+public final class LockProofs implements Locks {
+
+    private static final String FIRST = "first";
+    private static final String SECOND = "second";
+    private static final ClaimId LOCK = new ClaimId(-3, false);
+
+    private final TransactionModel model;
+    private final Map<List<Object>, Boolean> answers = new HashMap<>();
+
+    /** The methods whose values are being traced. A cycle of calls proves nothing. */
+    private final Set<Member> active = new HashSet<>();
+
+    private final Map<List<Object>, Optional<BoundValue.Selected>> arguments = new HashMap<>();
+
+    public LockProofs(TransactionModel model) {
+        this.model = model;
+    }
+
+    @Override
+    public boolean areHeld(Member member, Span first, Span second, boolean onlySession) {
+        return answers.computeIfAbsent(
+                List.of(member, first, second, onlySession), key -> prove(member, first, second, onlySession));
+    }
+
+    @Override
+    public Optional<BoundValue.Selected> returnedBy(Member caller, Expression.Call call, Optional<String> component) {
+        TypedBody body = model.graph().body(caller);
+        List<Member> targets = body.syntax().calls().stream()
+                .filter(each -> each.span().equals(call.span()))
+                .flatMap(each -> model.targets(body, each).stream())
+                .toList();
+        if (targets.size() != 1
+                || !model.has(targets.get(0), Effect.DATABASE)
+                || model.advice(targets.get(0)).isInterceptedOutside()) {
+            return Optional.empty();
+        }
+        Member callee = targets.get(0);
+        if (callee.method().body().isPresent()) {
+            return traced(callee, values -> values.result(component));
+        }
+        // A locking query returns an entity as it was first loaded.
+        return model.sql()
+                .query(callee)
+                .filter(any -> !model.isEntity(body.type(call).content().name()))
+                .map(query -> query.resultColumn(
+                        component.map(Names::property).map(Names::snakeCase).orElse("1")));
+    }
+
+    @Override
+    public Optional<BoundValue.Selected> passedTo(Member member, int position) {
+        List<Object> key = List.of(member, position);
+        if (!arguments.containsKey(key)) {
+            List<Optional<BoundValue.Selected>> all = Links.of(model.graph()).to(member).stream()
+                    .map(link -> link.call().arguments().size()
+                                            == member.method().parameters().size()
+                                    && !model.graph()
+                                            .body(link.caller())
+                                            .syntax()
+                                            .isReference(link.call())
+                            ? traced(link.caller(), values -> argument(values, link.call(), position))
+                            : Optional.<BoundValue.Selected>empty())
+                    .toList();
+            boolean agree = all.stream()
+                            .map(each -> each.map(column -> List.of(column.queryText(), column.column())))
+                            .distinct()
+                            .count()
+                    == 1;
+            boolean isEntry = member.method().body().isPresent()
+                    && EntryPoints.of(model.graph()).of(member).isPresent();
+            arguments.put(key, agree && !isEntry ? all.get(0) : Optional.empty());
+        }
+        return arguments.getOrDefault(key, Optional.empty());
+    }
+
+    private static Optional<BoundValue.Selected> argument(LockedValues values, Expression.Call call, int position) {
+        return values.argumentAt(call.arguments().get(position).span())
+                .map(argument -> values.of(argument, List.of(call)))
+                .filter(value -> !value.incremented())
+                .flatMap(BoundValue::selected);
+    }
+
+    @Override
+    public Optional<BoundValue> boundIn(Member method, String name, int ordinal) {
+        return model.sql()
+                .parameter(method, name, ordinal)
+                .flatMap(position -> passedTo(method, position)
+                        .map(BoundValue.named(
+                                method.method().parameters().get(position).name())::with));
+    }
+
+    private Optional<BoundValue.Selected> traced(
+            Member member, Function<LockedValues, Optional<BoundValue.Selected>> trace) {
+        if (!active.add(member)) {
+            return Optional.empty();
+        }
+        try {
+            return model.sql().values(member).flatMap(trace);
+        } finally {
+            active.remove(member);
+        }
+    }
+
+    /** If the method does not begin a transaction itself, the nearest callers that may begin one must. */
+    private boolean prove(Member member, Span first, Span second, boolean onlySession) {
+        Set<Member> chain = new HashSet<>(Set.of(member));
+        boolean hasProof = false;
+        for (Deque<Member> pending = new ArrayDeque<>(chain); !pending.isEmpty(); ) {
+            Member next = pending.pop();
+            Predicate<Set<Boolean>> holds = proxied -> {
+                Proof proof = new Proof(member, first, second, onlySession, chain);
+                return !next.isCompiled()
+                        && Interpreter.run(model, proof, next, proxied)
+                        && proof.hasLocked
+                        && proof.isMet
+                        && !proof.isBroken;
+            };
+            List<Links.Link> links = Links.of(model.graph()).to(next).stream()
+                    .filter(link -> !link.caller().equals(next))
+                    .toList();
+            boolean mayBegin = model.mayBegin(next);
+            if ((mayBegin || next.equals(member)) && holds.test(Set.of(true, false))) {
+                hasProof = true;
+                continue;
+            }
+            boolean holdsBehindProxy =
+                    model.advice(next).transaction().isPresent() && holds.test(model.passesProxy(next));
+            boolean isEntry =
+                    links.isEmpty() || EntryPoints.of(model.graph()).of(next).isPresent();
+            if (!holdsBehindProxy && (isEntry || (mayBegin && !next.equals(member)))) {
+                return false;
+            }
+            links.stream()
+                    .filter(link -> !holdsBehindProxy
+                            || model.passesProxy(link.caller(), link.call(), next)
+                                    .contains(false))
+                    .map(Links.Link::caller)
+                    .filter(chain::add)
+                    .forEach(pending::add);
+            hasProof |= holdsBehindProxy;
+        }
+        return hasProof;
+    }
+
+    private static final class Proof implements Goal {
+
+        private final Member member;
+        private final Map<Span, String> roles = new HashMap<>();
+        private final boolean onlySession;
+        private final Set<Member> chain;
+        private boolean hasLocked;
+        private boolean isMet;
+        private boolean isBroken;
+
+        Proof(Member member, Span first, Span second, boolean onlySession, Set<Member> chain) {
+            this.member = member;
+            this.onlySession = onlySession;
+            this.chain = chain;
+            roles.put(second, SECOND);
+            roles.put(first, FIRST);
+        }
+
+        @Override
+        public Set<Site> sitesAt(Span root, TypedBody body, Optional<Expression> code) {
+            return code.filter(any -> body.member().equals(member))
+                    .flatMap(call -> Optional.ofNullable(roles.get(call.span()))
+                            .map(role -> Set.of(new Site(root, member, call.span(), role, false))))
+                    .orElse(Set.of());
+        }
+
+        @Override
+        public boolean isReachedFrom(Member other) {
+            return chain.contains(other);
+        }
+
+        @Override
+        public boolean trustsWiring() {
+            return true;
+        }
+
+        @Override
+        public State execute(Execution execution, State before) {
+            String connection = execution.connection();
+            State state = before;
+            for (Site site : execution.sites()) {
+                boolean isOwn = execution.frame().member().equals(member)
+                        && execution.at().equals(site.at());
+                if (site.subject().equals(SECOND)) {
+                    // A pool may hand out another session after a commit, but a connection keeps its own.
+                    boolean isHeld = state.on(connection)
+                                    .filter(each -> each.held().contains(LOCK))
+                                    .isPresent()
+                            || (onlySession
+                                    && (connection.startsWith("connection")
+                                            || connection.startsWith("parameter")
+                                            || connection.contains(".")));
+                    isMet = true;
+                    isBroken |= state.marks().stream()
+                            .anyMatch(mark -> mark.startsWith(FIRST) && !(isHeld && mark.equals(FIRST + connection)));
+                } else if (isOwn || execution.roles().stream().anyMatch(StatementRole::locksClaims)) {
+                    state = state.marked(FIRST + connection).update(connection, each -> each.check(LOCK));
+                    hasLocked = true;
+                }
+            }
+            return state;
+        }
+
+        @Override
+        public void giveUp(Span root) {
+            isBroken = true;
+        }
+    }
+}

@@ -1,0 +1,311 @@
+package dev.fencing.code.commit;
+
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.PlainCalls;
+import dev.fencing.code.library.StatementApis;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.LocalVariable;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Callee;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Evaluates calls, and follows those into the application's own methods that matter to a transaction. */
+record SourceCalls(Interpreter run) {
+
+    /** A call whose operands have been evaluated. */
+    record Invocation(Frame frame, Expression.Call call, Tracked receiver, List<Tracked> arguments, Set<Site> sites) {
+
+        List<Tracked> operands() {
+            return Stream.concat(Stream.of(receiver), arguments.stream()).toList();
+        }
+
+        String owner() {
+            return frame.body().owner(call);
+        }
+
+        String name() {
+            return call.name();
+        }
+
+        Invocation in(Frame other, Tracked object) {
+            return new Invocation(other, call, object, arguments, sites);
+        }
+    }
+
+    List<State.Result> call(Frame frame, Expression.Call call, State entry) {
+        boolean isStatic = call.name().equals(BodySyntax.CONSTRUCTOR)
+                || frame.body().types().isStatic(call);
+        List<Expression> operands = Stream.concat(
+                        call.receiver().filter(any -> !isStatic).stream(), call.arguments().stream())
+                .toList();
+        List<State.Result> results = new ArrayList<>();
+        for (State state : run.expressions.operands(frame, operands, entry)) {
+            Tracked receiver = call.receiver().isEmpty()
+                    ? frame.call().self()
+                    : isStatic
+                            ? Tracked.INPUT
+                            : state.get(frame.slot(call.receiver().get().span()));
+            List<Tracked> arguments = ExpressionInterpreter.valuesOf(frame, call.arguments(), state);
+            results.addAll(apply(frame, call, receiver, arguments, stored(frame, call, operands, state)));
+        }
+        return results;
+    }
+
+    /** Calls a method reference. Without an object of its own, it may take its first argument for one. */
+    List<State.Result> reference(Frame frame, Closure closure, List<Tracked> arguments, State state) {
+        Expression.Call call = frame.syntax().asCall(closure.code());
+        List<Member> targets = frame.body().targets(call);
+        boolean isUnbound = closure.receiver().isEmpty()
+                && !arguments.isEmpty()
+                && !call.name().equals(BodySyntax.CONSTRUCTOR)
+                && targets.stream().noneMatch(each -> each.method().parameters().size() == arguments.size());
+        return apply(
+                frame,
+                call,
+                isUnbound ? arguments.get(0) : closure.receiver().orElse(Tracked.INPUT),
+                isUnbound ? arguments.subList(1, arguments.size()) : arguments,
+                state);
+    }
+
+    /** A call that is made for its effect may store any of its operands in the others. */
+    private State stored(Frame frame, Expression.Call call, List<Expression> operands, State before) {
+        boolean stores = PlainCalls.stores(call.name());
+        if ((frame.syntax().isUsed(call) && !stores) || run.model.sql().isStatement(frame.body(), call)) {
+            return before;
+        }
+        boolean hasSource = frame.body().targets(call).stream()
+                .anyMatch(each -> each.method().body().isPresent());
+        List<Tracked> values = ExpressionInterpreter.valuesOf(frame, operands, before);
+        State state = before;
+        for (Expression operand :
+                hasSource || call.receiver().isEmpty() || frame.body().types().isStatic(call)
+                        ? operands
+                        : List.of(Trees.root(call))) {
+            StaticType type = frame.body().type(operand);
+            Tracked value = frame.variable(operand).map(before::get).orElse(Tracked.UNKNOWN);
+            boolean isData =
+                    type.isContainer() || stores || (hasSource && !run.model.reachesDatabase(frame.body(), call));
+            if (isData
+                    && !Containers.isValue(type.name())
+                    && run.model.types().of(type) != ClaimTypes.Count.ONE
+                    && (value.connection().isEmpty() || !StatementApis.keepsConnection(type.name()))
+                    && (hasSource || stores || Containers.mutates(call.name()))) {
+                state = run.expressions.absorb(frame, operand, values, state);
+            }
+        }
+        return state;
+    }
+
+    private List<State.Result> apply(
+            Frame frame, Expression.Call call, Tracked receiver, List<Tracked> arguments, State entry) {
+        Invocation invocation = new Invocation(
+                frame,
+                call,
+                receiver,
+                arguments,
+                run.goal.sitesAt(run.root(frame, call), frame.body(), Optional.of(call)));
+        if (frame.call().root().isEmpty()) {
+            run.goal.called(call, Tracked.from(invocation.operands()).claims());
+        }
+        if (receiver.closure().isPresent()
+                && PlainCalls.runsFunction(call.name())
+                && frame.body().targets(call).stream()
+                        .noneMatch(each -> each.method().body().isPresent()
+                                && each.className().equals(invocation.owner()))) {
+            return run.closure(frame, receiver.closure().get(), arguments, entry);
+        }
+        State state = indirect(invocation, run.escape(frame, List.of(receiver), entry));
+        List<Member> targets = run.model.targets(frame.body(), call);
+        Invocation plain = invocation.in(frame, receiver.closure().isPresent() ? receiver.holding(null) : receiver);
+        if (targets.isEmpty()) {
+            return run.libraries.call(plain, state);
+        }
+        List<State.Result> results = new ArrayList<>();
+        targets.forEach(target -> results.addAll(claimed(plain, target, target(plain, target, state))));
+        if (run.model.wiring().mayBeFunction(frame.body(), call)) {
+            results.addAll(run.libraries.unknown(plain, state));
+        }
+        return results;
+    }
+
+    /** Listeners, and the tasks that a library is given, run at a time that is not known. */
+    private State indirect(Invocation invocation, State before) {
+        Frame frame = invocation.frame();
+        State state = before;
+        for (Member callee : run.model.indirectCallees(frame.body(), invocation.call())) {
+            if (run.goal.isReachedFrom(callee)
+                    || (!state.transactions().isEmpty() && run.model.has(callee, Effect.DATABASE))) {
+                List<Tracked> given =
+                        Collections.nCopies(callee.method().parameters().size(), Tracked.from(invocation.operands()));
+                state = run.detached(frame, invocation.call().span(), state, false, (inner, start) -> {
+                    Invocation later = new Invocation(inner, invocation.call(), Tracked.UNKNOWN, given, Set.of());
+                    return body(later, callee, start);
+                });
+            }
+        }
+        return state;
+    }
+
+    private List<State.Result> target(Invocation invocation, Member target, State state) {
+        Frame frame = invocation.frame();
+        boolean isStatement = run.model.sql().isDeclaration(target);
+        if (!isStatement
+                && (!isFollowed(invocation, target, state)
+                        || target.isCompiled()
+                        || target.method().body().isEmpty())) {
+            return opaque(invocation, target, state);
+        }
+        Set<Boolean> proxied = run.model.passesProxy(frame.member(), invocation.call(), target);
+        return run.boundaries.enter(
+                frame,
+                target,
+                invocation.call().span(),
+                proxied,
+                invocation.receiver(),
+                state,
+                (inner, self, start) -> isStatement
+                        ? run.database.declared(invocation.in(inner, self), target, start)
+                        : body(invocation.in(inner, self), target, start));
+    }
+
+    private boolean isFollowed(Invocation invocation, Member target, State state) {
+        TransactionModel model = run.model;
+        List<Statement> code =
+                target.method().body().map(Statement.Block::statements).orElse(List.of());
+        boolean isTested = IntStream.range(
+                        0,
+                        Math.min(
+                                invocation.arguments().size(),
+                                invocation.call().arguments().size()))
+                .anyMatch(i -> !Set.of("", Tracked.NOT_NULL)
+                                .contains(invocation.arguments().get(i).constant())
+                        && !(invocation.call().arguments().get(i) instanceof Expression.Value));
+        boolean givesClaim = !model.claims(target)
+                && !invocation.name().equals(BodySyntax.CONSTRUCTOR)
+                && !isGetter(invocation, target)
+                && model.types().of(invocation.frame().body().type(invocation.call())) != ClaimTypes.Count.NONE;
+        boolean isInUse = !state.transactions().isEmpty()
+                || !invocation.sites().isEmpty()
+                || !invocation.frame().call().sites().isEmpty();
+        return run.goal.isReachedFrom(target)
+                || givesClaim
+                || (run.goal.followsDatabase()
+                        && ((isInUse && model.has(target, Effect.DATABASE))
+                                || (isInUse && isTested)
+                                || (!code.isEmpty() && code.get(code.size() - 1) instanceof Statement.Throw)
+                                || StatementApis.keepsConnection(
+                                        model.callee(target).result())
+                                || invocation.operands().stream()
+                                        .anyMatch(each -> each.closure().isPresent()
+                                                || !each.connection().isEmpty()
+                                                || !each.handle().prepared().isEmpty())));
+    }
+
+    private static boolean isGetter(Invocation invocation, Member target) {
+        return invocation.arguments().isEmpty()
+                && Trees.onlyResult(target.method())
+                        .filter(each -> !Trees.nameOf(each).isEmpty())
+                        .isPresent();
+    }
+
+    private List<State.Result> body(Invocation invocation, Member target, State entry) {
+        Frame frame = invocation.frame();
+        Expression.Call call = invocation.call();
+        if (target.method().body().isEmpty() || target.isCompiled()) {
+            return opaque(invocation, target, entry);
+        } else if (run.isTooDeep(target)) {
+            if (run.goal.isReachedFrom(target)) {
+                run.goal.giveUp(run.root(frame, call));
+            }
+            return opaque(
+                    invocation,
+                    target,
+                    run.model.has(target, Effect.DATABASE) ? run.mayCommit(entry, Gap.UNFOLLOWED) : entry);
+        }
+        State state = run.database.changeEntity(frame, call, invocation.receiver(), invocation.operands(), entry);
+        Frame.Call callee = new Frame.Call(
+                run.model.graph().body(target),
+                run.place(frame, call.span(), target),
+                invocation.receiver(),
+                Optional.of(run.root(frame, call)),
+                ClaimId.union(frame.call().sites(), invocation.sites()),
+                Stream.concat(frame.call().given().stream(), run.model.sql().passedTo(frame.member(), call).stream())
+                        .toList());
+        List<State.Result> results = run.method(frame, callee, invocation.arguments(), state);
+        return call.name().equals(BodySyntax.CONSTRUCTOR)
+                ? results.stream()
+                        .map(each -> run.libraries.derived(invocation, each.state()))
+                        .toList()
+                : results;
+    }
+
+    /**
+     * A method that is not followed may throw what it declares, and gives a value that depends on all of its operands.
+     */
+    private List<State.Result> opaque(Invocation invocation, Member target, State entry) {
+        Frame frame = invocation.frame();
+        State state = run.database.changeEntity(
+                frame,
+                invocation.call(),
+                invocation.receiver(),
+                invocation.operands(),
+                run.escape(frame, invocation.arguments(), entry));
+        state = run.database.handOver(invocation, state);
+        boolean queries = run.model.has(target, Effect.DATABASE);
+        if (target.isCompiled() && queries) {
+            state = run.mayCommit(state, Gap.UNFOLLOWED);
+        }
+        if (!isGetter(invocation, target)) {
+            frame.exits().raise(state, Thrown.ANY_UNCHECKED);
+            for (String type : run.model.thrownBy(target)) {
+                frame.exits().raise(state, Thrown.anyOf(type));
+            }
+        }
+        State.Result result = run.libraries.derived(invocation, state);
+        return List.of(queries ? result.with(DatabaseCalls.loaded(frame, result.value())) : result);
+    }
+
+    /** The result of a claim method is a new claim. A bare epoch belongs together with the key that was claimed. */
+    private List<State.Result> claimed(Invocation invocation, Member target, List<State.Result> results) {
+        Callee callee = run.model.callee(target);
+        Frame frame = invocation.frame();
+        StaticType type = frame.body().type(invocation.call());
+        ClaimTypes.Count count = run.model.types().of(type);
+        if (!run.model.claims(target) || callee.isVoid()) {
+            return results;
+        }
+        boolean many = count == ClaimTypes.Count.MANY
+                || (type.isContainer() && !Names.simple(type.name()).startsWith("Optional"));
+        return results.stream()
+                .map(each -> run.fresh(
+                        frame,
+                        invocation.call().span(),
+                        many,
+                        each.with(Tracked.INPUT.asEpoch(count == ClaimTypes.Count.NONE))))
+                .map(each -> {
+                    State state = each.state();
+                    for (Expression key :
+                            count == ClaimTypes.Count.NONE ? invocation.call().arguments() : List.<Expression>of()) {
+                        for (LocalVariable variable :
+                                frame.syntax().variable(key).stream().toList()) {
+                            state = state.with(
+                                    frame.slot(variable),
+                                    Tracked.INPUT.with(each.value().claims()));
+                        }
+                    }
+                    return state.giving(each.value());
+                })
+                .toList();
+    }
+}

@@ -1,0 +1,158 @@
+package dev.fencing.code.commit;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.code.tree.Span;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/**
+ * The values and open transactions on some paths. Paths are joined only if their transactions agree, so a value that
+ * tells whether a check has succeeded stays known.
+ *
+ * @param transactions by connection; one that is missing may be in auto-commit mode
+ * @param marks what a {@link Goal} remembers about a path
+ */
+record State(Map<Slot, Tracked> values, Map<String, Transaction> transactions, Set<String> marks) {
+
+    static final State START = new State(Map.of(), Map.of(), Set.of());
+
+    /** A variable in one call of its method, or, without a name, the last value of an operand. */
+    record Slot(int call, Span at, String name) {
+
+        /** Slots are hashed whenever a state is copied. */
+        @Override
+        public int hashCode() {
+            return (31 * call + at.start()) * 31 + at.end();
+        }
+    }
+
+    /** The value of an expression on some paths. */
+    record Result(State state, Tracked value) {
+
+        Result with(Tracked other) {
+            return new Result(state, other);
+        }
+
+        Result join(Result other) {
+            return new Result(state.join(other.state), value.join(other.value));
+        }
+
+        static List<Result> merge(List<Result> results) {
+            return State.merge(results, each -> each.state.key(), Result::join);
+        }
+    }
+
+    static List<State> merge(List<State> states) {
+        return merge(states, State::key, State::join);
+    }
+
+    private static <T> List<T> merge(List<T> all, Function<T, Object> key, BiFunction<T, T, T> join) {
+        if (all.size() < 2) {
+            return all;
+        }
+        Map<Object, T> merged = new LinkedHashMap<>();
+        all.forEach(each -> merged.merge(key.apply(each), each, join));
+        return List.copyOf(merged.values());
+    }
+
+    Result giving(Tracked value) {
+        return new Result(this, value);
+    }
+
+    Tracked get(Slot slot) {
+        return values.getOrDefault(slot, Tracked.UNKNOWN);
+    }
+
+    State with(Slot slot, Tracked value) {
+        return changed(all -> all.put(slot, value));
+    }
+
+    /** Forgets the variables of a call that has ended. */
+    State leave(int call) {
+        return changed(all -> all.keySet().removeIf(slot -> slot.call() == call));
+    }
+
+    /** Makes room for a new claim, from the place that has given one before. */
+    State retire(ClaimId claim) {
+        return changed(all -> all.replaceAll((slot, value) -> value.with(ClaimId.retire(value.claims(), claim))))
+                .updateAll(each -> each.retire(claim));
+    }
+
+    /** Adds to each variable the claims on which it depends in another state. */
+    State absorb(State other) {
+        return changed(all -> other.values.forEach((slot, value) -> {
+            if (all.containsKey(slot) || slot.call() < 0) {
+                Tracked own = all.getOrDefault(slot, Tracked.UNKNOWN);
+                all.put(slot, own.claims().containsAll(value.claims()) ? own : own.join(value));
+            }
+        }));
+    }
+
+    /** Makes room for a new connection. The objects of the previous one from the same place are of no known one. */
+    State disconnect(String connection) {
+        return changed(all -> all.replaceAll((slot, value) -> value.connection().equals(connection)
+                ? value.with(value.handle().join(Tracked.Handle.NONE))
+                : value));
+    }
+
+    State marked(String mark) {
+        return new State(values, transactions, ClaimId.union(marks, Set.of(mark)));
+    }
+
+    Optional<Transaction> on(String connection) {
+        return Optional.ofNullable(transactions.get(connection));
+    }
+
+    /** Sets the transaction of a connection, or ends it. */
+    State with(String connection, Optional<Transaction> transaction) {
+        Map<String, Transaction> all = new HashMap<>(transactions);
+        all.compute(connection, (key, old) -> connection.equals(Tracked.Handle.ANY) ? null : transaction.orElse(null));
+        return new State(values, all, marks);
+    }
+
+    State update(String connection, UnaryOperator<Transaction> change) {
+        return with(connection, on(connection).map(change));
+    }
+
+    State updateAll(UnaryOperator<Transaction> change) {
+        Map<String, Transaction> all = new HashMap<>(transactions);
+        all.replaceAll((connection, each) -> change.apply(each));
+        return new State(values, all, marks);
+    }
+
+    Object key() {
+        Budget.spend(1000);
+        Map<String, Object> key = new HashMap<>();
+        transactions.forEach((connection, each) -> key.put(connection, each.key()));
+        return List.of(key, marks);
+    }
+
+    /** An operand that only one of the paths has evaluated is known on neither. */
+    private State join(State other) {
+        if (equals(other)) {
+            return this;
+        }
+        State joined = changed(all -> {
+            all.replaceAll((slot, value) -> value.join(other.get(slot)));
+            other.values.forEach((slot, value) -> all.computeIfAbsent(slot, any -> value.join(Tracked.UNKNOWN)));
+        });
+        Map<String, Transaction> all = new HashMap<>(transactions);
+        other.transactions.forEach((connection, each) -> all.merge(connection, each, Transaction::join));
+        return new State(joined.values, all, marks);
+    }
+
+    private State changed(Consumer<Map<Slot, Tracked>> change) {
+        Budget.spend(500 + 20L * values.size());
+        Map<Slot, Tracked> all = new HashMap<>(values);
+        change.accept(all);
+        return new State(all, transactions, marks);
+    }
+}

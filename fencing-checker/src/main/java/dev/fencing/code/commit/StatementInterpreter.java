@@ -1,0 +1,295 @@
+package dev.fencing.code.commit;
+
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.LocalVariable;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** Runs statements. Each method takes the states before a statement, and returns those after it. */
+record StatementInterpreter(Interpreter run) {
+
+    private static final List<String> UNLABELLED = List.of("");
+
+    List<State> run(Frame frame, Statement statement, List<State> states) {
+        return run(frame, statement, states, UNLABELLED);
+    }
+
+    private List<State> run(Frame frame, Statement statement, List<State> states, List<String> labels) {
+        if (states.isEmpty() || statement instanceof Statement.Declare) {
+            return states;
+        } else if (statement instanceof Statement.Block block) {
+            return all(frame, block.statements(), states);
+        } else if (statement instanceof Statement.If branch) {
+            return branch(frame, branch, states);
+        } else if (statement instanceof Statement.Loop loop) {
+            return loop(frame, loop, states, labels);
+        } else if (statement instanceof Statement.Try attempt) {
+            return attempt(frame, attempt, states);
+        } else if (statement instanceof Statement.Choose choose) {
+            return states(choose(frame, choose.selector(), choose.cases(), states, false));
+        } else if (statement instanceof Statement.Labeled labeled) {
+            List<State> ends = run(frame, labeled.body(), states, both(labels, List.of(labeled.label())));
+            return State.merge(both(ends, states(frame.exits().take(Exits.Kind.BREAK, List.of(labeled.label())))));
+        } else if (statement instanceof Statement.Local local) {
+            return State.merge(values(frame, local.initializer(), states).stream()
+                    .map(each -> declare(frame, local, each))
+                    .toList());
+        } else if (statement instanceof Statement.Run code) {
+            List<State> ends = states(values(frame, Optional.of(code.expression()), states));
+            // Assertions are off unless somebody switches them on.
+            boolean asserts = code.span().start() < code.expression().span().start()
+                    && frame.member()
+                            .in()
+                            .file()
+                            .text()
+                            .startsWith("assert", code.span().start());
+            return State.merge(asserts ? both(ends, states) : ends);
+        }
+        jump(frame, statement, states);
+        return List.of();
+    }
+
+    private List<State> all(Frame frame, List<Statement> statements, List<State> entry) {
+        List<State> states = entry;
+        for (Statement each : statements) {
+            states = run(frame, each, states);
+        }
+        return states;
+    }
+
+    private void jump(Frame frame, Statement statement, List<State> states) {
+        Exits exits = frame.exits();
+        if (statement instanceof Statement.Throw thrown) {
+            for (State.Result each : values(frame, Optional.of(thrown.value()), states)) {
+                StaticType type = frame.body().type(thrown.value());
+                boolean isKnown = type.isKnown() && !type.isAny() && !type.guessed();
+                run.expressions.raise(frame, each, isKnown ? Optional.of(type.name()) : Optional.empty());
+            }
+        } else if (statement instanceof Statement.Leave leave) {
+            Exits.Kind kind = leave.again() ? Exits.Kind.CONTINUE : Exits.Kind.BREAK;
+            states.forEach(each -> exits.add(new Exits.Exit(kind, leave.label(), each.giving(Tracked.UNKNOWN))));
+        } else if (statement instanceof Statement.Yield result) {
+            values(frame, Optional.of(result.value()), states)
+                    .forEach(each -> exits.add(new Exits.Exit(Exits.Kind.YIELD, "", each)));
+        } else {
+            values(frame, ((Statement.Return) statement).value(), states)
+                    .forEach(each -> exits.add(new Exits.Exit(Exits.Kind.RETURN, "", each)));
+        }
+    }
+
+    private State declare(Frame frame, Object declaration, State.Result value) {
+        LocalVariable variable = frame.syntax().declaredBy(declaration);
+        State.Result typed =
+                run.typed(frame, variable.span(), frame.body().types().type(variable), value);
+        return typed.state().with(frame.slot(variable), typed.value());
+    }
+
+    /** Iterates over {@code else if}, because generated chains can be longer than the stack is deep. */
+    private List<State> branch(Frame frame, Statement.If first, List<State> entry) {
+        List<State> ends = new ArrayList<>();
+        List<State> states = entry;
+        Optional<Statement> next = Optional.of(first);
+        while (next.orElse(null) instanceof Statement.If branch) {
+            List<State.Result> tests = values(frame, Optional.of(branch.condition()), states);
+            ends.addAll(run(frame, branch.then(), where(tests, true)));
+            states = where(tests, false);
+            next = branch.otherwise();
+        }
+        ends.addAll(next.isPresent() ? run(frame, next.get(), states) : states);
+        return State.merge(ends);
+    }
+
+    private List<State> loop(Frame outer, Statement.Loop loop, List<State> entry, List<String> labels) {
+        Frame frame = outer.nested();
+        List<State> ends = new ArrayList<>();
+        UnaryOperator<List<State>> test = states -> {
+            List<State.Result> tests = values(frame, loop.condition(), states);
+            ends.addAll(loop.condition().isPresent() ? where(tests, false) : List.of());
+            return where(tests, true);
+        };
+        if (loop.over().isPresent()) {
+            for (State.Result each : values(frame, loop.over(), entry)) {
+                ends.addAll(
+                        each.value().constant().equals(Tracked.NO_ROWS)
+                                ? List.of(each.state())
+                                : run.repeat(
+                                        List.of(each.state()),
+                                        head -> head.stream()
+                                                .flatMap(state ->
+                                                        visit(frame, loop, state.giving(each.value()), labels).stream())
+                                                .toList()));
+            }
+        } else {
+            run.repeat(all(frame, loop.before(), entry), head -> {
+                List<State> states = round(frame, loop, loop.conditionFirst() ? test.apply(head) : head, labels);
+                for (Expression update : loop.after()) {
+                    states = states(values(frame, Optional.of(update), states));
+                }
+                return loop.conditionFirst() ? states : test.apply(states);
+            });
+        }
+        ends.addAll(states(frame.exits().take(Exits.Kind.BREAK, UNLABELLED)));
+        frame.exits().all().forEach(outer.exits()::add);
+        return State.merge(ends);
+    }
+
+    /** Runs the body of an enhanced {@code for} with one element. */
+    private List<State> visit(Frame frame, Statement.Loop loop, State.Result container, List<String> labels) {
+        Statement variable = loop.before().get(0);
+        State state =
+                declare(frame, variable, container.with(container.value().is("").asEpoch(false)));
+        Tracked element = state.get(frame.slot(frame.syntax().declaredBy(variable)));
+        return round(
+                frame.with(frame.scope()
+                        .at(element.claims().stream()
+                                .findFirst()
+                                .filter(any -> !element.claims()
+                                        .equals(container.value().claims())))),
+                loop,
+                List.of(state),
+                labels);
+    }
+
+    private List<State> round(Frame frame, Statement.Loop loop, List<State> states, List<String> labels) {
+        return State.merge(
+                both(run(frame, loop.body(), states), states(frame.exits().take(Exits.Kind.CONTINUE, labels))));
+    }
+
+    /** Runs a switch statement or expression. */
+    List<State.Result> choose(
+            Frame outer, Expression selector, List<Statement.Case> cases, List<State> entry, boolean exhaustive) {
+        Frame frame = outer.nested();
+        List<State> ends = new ArrayList<>();
+        for (State.Result selected : values(frame, Optional.of(selector), entry)) {
+            Optional<Statement.Case> match = cases.stream()
+                    .filter(each -> !selected.value().constant().isEmpty()
+                            && each.labels().stream().anyMatch(label -> KnownValues.matches(selected.value(), label)))
+                    .findFirst();
+            List<State> open = List.of();
+            for (Statement.Case each : cases) {
+                State start = selected.state();
+                for (Expression label : each.labels()) {
+                    start = run.expressions.bind(frame, label, start.giving(selected.value()));
+                }
+                boolean enters =
+                        match.isEmpty() || BodySyntax.position(match.stream().toList(), each) == 0;
+                open = all(frame, each.body(), State.merge(enters ? both(open, List.of(start)) : open));
+                if (each.arrow()) {
+                    ends.addAll(open);
+                    open = List.of();
+                }
+            }
+            ends.addAll(open);
+            if (match.isEmpty()
+                    && !exhaustive
+                    && cases.stream().noneMatch(each -> each.labels().isEmpty())) {
+                ends.add(selected.state());
+            }
+        }
+        List<State.Result> results = new ArrayList<>(frame.exits().take(Exits.Kind.BREAK, UNLABELLED));
+        ends.forEach(each -> results.add(each.giving(Tracked.UNKNOWN)));
+        results.addAll(exhaustive ? frame.exits().take(Exits.Kind.YIELD, UNLABELLED) : List.of());
+        frame.exits().all().forEach(outer.exits()::add);
+        return State.Result.merge(results);
+    }
+
+    private List<State> attempt(Frame outer, Statement.Try attempt, List<State> entry) {
+        ProgramIndex module = run.model.module();
+        Function<Statement.Catch, List<String>> types = clause -> clause.types().stream()
+                .map(type -> module.qualified(type, outer.member().in()))
+                .toList();
+        Frame body = outer.catching(
+                attempt.catches().stream().map(types).flatMap(List::stream).toList());
+        List<State> ends = new ArrayList<>(withResources(body, attempt, 0, entry));
+        if (!attempt.catches().isEmpty()) {
+            // Operators throw too, and not only calls.
+            both(entry, ends).forEach(each -> body.exits().raise(each, Thrown.OF_LIBRARY));
+        }
+        Frame handlers = outer.nested();
+        for (Exits.Exit exit : body.exits().all()) {
+            boolean isCaught = false;
+            for (Statement.Catch clause :
+                    exit.kind() == Exits.Kind.THROW ? attempt.catches() : List.<Statement.Catch>of()) {
+                for (String type : types.apply(clause)) {
+                    if (!isCaught && exit.thrown().mayBe(module, type)) {
+                        isCaught = exit.thrown().is(module, type);
+                        Thrown caught = isCaught
+                                ? exit.thrown()
+                                : new Thrown(
+                                        type,
+                                        false,
+                                        exit.thrown().foreign(),
+                                        exit.thrown().unchecked());
+                        State state = exit.state()
+                                .with(outer.slot(outer.syntax().declaredBy(clause)), Tracked.UNKNOWN.holding(caught));
+                        ends.addAll(run(handlers, clause.body(), List.of(state)));
+                    }
+                }
+            }
+            if (!isCaught) {
+                handlers.exits().add(exit);
+            }
+        }
+        return atLast(
+                outer,
+                handlers,
+                ends,
+                states -> attempt.last().map(last -> run(outer, last, states)).orElse(states));
+    }
+
+    private List<State> withResources(Frame frame, Statement.Try attempt, int next, List<State> states) {
+        if (next == attempt.resources().size()) {
+            return run(frame, attempt.body(), states);
+        }
+        Statement resource = attempt.resources().get(next);
+        Optional<LocalVariable> variable = resource instanceof Statement.Run named
+                ? frame.syntax().variable(named.expression())
+                : Optional.of(frame.syntax().declaredBy(resource));
+        Frame inner = frame.nested();
+        List<State> ends = withResources(inner, attempt, next + 1, run(frame, resource, states));
+        return atLast(
+                frame,
+                inner,
+                ends,
+                open -> open.stream()
+                        .map(state -> variable.map(each -> run.database.close(frame, each, state))
+                                .orElse(state))
+                        .toList());
+    }
+
+    /** Runs a {@code finally} block on every way out of some code. */
+    private static List<State> atLast(Frame outer, Frame inner, List<State> ends, UnaryOperator<List<State>> last) {
+        inner.exits()
+                .all()
+                .forEach(exit -> last.apply(List.of(exit.state()))
+                        .forEach(state -> outer.exits().add(exit.in(state))));
+        return State.merge(last.apply(State.merge(ends)));
+    }
+
+    private List<State.Result> values(Frame frame, Optional<Expression> code, List<State> states) {
+        return State.Result.merge(states.stream()
+                .flatMap(state -> code.map(each -> run.expressions.evaluate(frame, each, state).stream())
+                        .orElseGet(() -> Stream.of(state.giving(Tracked.UNKNOWN))))
+                .toList());
+    }
+
+    static List<State> where(List<State.Result> tests, boolean truth) {
+        return states(tests.stream().filter(each -> each.value().mayBe(truth)).toList());
+    }
+
+    static List<State> states(List<State.Result> results) {
+        return results.stream().map(State.Result::state).toList();
+    }
+
+    private static <T> List<T> both(List<T> one, List<T> other) {
+        return Stream.concat(one.stream(), other.stream()).toList();
+    }
+}

@@ -1,0 +1,72 @@
+package dev.fencing.code.commit;
+
+import dev.fencing.code.resolve.ProgramIndex;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The class of an exception.
+ *
+ * @param exact whether it cannot be a subclass
+ * @param foreign whether a library has created it, so that it is of no class of the application
+ * @param unchecked whether it is known to be unchecked even if its superclasses are unknown
+ */
+record Thrown(String type, boolean exact, boolean foreign, boolean unchecked) {
+
+    static final String RUNTIME = "java.lang.RuntimeException";
+    static final String THROWABLE = "java.lang.Throwable";
+    static final String EXCEPTION = "java.lang.Exception";
+
+    static final Thrown OF_LIBRARY = new Thrown(RUNTIME, false, true, true);
+    static final Thrown ANY_UNCHECKED = new Thrown(RUNTIME, false, false, true);
+
+    static Thrown anyOf(String type) {
+        return new Thrown(type, false, false, false);
+    }
+
+    List<String> supertypes(ProgramIndex module) {
+        List<String> all = new ArrayList<>(hierarchy(module, type));
+        if (unchecked && !all.contains(THROWABLE)) {
+            all.addAll(List.of(RUNTIME, EXCEPTION));
+        }
+        all.add(THROWABLE);
+        return all;
+    }
+
+    boolean is(ProgramIndex module, String other) {
+        return supertypes(module).contains(other);
+    }
+
+    boolean isUnchecked(ProgramIndex module) {
+        return is(module, RUNTIME) || is(module, "java.lang.Error");
+    }
+
+    boolean mayBe(ProgramIndex module, String other) {
+        if (is(module, other)) {
+            return true;
+        }
+        boolean isOwn = module.type(other).isPresent();
+        List<String> above = hierarchy(module, other);
+        boolean mayBeAbove = !isOwn && !hierarchy(module, type).contains(THROWABLE);
+        boolean mayBeBelow = !exact && !(foreign && isOwn) && (above.contains(type) || !above.contains(THROWABLE));
+        return mayBeAbove || mayBeBelow;
+    }
+
+    /** The JDK is not on the class path of every front end, but its exceptions are those of the running one. */
+    private static List<String> hierarchy(ProgramIndex module, String type) {
+        List<String> all = new ArrayList<>(module.withSupertypes(type));
+        for (String each : module.withSupertypes(type)) {
+            try {
+                Class<?> known = each.startsWith("java.")
+                        ? Class.forName(each, false, ClassLoader.getPlatformClassLoader())
+                        : null;
+                for (; known != null; known = known.getSuperclass()) {
+                    all.add(known.getName());
+                }
+            } catch (ClassNotFoundException unknown) {
+                // Its superclasses stay unknown.
+            }
+        }
+        return all;
+    }
+}

@@ -1,0 +1,266 @@
+package dev.fencing.code.commit;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.checks.file.DeclaredSql;
+import dev.fencing.code.dataflow.EpochResults;
+import dev.fencing.code.execution.JobMethods;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.View;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.PlainCalls;
+import dev.fencing.code.library.SpringTransactions;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.TypeParameter;
+import dev.fencing.code.value.Callee;
+import dev.fencing.rule.check.StatementRole;
+import dev.fencing.table.Declarations;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the {@link Interpreter} knows about the methods of a program. Nothing is computed before a proof asks for it.
+ */
+public final class TransactionModel {
+
+    private final CallGraph graph;
+    private final ExecutedSql sql;
+    private final ClaimTypes types;
+    private final Fixpoint<Member, Effect> effects = new Fixpoint<>(this::effects);
+    private final Map<Member, Set<Effect>> ownEffects = new HashMap<>();
+    private final Map<Member, ProxyAdvice> advice = new HashMap<>();
+    private final Map<Member, Boolean> inTransaction = new HashMap<>();
+    private final Map<Member, Boolean> beginning = new HashMap<>();
+    private @Nullable Wiring wiring;
+    private @Nullable Boolean hasAspects;
+
+    /** {@code entities} declares the entities of the tables in {@code declarations}. */
+    public TransactionModel(
+            Declarations declarations, Declarations entities, MethodSummaries summaries, DeclaredSql declaredSql) {
+        this.graph = CallGraph.of(declaredSql.module());
+        this.sql = new ExecutedSql(declarations, entities, summaries, declaredSql);
+        this.types = new ClaimTypes(graph.module());
+    }
+
+    CallGraph graph() {
+        return graph;
+    }
+
+    ProgramIndex module() {
+        return graph.module();
+    }
+
+    ExecutedSql sql() {
+        return sql;
+    }
+
+    ClaimTypes types() {
+        return types;
+    }
+
+    Wiring wiring() {
+        if (wiring == null) {
+            wiring = new Wiring(graph, sql);
+        }
+        return wiring;
+    }
+
+    Callee callee(Member member) {
+        return module().methods().callee(member.in(), member.method());
+    }
+
+    boolean claims(Member method) {
+        return new EpochResults(module()).isClaimMethod(method);
+    }
+
+    ProxyAdvice advice(Member method) {
+        if (hasAspects == null) {
+            hasAspects = SpringTransactions.ASPECTS.stream().anyMatch(wiring()::mentions);
+        }
+        boolean aspects = hasAspects;
+        return advice.computeIfAbsent(method, key -> ProxyAdvice.of(graph, method, aspects));
+    }
+
+    /** Returns each possible answer to whether a call passes a proxy that matters. */
+    Set<Boolean> passesProxy(Member caller, Expression.Call call, Member callee) {
+        return advice(callee).isPresent() ? wiring().passesProxy(caller, call, callee) : Set.of(false);
+    }
+
+    /** The same for a call by a framework. */
+    Set<Boolean> passesProxy(Member entryPoint) {
+        return new JobMethods(graph).isLifecycleCallback(entryPoint)
+                        || entryPoint.method().isFinal()
+                ? Set.of(true, false)
+                : Set.of(true);
+    }
+
+    /** Returns the methods that a call may run. A declaration is not among them if the sources implement it. */
+    List<Member> targets(TypedBody body, Expression.Call call) {
+        List<Member> all = body.targets(call);
+        return all.stream().noneMatch(each -> each.method().body().isPresent())
+                ? all
+                : all.stream()
+                        .filter(each -> each.method().body().isPresent()
+                                || !sql.of(each).isEmpty())
+                        .toList();
+    }
+
+    /** Returns the methods that a call runs without naming them, such as the listeners of an event. */
+    List<Member> indirectCallees(TypedBody body, Expression.Call call) {
+        return Links.of(graph).from(body.member()).stream()
+                .filter(link -> link.call().span().equals(call.span()))
+                .map(Links.Link::callee)
+                .filter(callee -> !body.targets(call).contains(callee))
+                .distinct()
+                .toList();
+    }
+
+    boolean isEntity(String type) {
+        return !Entities.of(module()).below(type).isEmpty();
+    }
+
+    /** Whether a write is the change of an entity, which no statement of the code sends. */
+    boolean changesEntity(TypedBody body, Expression code, Site site) {
+        return site.managed()
+                && !(code instanceof Expression.Call call
+                        && (sql.isStatement(body, call)
+                                || body.operations(call).stream().anyMatch(Operation::isSink)));
+    }
+
+    /** Returns the checked exceptions that a method's own code may let out. */
+    List<String> checkedIn(Member member) {
+        boolean isFree = member.in().file().isKotlin()
+                || member.method().annotations().stream().anyMatch(each -> each.is("SneakyThrows"));
+        List<String> variables = Stream.concat(
+                        member.method().variables().stream(), member.in().type().parameters().stream())
+                .map(TypeParameter::name)
+                .toList();
+        return Stream.concat(
+                        member.method().thrown().stream()
+                                .map(type -> variables.contains(type)
+                                        ? Thrown.EXCEPTION
+                                        : module().qualified(type, member.in())),
+                        Stream.of(Thrown.EXCEPTION).filter(any -> isFree))
+                .toList();
+    }
+
+    /** Returns those that a call of it may throw. */
+    List<String> thrownBy(Member member) {
+        return has(member, Effect.SNEAKS)
+                ? Stream.concat(checkedIn(member).stream(), Stream.of(Thrown.EXCEPTION))
+                        .toList()
+                : checkedIn(member);
+    }
+
+    boolean has(Member member, Effect effect) {
+        return effects.get(member).contains(effect);
+    }
+
+    /** Whether some code, or a method that it calls, may use the database. */
+    boolean reachesDatabase(TypedBody body, Expression code) {
+        return body.syntax().calls().stream()
+                .filter(call -> code.span().contains(call.span()))
+                .anyMatch(call -> usesDatabase(body, call)
+                        || body.targets(call).stream().anyMatch(each -> has(each, Effect.DATABASE)));
+    }
+
+    /** Whether a caller, however remote, may have a transaction around a method. */
+    boolean mayBeInTransaction(Member member) {
+        return inTransaction.computeIfAbsent(
+                member,
+                key -> Links.of(graph).above(Links.of(graph).to(member).stream().map(Links.Link::caller)).stream()
+                        .anyMatch(this::mayBegin));
+    }
+
+    /** Whether a method may begin a transaction, itself or through a helper that takes a callback. */
+    boolean mayBegin(Member member) {
+        return beginning.computeIfAbsent(member, key -> mayBegin(member, graph.body(member)));
+    }
+
+    private boolean mayBegin(Member member, TypedBody body) {
+        return advice(member).transaction().isPresent()
+                || advice(member).isJdbiTransaction()
+                || body.syntax().calls().stream()
+                        .anyMatch(call -> sql.controls(body, call)
+                                || wiring().isTemplateCall(body, call)
+                                || (call.arguments().stream()
+                                                .anyMatch(each -> each instanceof Expression.Lambda
+                                                        || each instanceof Expression.Reference)
+                                        && body.targets(call).stream().anyMatch(each -> has(each, Effect.DATABASE))));
+    }
+
+    private Set<Effect> effects(Member member) {
+        Set<Effect> all = EnumSet.noneOf(Effect.class);
+        all.addAll(ownEffects.computeIfAbsent(member, this::ownEffects));
+        Links.of(graph).from(member).forEach(link -> all.addAll(effects.get(link.callee())));
+        return all;
+    }
+
+    private Set<Effect> ownEffects(Member member) {
+        Set<Effect> found = EnumSet.noneOf(Effect.class);
+        TypedBody body = graph.body(member);
+        List<ExecutedSql.Sql> statements = new ArrayList<>();
+        if (sql.isDeclaration(member)) {
+            found.add(Effect.DATABASE);
+            statements.addAll(sql.of(member));
+        }
+        for (Expression.Call call : body.syntax().calls()) {
+            if (body.targets(call).isEmpty() && usesDatabase(body, call)) {
+                found.add(Effect.DATABASE);
+                statements.addAll(member.isCompiled() ? List.of() : sql.of(body, call, List.of()));
+            } else if (PlainCalls.throwsSneakily(call.name())) {
+                found.add(Effect.SNEAKS);
+            }
+        }
+        for (StatementRole role : statements.stream().map(ExecutedSql.Sql::role).toList()) {
+            if (role.check().isPresent() || role.flaw().isPresent()) {
+                found.add(Effect.CHECKS);
+            } else if (role.checkedTable().isPresent()) {
+                found.add(Effect.CHECKS_IN_WRITE);
+            }
+        }
+        if (!checkedIn(member).stream()
+                .allMatch(type -> member.method().thrown().stream()
+                        .anyMatch(each -> Names.simple(each).equals(Names.simple(type))))) {
+            found.add(Effect.SNEAKS);
+        }
+        if (View.of(module()) == View.ONE_MODULE && statements.isEmpty() && isUnseen(member)) {
+            found.add(Effect.UNSEEN);
+        }
+        return found;
+    }
+
+    private boolean isUnseen(Member member) {
+        Callee callee = callee(member);
+        boolean takesClaim = !callee.epochs().isEmpty()
+                || callee.parameterTypes().stream()
+                        .anyMatch(type -> !type.startsWith("dev.fencing.")
+                                && types.of(StaticType.of(type)) != ClaimTypes.Count.NONE);
+        return takesClaim
+                && !member.method().name().equals(BodySyntax.CONSTRUCTOR)
+                && (member.method().body().isPresent()
+                        ? member.isCompiled()
+                        : graph.subtypes(member.className()).findAny().isEmpty()
+                                && !sql.isRepository(member.className()));
+    }
+
+    private boolean usesDatabase(TypedBody body, Expression.Call call) {
+        return sql.isStatement(body, call)
+                || sql.controls(body, call)
+                || call.name().equals("setRollbackOnly");
+    }
+}

@@ -1,0 +1,286 @@
+package dev.fencing.code.commit;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.JobMethods;
+import dev.fencing.code.execution.TemplateSettings;
+import dev.fencing.code.library.DataSources;
+import dev.fencing.code.library.Frameworks;
+import dev.fencing.code.library.SpringTransactions;
+import dev.fencing.code.library.StatementApis;
+import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.library.Transactions;
+import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.paths.Pools;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.SourceText;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.tree.TypeDeclaration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Decides which objects take part in Spring's transactions on the application's own pool. What Boot configures by
+ * default does, unless the sources replace it.
+ */
+final class Wiring {
+
+    private final CallGraph graph;
+    private final ProgramIndex module;
+    private final ExecutedSql sql;
+    private final TemplateSettings templates;
+    private final List<Member> beans;
+    private final boolean mayWeave;
+    private final boolean mayBatch;
+    private final Map<List<Object>, Boolean> answers = new HashMap<>();
+
+    Wiring(CallGraph graph, ExecutedSql sql) {
+        this.graph = graph;
+        this.module = graph.module();
+        this.sql = sql;
+        this.templates = TemplateSettings.of(graph);
+        this.beans = module.files().stream()
+                .filter(file -> file.text().contains("Bean"))
+                .flatMap(file -> graph.members(file).stream())
+                .filter(each -> graph.methodAnnotations(each).anyMatch(ThreadTransactions::declaresBean))
+                .toList();
+        this.mayWeave = mentions(SpringTransactions.WEAVING)
+                || module.files().stream()
+                        .flatMap(file -> file.imports().stream())
+                        .anyMatch(each -> Frameworks.isOtherContainer(each.name() + "."));
+        this.mayBatch = mentions(StatementApis.BATCH_EXECUTOR);
+    }
+
+    boolean mentions(String code) {
+        return module.files().stream().anyMatch(file -> SourceText.contains(file, code));
+    }
+
+    /** Whether a mapper may return no real update count. */
+    boolean mayBatch(Member method) {
+        return mayBatch && !sql.isRepository(method.className());
+    }
+
+    /** Returns each possible answer to whether a call passes the proxy of its callee. */
+    Set<Boolean> passesProxy(Member caller, Expression.Call call, Member callee) {
+        TypedBody body = graph.body(caller);
+        if (Trees.isItself(body.receiver(call))
+                || body.types().isStatic(call)
+                || callee.method().isPrivate()
+                || call.name().equals(BodySyntax.CONSTRUCTOR)) {
+            // A default method of a repository runs on the proxy.
+            return mayWeave || caller.in().type().kind() == TypeDeclaration.Kind.INTERFACE
+                    ? Set.of(true, false)
+                    : Set.of(false);
+        }
+        boolean mayBypass = callee.method().isFinal()
+                || ask(
+                        "proxy",
+                        caller,
+                        call,
+                        () -> new JobMethods(graph)
+                                .withoutProxy(caller, body.receiver(call))
+                                .isPresent());
+        return mayBypass && callee.method().body().isPresent() ? Set.of(true, false) : Set.of(true);
+    }
+
+    /** Whether the receiver of a call may be a lambda or an anonymous object, which are not among its targets. */
+    boolean mayBeFunction(TypedBody body, Expression.Call call) {
+        return !Trees.isItself(body.receiver(call))
+                && !body.types().isStatic(call)
+                && body.targets(call).stream().anyMatch(each -> !each.method().isFinal() && !sql.isDeclaration(each))
+                && ask(
+                        "function",
+                        body.member(),
+                        call,
+                        () -> module.implementations().subclasses(body.owner(call)).stream()
+                                        .anyMatch(each -> each.type().name().isEmpty())
+                                || (body.targets(call).stream()
+                                                .anyMatch(each ->
+                                                        each.method().body().isEmpty())
+                                        && Pools.of(graph)
+                                                .origins(new Mention(body.member(), body.receiver(call)))
+                                                .map(all -> all.stream()
+                                                        .anyMatch(each -> each.at() instanceof Expression.Lambda
+                                                                || each.at() instanceof Expression.Reference))
+                                                .orElse(false)));
+    }
+
+    /** Whether a statement runs on the connection that Spring has bound to the thread. */
+    boolean joinsThread(Member member, Expression.Call call, boolean trusted) {
+        return ask("joins " + trusted, member, call, () -> {
+            TypedBody body = graph.body(member);
+            Expression receiver = body.receiver(call);
+            Optional<List<Mention>> origins = Pools.of(graph).origins(new Mention(member, receiver));
+            List<Mention> known = origins.orElseGet(() -> body.syntax()
+                    .chain(receiver)
+                    .map(each -> new Mention(member, each))
+                    .toList());
+            List<String> types = known.stream()
+                    .flatMap(each -> module.withSupertypes(typeOf(each)).stream())
+                    .toList();
+            boolean looksUp = !body.targets(call).isEmpty()
+                    || types.stream()
+                            .anyMatch(type -> Transactions.joins(type) || sql.isRepository(type) || sql.isMapper(type));
+            return looksUp
+                    && types.stream().noneMatch(StatementApis::hasOwnConnections)
+                    && !leavesTransaction(body.owner(call), body.targets(call))
+                    && (trusted || (origins.isPresent() && !isPoolReplaced()))
+                    && isUnwrapped(known)
+                    && (types.stream().noneMatch(SpringTransactions::needsAwarePool) || isAware(known));
+        });
+    }
+
+    /** The annotation of a repository also applies to the methods that it inherits from the library. */
+    private boolean leavesTransaction(String type, List<Member> targets) {
+        return targets.stream().noneMatch(each -> each.className().equals(type))
+                && module.withSupertypes(type).stream()
+                        .flatMap(each -> module.type(each).stream())
+                        .flatMap(in ->
+                                in.type().annotations().stream().flatMap(each -> graph.withMetaAnnotations(in, each)))
+                        .filter(each -> each.is(Transactions.ANNOTATION))
+                        .anyMatch(each -> Stream.of("value", "propagation", "transactionManager")
+                                .anyMatch(element -> !Set.of("REQUIRED", "MANDATORY", "SUPPORTS")
+                                        .containsAll(Attribute.constants(each, element))));
+    }
+
+    /** jOOQ joins only through Spring's proxy of the pool, which Boot gives it. */
+    private boolean isAware(List<Mention> origins) {
+        Predicate<Mention> isProxy = each -> SpringTransactions.isAwarePool(typeOf(each));
+        return origins.stream()
+                        .anyMatch(each -> (each.at() instanceof Expression.New || each.at() instanceof Expression.Call)
+                                && createsContext(graph.body(each.member()), each.at()))
+                ? origins.stream().anyMatch(isProxy)
+                : beans.stream()
+                        .filter(each -> SpringTransactions.configuresContext(
+                                module.qualified(each.method().result(), each.in())))
+                        .allMatch(each -> graph.body(each).syntax().expressions().stream()
+                                .map(code -> new Mention(each, code))
+                                .anyMatch(isProxy));
+    }
+
+    private static boolean createsContext(TypedBody body, Expression code) {
+        Expression.Call call = body.syntax().asCall(code);
+        return SpringTransactions.createsContext(body.owner(call), call.name());
+    }
+
+    boolean isOwnPool(Member member, Expression value) {
+        return Pools.of(graph)
+                .origins(new Mention(member, value))
+                .filter(this::isUnwrapped)
+                .isPresent();
+    }
+
+    /** Spring binds a connection to one {@code DataSource} object, so a wrapper of the pool has other transactions. */
+    private boolean isUnwrapped(List<Mention> origins) {
+        for (Mention each : origins) {
+            TypedBody body = graph.body(each.member());
+            List<String> made = each.at() instanceof Expression.New created
+                    ? module.withSupertypes(
+                            module.qualified(created.type(), each.member().in()))
+                    : List.of();
+            boolean isOwn = each.at() instanceof Expression.Call call
+                    && body.targets(call).isEmpty()
+                    && (StatementApis.opensConnection(body.owner(call), call.name())
+                            || SpringTransactions.buildsPool(body.owner(call), call.name()));
+            if (isOwn
+                    || (made.stream().anyMatch(SpringTransactions::wrapsPool)
+                            && made.stream().noneMatch(SpringTransactions::isAwarePool))
+                    || (made.stream().anyMatch(SpringTransactions::isManager)
+                            && !SpringTransactions.isKnownManager(
+                                    made.get(0), !Entities.of(module).all().isEmpty()))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Whether a setter gives a template, a manager or the factory of some sessions another pool. */
+    private boolean isPoolReplaced() {
+        return ask(
+                "pool",
+                "",
+                () -> graph.calling(SpringTransactions::setsPool)
+                        .map(graph::body)
+                        .anyMatch(body -> body.syntax().calls().stream()
+                                .filter(call -> SpringTransactions.setsPool(call.name())
+                                        && body.syntax()
+                                                .chain(call)
+                                                .anyMatch(step -> SpringTransactions.takesPool(
+                                                        body.type(step).name())))
+                                .anyMatch(call ->
+                                        !call.arguments().stream().allMatch(pool -> isOwnPool(body.member(), pool)))));
+    }
+
+    /** Whether a transaction manager, which is the default one if its name is empty, manages the application's pool. */
+    boolean isOwnManager(String name) {
+        return ask("manager", name, () -> {
+            List<Member> all = beans.stream()
+                    .filter(each -> SpringTransactions.isManager(
+                            module.qualified(each.method().result(), each.in())))
+                    .toList();
+            List<Member> chosen = all.size() == 1
+                    ? all
+                    : all.stream()
+                            .filter(each -> graph.methodAnnotations(each).anyMatch(DataSources::isPrimary))
+                            .toList();
+            boolean isDefault = name.isEmpty()
+                    || (all.isEmpty()
+                            ? name.equals(SpringTransactions.DEFAULT_MANAGER)
+                            : chosen.stream()
+                                    .allMatch(each -> each.method().name().equals(name)));
+            return isDefault
+                    && (all.isEmpty() || chosen.size() == 1)
+                    && chosen.stream()
+                            .flatMap(graph::results)
+                            .allMatch(each -> isOwnPool(each.member(), each.at())
+                                    && graph.body(each.member()).syntax().sources().ends(each.at()).stream()
+                                            .allMatch(Expression.New.class::isInstance))
+                    && !isPoolReplaced()
+                    && SpringTransactions.MANAGER_SETTINGS.stream().noneMatch(this::mentions);
+        });
+    }
+
+    boolean isTemplateCall(TypedBody body, Expression.Call call) {
+        return module.withSupertypes(body.owner(call)).stream()
+                .anyMatch(type -> module.type(type).isEmpty() && Transactions.bindsToThread(type, call.name()));
+    }
+
+    /** Returns the propagations that a template may have. An empty one is unknown. */
+    Set<String> propagations(Member member, Expression template, boolean trusted) {
+        TemplateSettings.Settings settings = templates.of(member, template);
+        boolean isKnown = trusted
+                || (settings.isTraced()
+                        && !settings.isReadOnly()
+                        && isOwnManager("")
+                        && settings.managers().stream().allMatch(each -> isOwnPool(each.member(), each.at())));
+        return isKnown ? settings.propagations() : Set.of("");
+    }
+
+    private String typeOf(Mention use) {
+        return graph.body(use.member()).type(use.at()).name();
+    }
+
+    private boolean ask(String question, Member member, Expression code, Supplier<Boolean> answer) {
+        return ask(question, List.of(member, code.span()), answer);
+    }
+
+    /** One question may ask another, which {@code computeIfAbsent} does not allow. */
+    private boolean ask(String question, Object subject, Supplier<Boolean> answer) {
+        List<Object> key = List.of(question, subject);
+        if (!answers.containsKey(key)) {
+            answers.put(key, answer.get());
+        }
+        return Boolean.TRUE.equals(answers.get(key));
+    }
+}

@@ -1,0 +1,91 @@
+package dev.fencing.code.library;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** What a proof may assume about the JDK and about common helpers: when they run a callback, and what they throw. */
+public final class PlainCalls {
+
+    private static final Pattern OWN_EXCEPTIONS = Pattern.compile(
+            "(org\\.springframework\\.(jdbc|data|util)|jakarta\\.persistence|javax\\.persistence|org\\.jooq|org\\.jdbi|org\\.slf4j|java\\.sql)\\..*"
+                    + "|java\\.lang\\.(StringBuilder|System|\\w*Exception)|java\\.util\\.Objects");
+    private static final Pattern ASSERTIONS = Pattern.compile(
+            "org\\.springframework\\.util\\.Assert|com\\.google\\.common\\.base\\.(Preconditions|Verify)|org\\.apache\\.commons\\.lang3\\.Validate|java\\.util\\.Objects");
+
+    private PlainCalls() {}
+
+    /**
+     * Whether the methods of a type throw no checked exception but {@code SQLException}, and none of the application.
+     */
+    public static boolean throwsOnlyItsOwn(String type) {
+        return OWN_EXCEPTIONS.matcher(type).matches() || Containers.isValue(type) || Containers.isSynchronous(type);
+    }
+
+    /** Whether a library's method is known to throw checked exceptions that it does not declare. */
+    public static boolean throwsSneakily(String method) {
+        return method.matches("sneak\\w*|rethrow|throwException|throwAsUnchecked\\w*|asRuntimeException");
+    }
+
+    /** Returns {@code false}, {@code null} or {@code empty} if a method throws when its first argument is that. */
+    public static Optional<String> refusedBy(String type, String method) {
+        String refused = Callbacks.asserts(method)
+                ? "false"
+                : method.matches("(not|checkNot|verifyNot|requireNon)Null")
+                        ? "null"
+                        : method.equals("notEmpty") ? "empty" : null;
+        return Optional.ofNullable(refused)
+                .filter(any -> ASSERTIONS.matcher(type).matches());
+    }
+
+    /** Whether a method of a function runs it, rather than making another function of it. */
+    public static boolean runsFunction(String method) {
+        return !Containers.composesFunctions(method)
+                && !Set.of("and", "or", "negate", "reversed", "start", "toString")
+                        .contains(method);
+    }
+
+    /** Whether a method keeps its arguments in its receiver, even if it returns a value. */
+    public static boolean stores(String method) {
+        return Containers.mutates(method) || method.matches("append|bind\\w*|params?|with\\p{Lu}\\w*");
+    }
+
+    /** Whether the static methods of a type give another value than their argument, rather than another form of it. */
+    public static boolean computes(String type) {
+        return type.endsWith(".Math");
+    }
+
+    public static boolean isStream(String type) {
+        return type.startsWith("java.util.stream.") && type.endsWith("Stream");
+    }
+
+    public static boolean beginsSequentialStream(String method, int arguments) {
+        return (method.equals("stream") && arguments < 2)
+                || Set.of("range", "rangeClosed", "of").contains(method);
+    }
+
+    public static boolean endsStream(String method) {
+        return method.matches("forEach\\w*|to(List|Array)|collect|count|sum|reduce|min|max|find\\w+|\\w+Match");
+    }
+
+    /** Whether a method of an optional or a collection runs its callback on this thread before it returns. */
+    public static boolean runsAtOnce(String type, String method) {
+        // Only optionals have methods of these names, so their type need not be known.
+        return method.equals("ifPresent")
+                || takesFallback(method)
+                || (type.equals("java.util.Optional") && visitsRows(method))
+                || ((type.startsWith("java.util.") || type.equals("java.lang.Iterable"))
+                        && Containers.isSynchronous(type)
+                        && method.matches("forEach|removeIf|replaceAll|compute\\w*|sort"));
+    }
+
+    /** Whether a method calls its first callback only for the elements that there are. */
+    public static boolean visitsRows(String method) {
+        return method.matches("forEach|ifPresent|map|flatMap|filter|peek");
+    }
+
+    /** Whether a method of an optional calls its last callback if it is empty. */
+    public static boolean takesFallback(String method) {
+        return Set.of("orElseGet", "orElseThrow", "ifPresentOrElse").contains(method);
+    }
+}

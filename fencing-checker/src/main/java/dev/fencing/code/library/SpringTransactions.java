@@ -1,0 +1,104 @@
+package dev.fencing.code.library;
+
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** How an application wires Spring's transactions, and what else its proxies may do. Types are qualified. */
+public final class SpringTransactions {
+
+    public static final String DEFAULT_MANAGER = "transactionManager";
+    public static final Set<String> PROPAGATIONS =
+            Set.of("REQUIRED", "REQUIRES_NEW", "MANDATORY", "SUPPORTS", "NOT_SUPPORTED", "NEVER", "NESTED");
+
+    /** The code that makes Spring intercept the calls within an object too. */
+    public static final String WEAVING = "AdviceMode.ASPECTJ";
+
+    /** The code that chooses another default manager, or keeps an inner failure from rolling back. */
+    public static final List<String> MANAGER_SETTINGS =
+            List.of("TransactionManagementConfigurer", "setGlobalRollbackOnParticipationFailure");
+
+    /** The code by which an application puts its own advice around methods. */
+    public static final List<String> ASPECTS = List.of("ProceedingJoinPoint", "MethodInterceptor", "AroundInvoke");
+
+    private static final Pattern INTERCEPTS = Pattern.compile(
+            "Cacheable|Caching|CacheResult|Retry(able)?|CircuitBreaker|Fallback|RateLimiter|Bulkhead|TimeLimiter");
+
+    private SpringTransactions() {}
+
+    /** Whether an annotation, given by its simple name, may skip a method, repeat it or swallow its exception. */
+    public static boolean intercepts(String annotation) {
+        return INTERCEPTS.matcher(annotation).matches();
+    }
+
+    /** Whether an annotation is known to do none of that. */
+    public static boolean isPassive(String annotation) {
+        String name = LibraryTypes.simple(annotation);
+        return !intercepts(name)
+                && (annotation.startsWith("dev.fencing.")
+                        || isJdbiTransaction(annotation)
+                        || BackgroundWork.isInert(name)
+                        || BackgroundWork.isSchedule(name)
+                        || name.matches(
+                                "\\w*Listener|\\w*Mapping|C\\w*Value|CanIgnore\\w*|ClaimStatement|NonJobWriter|ConfiguredTable"));
+    }
+
+    public static boolean isJdbiTransaction(String annotation) {
+        return annotation.equals("org.jdbi.v3.sqlobject.transaction.Transaction");
+    }
+
+    /** Whether a method returns the status of the nearest {@code @Transactional} method. */
+    public static boolean returnsStatus(String type, String method) {
+        return type.startsWith("org.springframework.transaction.") && method.equals("currentTransactionStatus");
+    }
+
+    public static boolean isManager(String type) {
+        return type.endsWith("TransactionManager");
+    }
+
+    /** Whether a manager's transactions cover JDBC on its pool and, if there are entities, JPA too. */
+    public static boolean isKnownManager(String type, boolean hasEntities) {
+        return type.matches("org\\.springframework\\.orm\\..*\\.(Jpa|Hibernate)TransactionManager")
+                || (!hasEntities
+                        && type.matches("org\\.springframework\\.jdbc\\..*\\.(DataSource|Jdbc)TransactionManager"));
+    }
+
+    public static boolean wrapsPool(String type) {
+        return LibraryTypes.simple(type).matches("\\w*DataSource(Proxy|Adapter|Spy|Wrapper)?");
+    }
+
+    /** Whether a method makes another {@code DataSource}. */
+    public static boolean buildsPool(String type, String method) {
+        return LibraryTypes.simple(type).matches("\\w*DataSource(Builder|Factory)") || method.matches("wrap\\w*");
+    }
+
+    /** Whether a {@code DataSource} hands out the connection of Spring's transaction. */
+    public static boolean isAwarePool(String type) {
+        return type.equals("org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy");
+    }
+
+    /** Whether a library joins Spring's transaction only on such a {@code DataSource}. */
+    public static boolean needsAwarePool(String type) {
+        return type.startsWith("org.jooq.");
+    }
+
+    /** Whether a method or constructor of that library decides where its connections come from. */
+    public static boolean createsContext(String type, String method) {
+        return (type.equals("org.jooq.impl.DSL") && method.equals("using"))
+                || (type.startsWith("org.jooq.impl.Default") && method.equals("<init>"));
+    }
+
+    /** Whether a bean of this type replaces a part of Boot's configuration of that library. */
+    public static boolean configuresContext(String type) {
+        return type.matches("org\\.jooq\\..*(Configuration|ConnectionProvider)");
+    }
+
+    public static boolean setsPool(String method) {
+        return method.equals("setDataSource") || method.equals("dataSource");
+    }
+
+    /** Whether the pool of an object of this type decides in which transaction statements run. */
+    public static boolean takesPool(String type) {
+        return type.matches(".*(SessionFactory|EntityManagerFactory|TransactionManager|JdbcTemplate|DaoSupport).*");
+    }
+}

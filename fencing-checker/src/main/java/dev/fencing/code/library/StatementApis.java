@@ -1,0 +1,201 @@
+package dev.fencing.code.library;
+
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** How the database libraries run statements on connections, and what they return for a statement without a row. */
+public final class StatementApis {
+
+    /** What a call returns for the rows of its statement. */
+    public enum Rows {
+        /** A list, an optional or a cursor. */
+        ALL,
+        /** One row, or else it throws. */
+        ONE,
+        ONE_OR_NULL,
+        UNKNOWN
+    }
+
+    /** The code by which MyBatis is made to batch its updates. */
+    public static final String BATCH_EXECUTOR = "ExecutorType.BATCH";
+
+    private static final String SPRING_JDBC = "org.springframework.jdbc.";
+    private static final Pattern SESSION = Pattern.compile(
+            "(jakarta|javax)\\.persistence\\.EntityManager|org\\.hibernate\\.(Stateless)?Session|org\\.apache\\.ibatis\\.session\\.SqlSession");
+    private static final Pattern CONNECTION =
+            Pattern.compile("java\\.sql\\.Connection|org\\.(jdbi\\.v3\\.core|skife\\.jdbi\\.v2)\\.Handle");
+    private static final Pattern CONTROLLED = Pattern.compile(
+            "(java\\.sql|jakarta|javax|org\\.(hibernate|jdbi|skife|jooq|apache\\.ibatis|mybatis|springframework\\.(transaction|jdbc|orm))|dev\\.fencing)\\..*");
+    private static final Pattern CONTROLS = Pattern.compile(
+            "commit|rollback\\w*|setAutoCommit|begin\\w*|abort|startTransaction|(in|use)Transaction|transaction(Result)?"
+                    + "|prepareCall|create(Named)?StoredProcedure\\w+|create(Call|Script)|executeSqlScript");
+    private static final Pattern HOLDS_ROWS =
+            Pattern.compile("java\\.(util\\.(List|Set|Collection|Optional)|lang\\.Iterable)");
+
+    private StatementApis() {}
+
+    /** Whether a call with this operation sends a statement at once. */
+    public static boolean sends(Operation operation) {
+        return (operation.executes()
+                        && !(operation instanceof Operation.Prepares)
+                        && !(operation instanceof Operation.PreparesNamed))
+                || operation instanceof Operation.RunsEach
+                || operation instanceof Operation.RunsFiles;
+    }
+
+    /** Whether a method that has no operation sends a statement that the library generates. */
+    public static boolean sends(String type, String method) {
+        return (SESSION.matcher(type).matches() && method.matches("find|get|load|flush|lock|refresh"))
+                || LibraryTypes.takesStatementId(type, method)
+                || (type.startsWith(SPRING_JDBC + "core.simple.") && method.startsWith("execute"));
+    }
+
+    /** Whether a method of a type that is not known may execute a statement. */
+    public static boolean mayExecute(String method) {
+        return method.matches("(execute|update|query|fetch|map|list|get\\w*Result)\\w*");
+    }
+
+    /** Whether the SQL of a call may be any, if none is known for it. */
+    public static boolean takesAnySql(String type, Operation operation) {
+        return (operation instanceof Operation.Runs runs && !runs.overloaded())
+                || operation instanceof Operation.RunsFiles
+                || (operation instanceof Operation.Executes && type.startsWith("java.sql."));
+    }
+
+    /** Whether a method begins or ends a transaction, or runs a procedure or script, which may. */
+    public static boolean controls(List<String> types, String method) {
+        return (CONTROLS.matcher(method).matches()
+                        && types.stream()
+                                .anyMatch(type -> CONTROLLED.matcher(type).matches() || !type.contains(".")))
+                || (method.matches("execute\\w*|call")
+                        && types.stream()
+                                .anyMatch(
+                                        type -> type.endsWith(".SimpleJdbcCall") || type.endsWith(".StoredProcedure")))
+                || (method.equals("call") && types.stream().anyMatch(type -> type.startsWith(SPRING_JDBC)));
+    }
+
+    /** Whether such a method returns to a savepoint. */
+    public static boolean undoesPart(String method, int arguments) {
+        return method.equals("rollbackToSavepoint") || (method.equals("rollback") && arguments > 0);
+    }
+
+    /** Whether an object of a type keeps one connection, even between transactions. */
+    public static boolean keepsConnection(String type) {
+        return CONNECTION.matcher(type).matches();
+    }
+
+    /** Whether a method returns a connection or session that Spring does not manage. */
+    public static boolean opensConnection(String type, String method) {
+        return method.matches("createEntityManager|open(Stateless)?Session")
+                || (method.equals("getConnection")
+                        && (type.endsWith("DataSource") || type.equals("java.sql.DriverManager")))
+                || (method.equals("open") && hasOwnConnections(type));
+    }
+
+    /** Whether a method passes its callback a handle, or an object on one, without a transaction. */
+    public static boolean lendsHandle(String type, String method) {
+        return hasOwnConnections(type) && method.matches("(with|use)(Handle|Extension)");
+    }
+
+    /** Whether the statements of a type never join Spring's transaction by themselves. */
+    public static boolean hasOwnConnections(String type) {
+        return type.matches("org\\.(jdbi\\.v3\\.core\\.Jdbi|skife\\.jdbi\\.v2\\.I?DBI)") || keepsConnection(type);
+    }
+
+    /** Whether a method returns the connection of Spring's transaction. */
+    public static boolean returnsThreadConnection(String type, String method) {
+        return type.equals(SPRING_JDBC + "datasource.DataSourceUtils") && method.endsWith("etConnection");
+    }
+
+    public static boolean releasesThreadConnection(String type, String method) {
+        return type.equals(SPRING_JDBC + "datasource.DataSourceUtils") && method.endsWith("eleaseConnection");
+    }
+
+    /** Whether a value of this type, although made from a connection, gives a library no way to end its transaction. */
+    public static boolean isPartOfStatement(String type) {
+        return !keepsConnection(type)
+                && !type.endsWith("Status")
+                && !type.startsWith("org.jooq.DSL")
+                && !type.endsWith("Configuration")
+                && type.contains(".");
+    }
+
+    /** Whether a template executes the statement that its callback returns. */
+    public static boolean executesPrepared(String method) {
+        return Set.of("update", "batchUpdate", "query").contains(method);
+    }
+
+    /** Whether a method that returns update counts returns that of one statement, and at once. */
+    public static boolean returnsOneCount(String method) {
+        return Set.of("update", "execute", "executeUpdate", "executeLargeUpdate")
+                .contains(method);
+    }
+
+    public static boolean isRowMapper(String type) {
+        return type.startsWith(SPRING_JDBC) && type.endsWith("RowMapper");
+    }
+
+    /** {@code mapsEachRow} is whether the call has no callback that could return anything else. */
+    public static Rows rowsOf(String method, boolean mapsEachRow) {
+        if (QueryResults.executesForOneRow(method)) {
+            return Rows.ONE;
+        } else if (Set.of("fetchOne", "fetchAny", "uniqueResult").contains(method)) {
+            return Rows.ONE_OR_NULL;
+        }
+        return method.matches(
+                                "executeQuery|queryFor(List|RowSet)|getResultList|list|fetch(Into|Optional)?|map(To|ToMap)?")
+                        || (method.equals("query") && mapsEachRow)
+                ? Rows.ALL
+                : Rows.UNKNOWN;
+    }
+
+    /** Whether a mapper or repository returns an empty object of this type if there is no row. */
+    public static boolean holdsRows(String type) {
+        return HOLDS_ROWS.matcher(type).matches();
+    }
+
+    /** Whether a method of an empty result returns an empty one. */
+    public static boolean keepsNoRows(String method) {
+        return QueryResults.staysEmpty(method)
+                || Set.of("filter", "flatMap", "iterator").contains(method);
+    }
+
+    /** Whether a method of an empty result throws. */
+    public static boolean requiresRow(String method, int arguments) {
+        return (QueryResults.requiresRow(method) && arguments == 0) || method.equals("get");
+    }
+
+    public static boolean isOfMapper(String annotation) {
+        return annotation.startsWith("org.apache.ibatis.annotations.");
+    }
+
+    /** Whether an annotation makes its method return rows, even for an {@code UPDATE}. */
+    public static boolean declaresQuery(String annotation) {
+        return annotation.matches(".*\\.(Select|(Sql|Native)?Query)");
+    }
+
+    public static boolean callsProcedure(String annotation) {
+        return annotation.matches("org\\..*\\.(Procedure|SqlCall|SqlScript)");
+    }
+
+    /** Whether a mapper with this annotation, given by its simple name, keeps results between transactions. */
+    public static boolean cachesQueries(String annotation) {
+        return annotation.startsWith("CacheNamespace");
+    }
+
+    /** Returns the attributes that a derived query compares. One with another operator is not that of any entity. */
+    public static List<String> derivedEqualities(String method) {
+        Matcher name =
+                Pattern.compile("(?:find|read|get|query)\\w*?By(\\p{Lu}\\w*)").matcher(method);
+        return !name.matches() || name.group(1).matches(".*Or\\p{Lu}.*")
+                ? List.of()
+                : List.of(name.group(1).split("And(?=\\p{Lu})", -1));
+    }
+
+    /** Whether a library implements the interfaces that extend this type. */
+    public static boolean isRepository(String type) {
+        return SpringData.isRepository(type);
+    }
+}

@@ -1,0 +1,56 @@
+package dev.fencing.code.transaction;
+
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.sql.BoundValue;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * Follows locks, and the values that were read under them, from one method to another. The analysis that knows is above
+ * the ones that ask. Without it, nothing is proved.
+ */
+public interface Locks {
+
+    /**
+     * Whether the locks of the first call are still held when the second is executed.
+     *
+     * @param onlySession whether it is enough that both run on one connection
+     */
+    default boolean areHeld(Member member, Span first, Span second, boolean onlySession) {
+        return false;
+    }
+
+    /** Returns the column that a call of the application returns, or that a component of its result holds. */
+    default Optional<BoundValue.Selected> returnedBy(Member caller, Expression.Call call, Optional<String> component) {
+        return Optional.empty();
+    }
+
+    /** Returns the column that every caller passes for a parameter, while it holds the lock of that row. */
+    default Optional<BoundValue.Selected> passedTo(Member member, int position) {
+        return Optional.empty();
+    }
+
+    /** The same for a bind parameter of the statement in a method's annotation. */
+    default Optional<BoundValue> boundIn(Member method, String name, int ordinal) {
+        return Optional.empty();
+    }
+
+    /** Makes this the analysis of a program. */
+    default void applyTo(ProgramIndex module) {
+        current(module).set(this);
+    }
+
+    static Locks of(ProgramIndex module) {
+        return Objects.requireNonNull(current(module).get());
+    }
+
+    @SuppressWarnings("unchecked")
+    private static AtomicReference<Locks> current(ProgramIndex module) {
+        return module.shared(
+                AtomicReference.class, Locks.class.getName(), () -> new AtomicReference<Locks>(new Locks() {}));
+    }
+}
