@@ -4,6 +4,7 @@ import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
+import dev.fencing.rule.Rule;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -94,7 +95,7 @@ public final class BaselineMatcher {
             return covers.test(own.get());
         }
         List<BaselineEntry> wider = occurrence.path().stream()
-                .flatMap(path -> ofWiderView(occurrence.entry(), path))
+                .flatMap(path -> Stream.concat(ofWiderView(occurrence.entry(), path), ofAnyCaller(occurrence.entry())))
                 .filter(covers)
                 .toList();
         wider.forEach(each -> trusted.add(each.key()));
@@ -132,6 +133,18 @@ public final class BaselineMatcher {
                                 || !each.owner().source().equals(found.owner().source()))
                         && view.isUnread(each.owner().source()));
         return Stream.concat(ofCallers, ofStatements);
+    }
+
+    /**
+     * Release 0.7.0 reported a write under a claim for all callers. It now has paths, on which its claim may be
+     * checked.
+     */
+    private Stream<BaselineEntry> ofAnyCaller(BaselineEntry found) {
+        return byWriter.getOrDefault(writer(found), List.of()).stream()
+                .filter(each -> each.owner().job().equals(BaselineEntry.Owner.ANY_CALLER)
+                        && each.rule().equals(Rule.UnfencedWrite.id())
+                        && each.fingerprint().equals(found.fingerprint())
+                        && pairing.unused(each) > 0);
     }
 
     private static List<String> writer(BaselineEntry entry) {
