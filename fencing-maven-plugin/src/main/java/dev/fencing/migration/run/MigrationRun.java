@@ -278,6 +278,10 @@ public final class MigrationRun {
             }
         }
         changes.forEach(each -> noteCounters(target, tables, each));
+        if (modules.stream().anyMatch(each -> !each.declarations().claims().isEmpty())) {
+            changes.forEach(each ->
+                    RolloutSteps.presenting(each, module.config().frontEnd()).ifPresent(steps::add));
+        }
         files.putAll(plan.files());
         steps.addAll(plan.steps());
         deployment.addAll(RolloutSteps.after(changes, module.config().frontEnd()));

@@ -3,6 +3,7 @@ package dev.fencing.migration.run;
 import dev.fencing.driver.FrontEnd;
 import dev.fencing.driver.FrontEnd.Option;
 import dev.fencing.guard.GuardMode;
+import dev.fencing.guard.GuardedTable;
 import dev.fencing.guard.ModeTable;
 import dev.fencing.migration.Changes;
 import dev.fencing.migration.GuardChanges.Transition;
@@ -64,6 +65,24 @@ final class RolloutSteps {
                         statement -> steps.add("Claims and renewals wait while the lease table's index is built. If the"
                                 + " table has many rows, build it before you deploy:\n" + statement + ";"));
         return steps;
+    }
+
+    /** A transaction that checks its own claim passes the build, but a guard knows only what a session presents. */
+    static Optional<String> presenting(Changes changes, FrontEnd frontEnd) {
+        String statement = changes.dialect().equals("postgresql")
+                ? "SELECT set_config('fencing.epoch', CAST(? AS text), true)"
+                : "SET @fencing_epoch = ?";
+        String reset = changes.dialect().equals("postgresql")
+                ? ""
+                : " After the last write has been sent, run SET @fencing_epoch = NULL in a finally block.";
+        return tables(List.of(changes), each -> each.table().order() == GuardedTable.Order.TRANSACTION)
+                .map(tables ->
+                        "Enforcing guards refuse each write to " + tables + " in a transaction of your own, even if it"
+                                + " checks its claim. Before its first write, present the claim's epoch, or 0 for a ticket: "
+                                + statement
+                                + "." + reset
+                                + " The build does not notice if this is missing, and its check needs no guards. See "
+                                + frontEnd.explainCommand("guards"));
     }
 
     static List<String> afterRemoval(List<Changes> changes, FrontEnd frontEnd) {
