@@ -5,7 +5,6 @@ import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
-import dev.fencing.rule.Rule;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -15,17 +15,17 @@ import java.util.stream.Stream;
 /** Finds the entries that release 0.7.0 and earlier ones wrote for what now has another rule or another place. */
 final class Reclassified {
 
-    private final Map<BaselineEntry.Write, List<BaselineEntry>> unverifiable;
+    private final Map<BaselineEntry.Write, List<BaselineEntry>> byWrite;
     private final List<BaselineEntry> ofEpochs;
     private final ToIntFunction<BaselineEntry> unused;
 
-    /** The places at which each unverifiable write has been accepted, so that a copy is not. */
+    /** The places at which each write has been accepted, so that a copy is not. */
     private final Map<BaselineEntry.Write, Set<Occurrence.Position>> accepted = new HashMap<>();
 
     /** @param unused tells how many of an entry's counts no other finding has taken */
     Reclassified(Baseline baseline, ToIntFunction<BaselineEntry> unused) {
-        this.unverifiable =
-                ofRule(baseline, Rule.UnverifiableWrite).collect(Collectors.groupingBy(BaselineEntry::write));
+        this.byWrite = Stream.concat(ofRule(baseline, Rule.UnverifiableWrite), ofRule(baseline, Rule.UnfencedWrite))
+                .collect(Collectors.groupingBy(BaselineEntry::write));
         this.ofEpochs = ofRule(baseline, Rule.EpochNotFromClaim).toList();
         this.unused = unused;
     }
@@ -38,13 +38,18 @@ final class Reclassified {
 
     /** Returns the entries that accept an occurrence. Each can accept several. */
     List<BaselineEntry> entries(Occurrence found) {
-        return Stream.concat(ofUnreadStatement(found), ofForeignEpoch(found)).toList();
+        return Stream.concat(ofStatement(found), ofForeignEpoch(found)).toList();
     }
 
-    /** A statement that could not be read, such as one with {@code {h-schema}}, now gets its real rule. */
-    private Stream<BaselineEntry> ofUnreadStatement(Occurrence found) {
+    /**
+     * A statement that could not be read, such as one with {@code {h-schema}}, now gets its real rule. A write under a
+     * claim was reported for all callers, and now has paths, on which the claim may be checked.
+     */
+    private Stream<BaselineEntry> ofStatement(Occurrence found) {
         BaselineEntry.Write write = found.entry().write();
-        List<BaselineEntry> entries = unverifiable.getOrDefault(write, List.of()).stream()
+        List<BaselineEntry> entries = byWrite.getOrDefault(write, List.of()).stream()
+                .filter(each -> !each.rule().equals(Rule.UnfencedWrite.id())
+                        || found.path().isPresent())
                 .filter(each -> unused.applyAsInt(each) > 0)
                 .toList();
         Set<Occurrence.Position> places = accepted.computeIfAbsent(write, key -> new HashSet<>());

@@ -32,6 +32,7 @@ import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.allowance.SharedAllowances;
 import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.rule.parse.SqlParser;
+import dev.fencing.rule.result.UnmarkedWriters;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
@@ -277,16 +278,16 @@ public final class JavaSources {
             Optional<String> leaseCounter,
             Supplier<Map<String, String>> mapperSql) {
         List<WriteSite> writes = sites.filter(CounterCheck::compares).toList();
-        if (writes.isEmpty() || declarations.fenced().stream().noneMatch(FencedTable::hasEpochColumn)) {
-            return new Checked(CheckResult.empty(), List.of(), Set.of());
-        }
         CounterCheck.Result found =
-                new CounterCheck(index(), declarations, leaseCounter, mapperSql.get()).check(writes);
-        return new Checked(new CheckResult(found.findings(), List.of()), found.workers(), Set.of());
+                writes.isEmpty() || declarations.fenced().stream().noneMatch(FencedTable::hasEpochColumn)
+                        ? new CounterCheck.Result(List.of(), List.of())
+                        : new CounterCheck(index(), declarations, leaseCounter, mapperSql.get()).check(writes);
+        return new Checked(
+                new CheckResult(found.findings(), List.of()), found.workers(), Set.of(), (path, member) -> List.of());
     }
 
     /** Returns what the code around some writes tells the guards. */
-    public MarkedSessions sessions(List<WriteSite> writes) {
+    public UnmarkedWriters sessions(List<WriteSite> writes) {
         return new MarkedSessions(index(), writes);
     }
 

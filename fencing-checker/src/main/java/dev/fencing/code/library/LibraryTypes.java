@@ -236,4 +236,10 @@ public final class LibraryTypes {
     static String simple(String type) {
         return type.substring(type.lastIndexOf('.') + 1);
     }
+
+    /** Whether a step of a MyBatis-Plus wrapper tests the state of a row, rather than a key. */
+    public static boolean testsStateInWrapper(String step, boolean isAssigned) {
+        return step.matches("ne|notIn|[lg][te]|(?:notB|b)etween|is(?:Not)?Null")
+                || (isAssigned && step.matches("eq|in"));
+    }
 }

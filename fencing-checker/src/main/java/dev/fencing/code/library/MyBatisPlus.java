@@ -127,10 +127,4 @@ public final class MyBatisPlus {
     public static boolean writes(String method) {
         return OF_MAPPERS.contains(method);
     }
-
-    /** Whether a step of a wrapper tests the state of a row, rather than a key. */
-    public static boolean testsState(String step, boolean isAssigned) {
-        return step.matches("ne|notIn|[lg][te]|(?:notB|b)etween|is(?:Not)?Null")
-                || (isAssigned && step.matches("eq|in"));
-    }
 }

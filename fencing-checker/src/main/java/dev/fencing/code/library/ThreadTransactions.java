@@ -8,6 +8,9 @@ import java.util.stream.Stream;
 /** Which calls open, join or leave a fenced Spring transaction. Annotations are given by their simple names. */
 public final class ThreadTransactions {
 
+    /** On the class path of every Spring application. */
+    public static final String STEREOTYPE = "org.springframework.stereotype.Component";
+
     public static final String PUBLISH_EVENT = "publishEvent";
 
     /** The methods that hand an event to Spring Data, which publishes it when the entity is saved. */

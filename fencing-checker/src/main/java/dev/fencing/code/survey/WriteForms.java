@@ -5,8 +5,8 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.WriterAdvice;
 import dev.fencing.code.entity.Change;
 import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.library.MyBatisPlus;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
@@ -87,7 +87,7 @@ final class WriteForms {
                 .collect(Collectors.toSet());
         return steps.stream()
                 .filter(each -> !column(each).isEmpty())
-                .anyMatch(each -> MyBatisPlus.testsState(each.name(), assigned.contains(column(each))));
+                .anyMatch(each -> LibraryTypes.testsStateInWrapper(each.name(), assigned.contains(column(each))));
     }
 
     /** Returns the attribute that a step names first. A step that begins with a flag is optional, and names none. */

@@ -11,7 +11,7 @@ import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.FrontEnd.Option;
 import dev.fencing.driver.ModuleConfig;
 import dev.fencing.driver.Outputs;
-import dev.fencing.driver.verdict.Baselines;
+import dev.fencing.driver.read.Baselines;
 import dev.fencing.driver.verdict.BuildView;
 import dev.fencing.driver.verdict.CheckedModule;
 import dev.fencing.report.AcceptedFindings;

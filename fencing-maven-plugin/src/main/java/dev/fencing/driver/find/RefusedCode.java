@@ -1,11 +1,10 @@
 package dev.fencing.driver.find;
 
 import dev.fencing.baseline.BaselineEntry;
-import dev.fencing.code.checks.guards.MarkedSessions;
 import dev.fencing.driver.ConfigurationException;
+import dev.fencing.driver.read.Baselines;
 import dev.fencing.driver.read.LoadedModule;
 import dev.fencing.driver.read.Program;
-import dev.fencing.driver.verdict.Baselines;
 import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.GuardState;
 import dev.fencing.guard.GuardedTable;
@@ -16,6 +15,7 @@ import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.result.UnmarkedWriters;
 import dev.fencing.sql.StatementDigest;
 import dev.fencing.table.Declarations;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ final class RefusedCode {
         DELETE
     }
 
-    private record Refused(MarkedSessions.Writer writer, String kind, Need need) {}
+    private record Refused(UnmarkedWriters.Writer writer, String kind, Need need) {}
 
     private final Program program;
     private final List<LoadedModule> group;
@@ -78,7 +78,7 @@ final class RefusedCode {
                         !site.passesGuards() && !UNCERTAIN.contains(site.note()) && !migrations.contains(site.path()))
                 .filter(site -> site.status() != WriteSite.Status.VIOLATING || baselined.contains(site.table()))
                 .collect(Collectors.groupingBy(WriteSite::table));
-        MarkedSessions sessions = program.sources().sessions(sites);
+        UnmarkedWriters sessions = program.sources().sessions(sites);
         List<Finding> findings = new ArrayList<>();
         for (GuardedTable table : GuardedTable.of(declarations)) {
             Set<Boolean> onPostgreSql = states.stream()
@@ -160,7 +160,7 @@ final class RefusedCode {
                 each
                         ? "    SELECT set_config('fencing.non_job', 'on', true)"
                         : "    SET @fencing_non_job = 1    -- and afterwards: SET @fencing_non_job = NULL"));
-        MarkedSessions.Writer first = sorted.get(0).writer();
+        UnmarkedWriters.Writer first = sorted.get(0).writer();
         return new Finding(
                 Rule.RefusedWrite,
                 first.path(),

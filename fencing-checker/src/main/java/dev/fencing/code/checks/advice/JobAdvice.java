@@ -18,8 +18,8 @@ public record JobAdvice(CallGraph graph) {
     static final String WITHOUT_SPRING = "Take a lease with NamedLeases.runIfFree, and do the work inside"
             + " FencingDataSource.runFenced, because @FencedJob does nothing without Spring. The work must get its"
             + " connections from that FencingDataSource. In Quarkus, wrap the driver instead, because Hibernate"
-            + " bypasses a wrapped pool. The explain page 'quarkus-and-micronaut' has examples, and 'runtime' one for"
-            + " plain JDBC.";
+            + " bypasses a wrapped pool. The explain page 'quarkus-and-micronaut' leads to examples, and 'runtime' has"
+            + " one for plain JDBC.";
 
     /** Returns the annotation for the method itself. */
     String annotation(Member member) {

@@ -4,10 +4,10 @@ import dev.fencing.budget.Budget;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.dataflow.EpochResults;
-import dev.fencing.code.execution.View;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.View;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.summary.ClaimContext;
@@ -52,11 +52,12 @@ public final class PresentedEpochs {
 
     /** Returns the arguments that a member has passed as an epoch, or in an object whose epoch the callee presents. */
     public List<MethodState.Passed> passedIn(MethodState body) {
-        return Stream.concat(body.passed().stream(), body.handed().stream().flatMap(each -> passed(each).stream()))
+        return Stream.concat(
+                        body.passed().stream(), body.handed().stream().flatMap(each -> passed(each, body).stream()))
                 .toList();
     }
 
-    private Optional<MethodState.Passed> passed(MethodState.Handed handed) {
+    private Optional<MethodState.Passed> passed(MethodState.Handed handed, MethodState body) {
         Callee callee = handed.to();
         String name = callee.name().equals(BodySyntax.CONSTRUCTOR) ? Names.simple(callee.owner()) : callee.name();
         if (presents(callee, handed.position())) {
@@ -66,7 +67,12 @@ public final class PresentedEpochs {
         boolean mayPresent = View.of(module) == View.ONE_MODULE
                 && handed.position() != EpochResults.RECEIVER
                 && module.type(callee.owner()).isEmpty()
-                && Callee.COUNTS.contains(callee.result());
+                && Callee.COUNTS.contains(callee.result())
+                // The epoch may have been judged already, where the argument is made.
+                && body.handed().stream()
+                        .noneMatch(inner -> !inner.at().equals(handed.at())
+                                && handed.at().contains(inner.at())
+                                && presents(inner.to(), inner.position()));
         return Optional.of(new MethodState.Passed(name, handed.at(), new Source.Unknown()))
                 .filter(any -> mayPresent);
     }

@@ -11,6 +11,7 @@ import dev.fencing.code.execution.Placements.Placement;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.KotlinLibrary;
+import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.paths.CodeSummaries;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
@@ -24,6 +25,8 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Usages;
 import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.result.UnmarkedWriters;
+import java.io.Writer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -39,7 +42,7 @@ import java.util.stream.Stream;
  * Tells whether a write can reach the database in a session that has neither presented an epoch nor declared itself a
  * non-job writer. It proves nothing: a mark anywhere in a method counts for all of that method. This type is internal.
  */
-public final class MarkedSessions {
+public final class MarkedSessions implements UnmarkedWriters {
 
     private static final Pattern NON_JOB = Pattern.compile("(?i)fencing[._]non_job");
     private static final Pattern EPOCH = Pattern.compile("(?i)fencing[._]epoch");
@@ -58,15 +61,7 @@ public final class MarkedSessions {
         writes.forEach(site -> around(site).forEach(writing::add));
     }
 
-    /** A method that makes a write, and the position to show for it. */
-    public record Writer(String name, String path, int start) {}
-
-    /**
-     * Returns the method that makes a write, if it has a path without a mark.
-     *
-     * @param mapperMethod the qualified name of the method, if the write is in a mapper file
-     * @param epochIsEnough whether the guards accept it from a session that presents an epoch
-     */
+    @Override
     public Optional<Writer> unmarked(WriteSite site, Optional<String> mapperMethod, boolean epochIsEnough) {
         return mapperMethod
                 .map(id -> graph.declared(Names.parent(id), Names.simple(id)).stream()
@@ -144,7 +139,7 @@ public final class MarkedSessions {
      */
     private boolean hasProxies() {
         return Components.of(graph).areUsed()
-                && (!module.outside().exists("org.springframework.stereotype.Component")
+                && (!module.outside().exists(ThreadTransactions.STEREOTYPE)
                         || module.outside().exists(FencingRuntime.TOKEN));
     }
 

@@ -1,10 +1,10 @@
 package dev.fencing.code.models.orm;
 
-import dev.fencing.code.execution.View;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.Generics;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.resolve.View;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.state.EnclosingMember;
 import dev.fencing.code.types.Repositories;

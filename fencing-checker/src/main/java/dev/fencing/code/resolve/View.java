@@ -1,6 +1,4 @@
-package dev.fencing.code.execution;
-
-import dev.fencing.code.resolve.ProgramIndex;
+package dev.fencing.code.resolve;
 
 /** How much of a build an analysis sees. */
 public enum View {

@@ -1,4 +1,4 @@
-package dev.fencing.driver.verdict;
+package dev.fencing.driver.read;
 
 import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineException;
