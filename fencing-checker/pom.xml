@@ -32,11 +32,12 @@
             <groupId>dev.fencing</groupId>
             <artifactId>fencing-annotations</artifactId>
         </dependency>
+        <!-- The jar has relocated copies, so users do not get these two dependencies. -->
         <dependency>
             <groupId>com.github.jsqlparser</groupId>
             <artifactId>jsqlparser</artifactId>
+            <optional>true</optional>
         </dependency>
-        <!-- The jar has a relocated copy, so users do not get this dependency. -->
         <dependency>
             <groupId>org.ow2.asm</groupId>
             <artifactId>asm-analysis</artifactId>
@@ -130,7 +131,7 @@
                         <configuration>
                             <rules>
                                 <bannedDependencies>
-                                    <message>This goes on users' processor paths, so it may depend only on the annotations, JSqlParser and the relocated ASM.</message>
+                                    <message>This goes on users' processor paths, so it may depend only on the annotations, and on JSqlParser and ASM, which are relocated.</message>
                                     <excludes>
                                         <exclude>*:*:*:*:compile</exclude>
                                         <exclude>*:*:*:*:runtime</exclude>
@@ -154,7 +155,7 @@
                 </configuration>
             </plugin>
             <plugin>
-                <!-- Another version of ASM may be on the user's processor path. -->
+                <!-- Other versions of these libraries may be on the user's processor path. -->
                 <artifactId>maven-shade-plugin</artifactId>
                 <executions>
                     <execution>
@@ -167,10 +168,17 @@
                     <createDependencyReducedPom>false</createDependencyReducedPom>
                     <artifactSet>
                         <includes>
+                            <include>com.github.jsqlparser:jsqlparser</include>
                             <include>org.ow2.asm:*</include>
                         </includes>
                     </artifactSet>
                     <filters>
+                        <filter>
+                            <artifact>com.github.jsqlparser:jsqlparser</artifact>
+                            <includes>
+                                <include>net/**</include>
+                            </includes>
+                        </filter>
                         <filter>
                             <artifact>org.ow2.asm:*</artifact>
                             <includes>
@@ -179,6 +187,10 @@
                         </filter>
                     </filters>
                     <relocations>
+                        <relocation>
+                            <pattern>net.sf.jsqlparser</pattern>
+                            <shadedPattern>shaded.fencing.jsqlparser</shadedPattern>
+                        </relocation>
                         <relocation>
                             <pattern>org.objectweb.asm</pattern>
                             <shadedPattern>shaded.fencing.asm</shadedPattern>

@@ -25,7 +25,12 @@
             <groupId>dev.fencing</groupId>
             <artifactId>fencing-checker</artifactId>
         </dependency>
-        <!-- The checker's classes need it until they are packaged. -->
+        <!-- The checker's classes need these two until they are packaged. -->
+        <dependency>
+            <groupId>com.github.jsqlparser</groupId>
+            <artifactId>jsqlparser</artifactId>
+            <scope>test</scope>
+        </dependency>
         <dependency>
             <groupId>org.ow2.asm</groupId>
             <artifactId>asm-analysis</artifactId>

@@ -26,7 +26,11 @@
             <groupId>dev.fencing</groupId>
             <artifactId>fencing-checker</artifactId>
         </dependency>
-        <!-- The checker's classes need it until they are packaged. -->
+        <!-- The checker's classes need these two until they are packaged. -->
+        <dependency>
+            <groupId>com.github.jsqlparser</groupId>
+            <artifactId>jsqlparser</artifactId>
+        </dependency>
         <dependency>
             <groupId>org.ow2.asm</groupId>
             <artifactId>asm-analysis</artifactId>
@@ -409,6 +413,11 @@
                                     <groupId>dev.fencing</groupId>
                                     <artifactId>fencing-checker</artifactId>
                                     <version>${project.version}</version>
+                                </path>
+                                <path>
+                                    <groupId>com.github.jsqlparser</groupId>
+                                    <artifactId>jsqlparser</artifactId>
+                                    <version>${jsqlparser.version}</version>
                                 </path>
                                 <path>
                                     <groupId>org.ow2.asm</groupId>

@@ -14,6 +14,17 @@
         <fencing.failOn>never</fencing.failOn>
     </properties>
 
+    <!-- The project's own version of a library that the checks use too. -->
+    <dependencyManagement>
+        <dependencies>
+            <dependency>
+                <groupId>com.github.jsqlparser</groupId>
+                <artifactId>jsqlparser</artifactId>
+                <version>4.6</version>
+            </dependency>
+        </dependencies>
+    </dependencyManagement>
+
     <dependencies>
         <dependency>
             <groupId>dev.fencing</groupId>
@@ -38,7 +49,12 @@
                         <arg>--should-stop=ifError=FLOW</arg>
                         <arg>-Xplugin:ErrorProne -XepDisableAllChecks -Xep:UnfencedWrite:WARN</arg>
                     </compilerArgs>
+                    <annotationProcessorPathsUseDepMgmt>true</annotationProcessorPathsUseDepMgmt>
                     <annotationProcessorPaths>
+                        <path>
+                            <groupId>com.github.jsqlparser</groupId>
+                            <artifactId>jsqlparser</artifactId>
+                        </path>
                         <path>
                             <groupId>com.google.errorprone</groupId>
                             <artifactId>error_prone_core</artifactId>

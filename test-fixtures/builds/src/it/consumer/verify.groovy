@@ -1,4 +1,5 @@
 import groovy.json.JsonSlurper
+import groovy.xml.XmlSlurper
 import java.util.zip.ZipFile
 
 def artifact = { name, suffix -> new File(repository, "dev/fencing/fencing-$name/$version/fencing-$name-$version$suffix") }
@@ -18,7 +19,7 @@ def runJava = { int exit, List arguments ->
 }
 
 // The javac checks run in a named module, and the runtime loads without its optional dependencies.
-assert new File(basedir, 'build.log').text =~ /Stock.java:\[12,\d+] \[UnfencedWrite]/
+assert new File(basedir, 'build.log').text =~ /Stock.java:\[16,\d+] \[UnfencedWrite]/
 def modulePath = 'target/classes' + File.pathSeparator + artifact('runtime-core', '.jar')
 assert runJava(0, ['-p', modulePath, '-m', 'shop/shop.Stock']).contains('restock from module dev.fencing.runtime')
 
@@ -40,6 +41,11 @@ def groups = entries(cli).findAll { it.endsWith('/pom.properties') }.collect { i
 assert groups.findAll { !notices.contains(it) } == ['dev.fencing']
 assert entry(cli, 'META-INF/LICENSE').contains('Stax2')
 assert entry(cli, 'META-INF/NOTICE').contains('Jackson')
+
+// The checker brings no class that a user's library could have too.
+assert entries(artifact('checker', '.jar')).every { !it.endsWith('.class') || it =~ '^(dev|shaded)/fencing/' }
+assert new XmlSlurper().parse(artifact('checker', '.pom')).dependencies.dependency
+        .findAll { it.scope == 'compile' && it.optional != 'true' }*.artifactId*.text() == ['fencing-annotations']
 
 // Shading does not affect the plugin itself.
 assert entries(artifact('maven-plugin', '.jar')).every { !it.endsWith('.class') || it.startsWith('dev/fencing/') }

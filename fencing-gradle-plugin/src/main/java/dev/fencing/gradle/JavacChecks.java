@@ -15,6 +15,10 @@ import java.util.stream.Stream;
 import org.gradle.api.GradleException;
 import org.gradle.api.Project;
 import org.gradle.api.Task;
+import org.gradle.api.artifacts.Configuration;
+import org.gradle.api.artifacts.Dependency;
+import org.gradle.api.artifacts.component.ModuleComponentIdentifier;
+import org.gradle.api.artifacts.dsl.DependencyHandler;
 import org.gradle.api.plugins.JavaPlugin;
 import org.gradle.api.tasks.PathSensitivity;
 import org.gradle.api.tasks.compile.CompileOptions;
@@ -83,16 +87,14 @@ final class JavacChecks {
         }
         // That plugin starts Error Prone, which then runs every check on the processor path.
         boolean hasErrorProne = project.getPluginManager().hasPlugin("net.ltgt.errorprone");
-        processors().stream()
-                .filter(library -> !hasErrorProne || library.startsWith("dev.fencing:"))
-                .forEach(library ->
-                        project.getDependencies().add(JavaPlugin.ANNOTATION_PROCESSOR_CONFIGURATION_NAME, library));
         project.getTasks().named(JavaPlugin.COMPILE_JAVA_TASK_NAME, JavaCompile.class, task -> {
             task.getInputs()
                     .files(baseline)
                     .withPropertyName("fencingBaseline")
                     .withPathSensitivity(PathSensitivity.NONE);
             CompileOptions compiler = task.getOptions();
+            compiler.setAnnotationProcessorPath(libraries(project, hasErrorProne)
+                    .plus(Objects.requireNonNullElse(compiler.getAnnotationProcessorPath(), project.files())));
             // A new declaration also applies to the files that have not changed.
             compiler.setIncremental(false);
             if (!hasErrorProne) {
@@ -122,6 +124,31 @@ final class JavacChecks {
                         .toList());
             }
         });
+    }
+
+    /**
+     * Returns the checks and their libraries. No configuration of the build can extend a detached one, and the versions
+     * that the build manages or locks do not apply to it.
+     */
+    private static Configuration libraries(Project project, boolean hasErrorProne) {
+        DependencyHandler dependencies = project.getDependencies();
+        Configuration libraries = project.getConfigurations()
+                .detachedConfiguration(processors().stream()
+                        .filter(library -> !hasErrorProne || library.startsWith("dev.fencing:"))
+                        .map(dependencies::create)
+                        .toArray(Dependency[]::new));
+        Configuration own = project.getConfigurations().getByName(JavaPlugin.ANNOTATION_PROCESSOR_CONFIGURATION_NAME);
+        // javac has one class loader for these and the build's processors, so a shared library needs the newer version.
+        return libraries.withDependencies(declared -> own.getIncoming()
+                .getResolutionResult()
+                .allComponents(used -> {
+                    if (used.getId() instanceof ModuleComponentIdentifier id) {
+                        String module = id.getModuleIdentifier() + ":" + id.getVersion();
+                        libraries
+                                .getDependencyConstraints()
+                                .add(dependencies.getConstraints().create(module));
+                    }
+                }));
     }
 
     /** Kotlin needs the classes of the Java code that it uses, and a finding there must not prevent the baseline. */
