@@ -19,6 +19,7 @@
         <dependency>
             <groupId>dev.gradleplugins</groupId>
             <artifactId>gradle-api</artifactId>
+            <type>${large.type}</type>
             <scope>provided</scope>
         </dependency>
         <dependency>
@@ -85,4 +86,38 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <!-- The demo does not download Gradle's API, so it builds and installs no plugin; see docs/gradle.md. -->
+            <id>demo</id>
+            <properties>
+                <maven.install.skip>true</maven.install.skip>
+            </properties>
+            <build>
+                <!-- No other build may take the jar without classes for the plugin. -->
+                <directory>${project.basedir}/target/demo</directory>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-compiler-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>default-compile</id>
+                                <phase>none</phase>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <artifactId>maven-dependency-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>command-line</id>
+                                <phase>none</phase>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+    </profiles>
 </project>

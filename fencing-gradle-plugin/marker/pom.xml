@@ -36,4 +36,14 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <!-- The demo does not build the plugin. -->
+            <id>demo</id>
+            <properties>
+                <maven.install.skip>true</maven.install.skip>
+            </properties>
+        </profile>
+    </profiles>
 </project>

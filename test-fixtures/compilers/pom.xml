@@ -42,7 +42,7 @@
                 <executions>
                     <execution>
                         <id>processor-path</id>
-                        <phase>process-test-resources</phase>
+                        <phase>${test.copy-phase}</phase>
                         <goals>
                             <goal>copy-dependencies</goal>
                         </goals>
