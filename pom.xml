@@ -894,6 +894,19 @@
             <build>
                 <!-- A separate directory, so that this build never reuses unchecked classes. -->
                 <directory>${project.basedir}/target/lint</directory>
+                <pluginManagement>
+                    <plugins>
+                        <plugin>
+                            <artifactId>maven-surefire-plugin</artifactId>
+                            <configuration>
+                                <!-- A test fails, and is not skipped, if its server or Git's history is missing. -->
+                                <environmentVariables>
+                                    <CI>true</CI>
+                                </environmentVariables>
+                            </configuration>
+                        </plugin>
+                    </plugins>
+                </pluginManagement>
                 <plugins>
                     <plugin>
                         <groupId>com.diffplug.spotless</groupId>

@@ -24,6 +24,12 @@
     <dependencies>
         <dependency>
             <groupId>dev.fencing</groupId>
+            <artifactId>fencing-test-support</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>dev.fencing</groupId>
             <artifactId>fencing-runtime-core</artifactId>
             <scope>test</scope>
         </dependency>

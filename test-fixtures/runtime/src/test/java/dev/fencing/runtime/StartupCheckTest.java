@@ -2,6 +2,8 @@ package dev.fencing.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.fixtures.database.Prerequisite;
+import dev.fencing.fixtures.database.SkippedClasses;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.net.URL;
@@ -18,6 +20,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The startup check finds the settings that silently break fencing. */
 @Isolated("changes global server settings")
+@ExtendWith(SkippedClasses.class)
 class StartupCheckTest {
 
     private static final JobTable JOBS = JobTable.of("jobs");
@@ -37,10 +41,10 @@ class StartupCheckTest {
      */
     @BeforeAll
     static void makeCommitsDurable() throws Exception {
-        durablePostgres = EmbeddedPostgres.builder()
+        durablePostgres = Prerequisite.POSTGRESQL.get(() -> EmbeddedPostgres.builder()
                 .setServerConfig("fsync", "on")
                 .setServerConfig("synchronous_commit", "on")
-                .start();
+                .start());
         flushLogAtCommit(1);
     }
 
