@@ -94,6 +94,11 @@
             </plugin>
             <plugin>
                 <artifactId>maven-javadoc-plugin</artifactId>
+                <configuration>
+                    <sourceFileExcludes>
+                        <exclude>**/internal/**</exclude>
+                    </sourceFileExcludes>
+                </configuration>
             </plugin>
         </plugins>
     </build>

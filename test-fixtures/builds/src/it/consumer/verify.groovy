@@ -68,6 +68,7 @@ documented.each { name, type ->
     assert entries(artifact(name, '-sources.jar')).contains('dev/fencing/' + type + '.java')
     if (javadoc.toBoolean()) {
         assert entries(artifact(name, '-javadoc.jar')).contains('dev/fencing/' + type + '.html')
+        assert entries(artifact(name, '-javadoc.jar')).every { !it.contains('/internal/') }
     }
 }
 
