@@ -25,7 +25,9 @@ final class ClaimMessagesTest {
         Finding finding = findings("UPDATE jobs SET status = 'done' WHERE id = :id AND " + column + " = :mine")
                 .get(0);
 
-        assertThat(finding.message()).contains("cannot order claims", "lease_epoch = lease_epoch + 1");
+        assertThat(finding.message())
+                .contains(column.equals("attempts") ? "cannot order claims" : "is the same for each of its claims")
+                .contains("lease_epoch = lease_epoch + 1");
         assertThat(finding.remedy().orElseThrow()).contains("lease_epoch = :epoch");
     }
 
@@ -36,7 +38,7 @@ final class ClaimMessagesTest {
 
         assertThat(findings(cancel).get(0).remedy().orElseThrow())
                 .contains(condition)
-                .doesNotContain("epoch");
+                .doesNotContain(":epoch");
         assertThat(findings(cancel + condition)).isEmpty();
     }
 

@@ -79,10 +79,7 @@ final class RefusedCodeTest {
         methods.put(
                 "fencedUpdate",
                 fenced("UPDATE shelf SET n = 1, writer_epoch = ? WHERE writer_epoch < ?", "s.setLong(2, epoch);"));
-        methods.put(
-                "fencedDelete",
-                "@FencedWrite(\"shelf\") METHOD { EPOCH"
-                        + fenced("DELETE FROM shelf WHERE writer_epoch < ?", "").split("METHOD \\{")[1]);
+        methods.put("fencedDelete", fenced("DELETE FROM shelf WHERE writer_epoch < ?", "EPOCH"));
         TemporaryProject project = new TemporaryProject(folder).with("~/db/migration/V1__init.sql", SCHEMA);
         CheckConfig config = project.config()
                 .withTables("wallet:-:TRANSACTION,shelf,note:writer_epoch:REENTRANT", "")

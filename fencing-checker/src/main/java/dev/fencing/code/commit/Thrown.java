@@ -3,6 +3,7 @@ package dev.fencing.code.commit;
 import dev.fencing.code.resolve.ProgramIndex;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The class of an exception.
@@ -34,7 +35,7 @@ record Thrown(String type, boolean exact, boolean foreign, boolean unchecked) {
     }
 
     boolean is(ProgramIndex module, String other) {
-        return supertypes(module).contains(other);
+        return supertypes(module).contains(qualified(module, other));
     }
 
     boolean isUnchecked(ProgramIndex module) {
@@ -48,7 +49,9 @@ record Thrown(String type, boolean exact, boolean foreign, boolean unchecked) {
         boolean isOwn = module.type(other).isPresent();
         List<String> above = hierarchy(module, other);
         boolean mayBeAbove = !isOwn && !hierarchy(module, type).contains(THROWABLE);
-        boolean mayBeBelow = !exact && !(foreign && isOwn) && (above.contains(type) || !above.contains(THROWABLE));
+        boolean mayBeBelow = !exact
+                && !(foreign && isOwn)
+                && (above.contains(qualified(module, type)) || !above.contains(THROWABLE));
         return mayBeAbove || mayBeBelow;
     }
 
@@ -56,17 +59,25 @@ record Thrown(String type, boolean exact, boolean foreign, boolean unchecked) {
     private static List<String> hierarchy(ProgramIndex module, String type) {
         List<String> all = new ArrayList<>(module.withSupertypes(type));
         for (String each : module.withSupertypes(type)) {
-            try {
-                Class<?> known = each.startsWith("java.")
-                        ? Class.forName(each, false, ClassLoader.getPlatformClassLoader())
-                        : null;
-                for (; known != null; known = known.getSuperclass()) {
-                    all.add(known.getName());
-                }
-            } catch (ClassNotFoundException unknown) {
-                // Its superclasses stay unknown.
+            for (Class<?> known = inJdk(qualified(module, each)); known != null; known = known.getSuperclass()) {
+                all.add(known.getName());
             }
         }
         return all;
+    }
+
+    /** Most classes of {@code java.lang} keep their simple names when a name is resolved. */
+    private static String qualified(ProgramIndex module, String type) {
+        return !type.contains(".") && module.type(type).isEmpty() && inJdk("java.lang." + type) != null
+                ? "java.lang." + type
+                : type;
+    }
+
+    private static @Nullable Class<?> inJdk(String type) {
+        try {
+            return type.startsWith("java.") ? Class.forName(type, false, ClassLoader.getPlatformClassLoader()) : null;
+        } catch (ClassNotFoundException unknown) {
+            return null;
+        }
     }
 }

@@ -24,6 +24,11 @@ public record ReachedWrite(Step step, List<Step> path, List<Step> others) {
 
     /** A step, the one that calls its member, and the call above it that told the entity of generic code. */
     private record Trail(Step step, @Nullable Trail caller, Optional<Step> telling) {
+        /** A statement with a text of its own, such as the query of a base repository, is known by that text. */
+        Step identifying() {
+            return step.own().flatMap(Write::sql).isPresent() ? step : telling.orElse(step);
+        }
+
         List<Step> steps() {
             Deque<Step> steps = new ArrayDeque<>();
             Stream.iterate(this, Objects::nonNull, Trail::caller).forEach(each -> steps.push(each.step()));
@@ -41,7 +46,7 @@ public record ReachedWrite(Step step, List<Step> path, List<Step> others) {
             Step step = trail.step();
             if (!(step.next() instanceof Step.Call call)
                     || paths.continuing(call).findAny().isEmpty()) {
-                found.computeIfAbsent(trail.telling().orElse(step).key(), key -> new ArrayList<>())
+                found.computeIfAbsent(trail.identifying().key(), key -> new ArrayList<>())
                         .add(trail);
                 continue;
             }
@@ -57,7 +62,7 @@ public record ReachedWrite(Step step, List<Step> path, List<Step> others) {
                 ? List.of(new ReachedWrite(first, List.of(first), List.of()))
                 : found.values().stream()
                         .map(trails -> new ReachedWrite(
-                                trails.get(0).telling().orElse(trails.get(0).step()),
+                                trails.get(0).identifying(),
                                 trails.get(0).steps(),
                                 trails.stream().skip(1).map(Trail::step).toList()))
                         .toList();

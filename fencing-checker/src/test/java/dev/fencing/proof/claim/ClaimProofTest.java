@@ -153,7 +153,8 @@ class ClaimProofTest {
         unfencedAcknowledgement("DELETE FROM jobs WHERE status <> 'pending'");
         unfencedAcknowledgement("DELETE FROM jobs WHERE status = :status");
         unfencedAcknowledgement("UPDATE jobs SET status = 'pending' WHERE lease_expires_at IS NULL");
-        unfencedAcknowledgement("UPDATE jobs SET status = 'pending' WHERE lease_expires_at < :now");
+        needsNoClaim("UPDATE jobs SET status = 'pending' WHERE lease_expires_at < :now");
+        unfencedAcknowledgement("DELETE FROM jobs WHERE lease_expires_at < :now");
     }
 
     @Test

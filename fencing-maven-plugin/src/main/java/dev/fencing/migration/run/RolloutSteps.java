@@ -81,7 +81,7 @@ final class RolloutSteps {
                                 + " checks its claim. Before its first write, present the claim's epoch, or 0 for a ticket: "
                                 + statement
                                 + "." + reset
-                                + " The build does not notice if this is missing, and its check needs no guards. See "
+                                + " The check of your transactions needs no guards. See "
                                 + frontEnd.explainCommand("guards"));
     }
 
