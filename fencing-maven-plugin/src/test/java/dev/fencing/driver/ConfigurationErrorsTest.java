@@ -43,8 +43,11 @@ class ConfigurationErrorsTest extends CheckedFolder {
     }
 
     @Test
-    void aClassNameCountsAsAMentionOfItsTable() throws IOException {
+    void theNameOfAClassIsNoMentionOfItsTableUnlessTheClassIsMapped() throws IOException {
         write("src/ReportLine.java", "@dev.fencing.annotations.FencedTable class ReportLine {}");
+        assertThat(notes(sources().withTables("", ""))).singleElement().asString().startsWith("No scanned file mentions");
+
+        write("src/ReportLine.java", "@jakarta.persistence.Entity @dev.fencing.annotations.FencedTable class ReportLine {}");
 
         assertThat(notes(sources().withTables("", ""))).isEmpty();
     }

@@ -1,4 +1,6 @@
 package dev.fencing.driver;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -115,6 +117,45 @@ final class RefusedCodeTest {
             assertThat(warnings(config)).isEmpty();
             assertThat(refused(database)).isEmpty();
         }
+    }
+
+    @Test
+    void eachPrintedStatementRunsUnderEnforcingGuardsOrIsWarnedAbout() throws Exception {
+        List<String> unfenced = List.of(
+                "UPDATE shelf SET n = 1 WHERE id = 1",
+                "UPDATE note SET n = n - 1",
+                "INSERT INTO shelf (id, n) VALUES (1, 2) ON CONFLICT (id) DO UPDATE SET n = 2",
+                "MERGE INTO shelf s USING wallet w ON s.id = w.id WHEN MATCHED THEN UPDATE SET n = w.n",
+                "DELETE FROM shelf WHERE id = 1");
+        TemporaryProject project = new TemporaryProject(folder).with("~/db/migration/V1__init.sql", SCHEMA);
+        CheckConfig config = project.config().withTables("shelf,note:writer_epoch:REENTRANT", "").withDialect("postgresql");
+        unfenced.forEach(sql -> methods.put("fenced" + unfenced.indexOf(sql), binding(sql)));
+        write(project, "", "");
+        MigrationRun.of(List.of(new BuildModule(config, () -> Dependencies.NONE)), MigrationOptions.NONE, LocalDateTime.MIN);
+        List<String> printed = CheckRun.of(config).findings().stream()
+                .filter(each -> each.rule() == Rule.MissingEpochPredicate)
+                .map(each -> each.finding().remedy().orElseThrow().replaceAll("\\s+", " "))
+                .toList();
+        assertThat(printed).hasSameSizeAs(unfenced);
+        printed.forEach(sql -> methods.put("fenced" + printed.indexOf(sql), binding(sql)));
+        write(project, "", "");
+
+        try (DatabaseServer server = PostgreSqlServer.start()) {
+            DataSource database = new DriverManagerDataSource(server.url());
+            Flyway.configure().dataSource(database).locations("filesystem:" + project.resources().resolve("db/migration")).load().migrate();
+
+            assertThat(CheckRun.of(config).errors()).isZero();
+            assertThat(refused(database)).containsExactly("fenced4").isEqualTo(named(warnings(config)));
+        }
+    }
+
+    /** Returns a method that binds the epoch to every parameter of a statement. */
+    private static String binding(String sql) {
+        String calls = IntStream.rangeClosed(1, (int) sql.chars().filter(c -> c == '?').count())
+                .mapToObj("s.setLong(%d, epoch);"::formatted)
+                .collect(Collectors.joining());
+        return "@FencedWrite METHOD { var s = c.prepareStatement(\"" + sql + "\"); " + calls
+                + " if (s.executeUpdate() == 0) throw new IllegalStateException(); }";
     }
 
     private static String fenced(String sql, String more) {
