@@ -53,7 +53,7 @@ class Inserts(private val jdbc: JdbcTemplate) {
         private val UPSERT = FencedStatement.upsert(
             "INSERT INTO inventory (sku, writer_epoch) VALUES ('a', :epoch) ON CONFLICT (sku) DO UPDATE" +
                 " SET writer_epoch = :epoch WHERE inventory.writer_epoch < :epoch",
-            FencedRows.of("inventory").where("sku = 'a'"),
+            FencedRows.of("inventory").sharedCounter("job_epoch").where("sku = 'a'"),
         )
     }
 }

@@ -15,7 +15,7 @@ import java.sql.Connection
 import java.time.Duration
 import javax.sql.DataSource
 
-private val ITEM = FencedRows.of("inventory").where("sku = :sku")
+private val ITEM = FencedRows.of("inventory").sharedCounter("job_epoch").where("sku = :sku")
 private val QUANTITY = FencedRead.locking("quantity", ITEM)
 private val SET = FencedStatement.update(
     "UPDATE inventory SET quantity = :n, writer_epoch = :epoch WHERE sku = :sku AND writer_epoch < :epoch",

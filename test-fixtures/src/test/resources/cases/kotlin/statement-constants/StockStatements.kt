@@ -50,28 +50,28 @@ class StockStatements {
                SET quantity = :quantity, writer_epoch = :epoch
              WHERE sku = :sku AND writer_epoch < :epoch
             """.trimIndent(),
-            FencedRows.of("inventory").where("sku = :sku"),
+            FencedRows.of("inventory").sharedCounter("job_epoch").where("sku = :sku"),
         )
 
         private val ANY_TIME = FencedStatement.update(
             // expect: MissingEpochPredicate
             "UPDATE inventory SET quantity = :quantity, writer_epoch = :epoch WHERE sku = :sku",
 
-            FencedRows.of("inventory").where("sku = :sku"),
+            FencedRows.of("inventory").sharedCounter("job_epoch").where("sku = :sku"),
         )
 
         private val FROM_ANYWHERE = FencedStatement.delete(
             // expect: UnfencedWrite
             "DELETE FROM inventory WHERE sku = :sku AND writer_epoch < :epoch",
 
-            FencedRows.of("inventory").where("sku = :sku"),
+            FencedRows.of("inventory").sharedCounter("job_epoch").where("sku = :sku"),
         )
 
         private val USED_BY_NOBODY = FencedStatement.delete(
             // expect: UnfencedWrite
             "DELETE FROM inventory WHERE sku = :sku AND writer_epoch < :epoch",
 
-            FencedRows.of("inventory").where("sku = :sku"),
+            FencedRows.of("inventory").sharedCounter("job_epoch").where("sku = :sku"),
         )
     }
 }

@@ -1,5 +1,6 @@
 package dev.fencing.code.dataflow;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Names;
@@ -14,6 +15,9 @@ import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.context.Origins;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -86,11 +90,25 @@ public record EpochObjects(ProgramIndex module) {
 
     /** Returns the origin of a value if it is a foreign object, or a list with one. */
     public Optional<Source> foreign(Value value) {
-        if (value instanceof Value.Row row) {
-            return row.elements().stream()
-                    .flatMap(each -> foreign(each.current()).stream())
-                    .findFirst();
-        } else if (value instanceof Value.Bean bean && EpochTypes.of(module).areInUse()) {
+        if (!(value instanceof Value.Row row)) {
+            return ofObject(value);
+        }
+        // A loop can put a list into itself.
+        Set<Value> seen = new HashSet<>(row.elements());
+        for (Deque<Value> pending = new ArrayDeque<>(row.elements()); !pending.isEmpty(); ) {
+            Budget.spend(1);
+            Value next = pending.pop().current();
+            if (next instanceof Value.Row inner) {
+                inner.elements().stream().filter(seen::add).forEach(pending::add);
+            } else if (ofObject(next).isPresent()) {
+                return ofObject(next);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Source> ofObject(Value value) {
+        if (value instanceof Value.Bean bean && EpochTypes.of(module).areInUse()) {
             return bean.cells().stream()
                     .flatMap(cell -> foreign(bean.entries(), cell.type()).stream())
                     .findFirst();
