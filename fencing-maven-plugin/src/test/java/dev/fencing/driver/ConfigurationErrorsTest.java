@@ -45,9 +45,14 @@ class ConfigurationErrorsTest extends CheckedFolder {
     @Test
     void theNameOfAClassIsNoMentionOfItsTableUnlessTheClassIsMapped() throws IOException {
         write("src/ReportLine.java", "@dev.fencing.annotations.FencedTable class ReportLine {}");
-        assertThat(notes(sources().withTables("", ""))).singleElement().asString().startsWith("No scanned file mentions");
+        assertThat(notes(sources().withTables("", "")))
+                .singleElement()
+                .asString()
+                .startsWith("No scanned file mentions");
 
-        write("src/ReportLine.java", "@jakarta.persistence.Entity @dev.fencing.annotations.FencedTable class ReportLine {}");
+        write(
+                "src/ReportLine.java",
+                "@jakarta.persistence.Entity @dev.fencing.annotations.FencedTable class ReportLine {}");
 
         assertThat(notes(sources().withTables("", ""))).isEmpty();
     }

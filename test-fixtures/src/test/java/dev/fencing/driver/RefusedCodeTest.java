@@ -1,6 +1,4 @@
 package dev.fencing.driver;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,8 +28,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -128,10 +128,13 @@ final class RefusedCodeTest {
                 "MERGE INTO shelf s USING wallet w ON s.id = w.id WHEN MATCHED THEN UPDATE SET n = w.n",
                 "DELETE FROM shelf WHERE id = 1");
         TemporaryProject project = new TemporaryProject(folder).with("~/db/migration/V1__init.sql", SCHEMA);
-        CheckConfig config = project.config().withTables("shelf,note:writer_epoch:REENTRANT", "").withDialect("postgresql");
+        CheckConfig config = project.config()
+                .withTables("shelf,note:writer_epoch:REENTRANT", "")
+                .withDialect("postgresql");
         unfenced.forEach(sql -> methods.put("fenced" + unfenced.indexOf(sql), binding(sql)));
         write(project, "", "");
-        MigrationRun.of(List.of(new BuildModule(config, () -> Dependencies.NONE)), MigrationOptions.NONE, LocalDateTime.MIN);
+        MigrationRun.of(
+                List.of(new BuildModule(config, () -> Dependencies.NONE)), MigrationOptions.NONE, LocalDateTime.MIN);
         List<String> printed = CheckRun.of(config).findings().stream()
                 .filter(each -> each.rule() == Rule.MissingEpochPredicate)
                 .map(each -> each.finding().remedy().orElseThrow().replaceAll("\\s+", " "))
@@ -142,7 +145,11 @@ final class RefusedCodeTest {
 
         try (DatabaseServer server = PostgreSqlServer.start()) {
             DataSource database = new DriverManagerDataSource(server.url());
-            Flyway.configure().dataSource(database).locations("filesystem:" + project.resources().resolve("db/migration")).load().migrate();
+            Flyway.configure()
+                    .dataSource(database)
+                    .locations("filesystem:" + project.resources().resolve("db/migration"))
+                    .load()
+                    .migrate();
 
             assertThat(CheckRun.of(config).errors()).isZero();
             assertThat(refused(database)).containsExactly("fenced4").isEqualTo(named(warnings(config)));
@@ -151,7 +158,8 @@ final class RefusedCodeTest {
 
     /** Returns a method that binds the epoch to every parameter of a statement. */
     private static String binding(String sql) {
-        String calls = IntStream.rangeClosed(1, (int) sql.chars().filter(c -> c == '?').count())
+        String calls = IntStream.rangeClosed(
+                        1, (int) sql.chars().filter(c -> c == '?').count())
                 .mapToObj("s.setLong(%d, epoch);"::formatted)
                 .collect(Collectors.joining());
         return "@FencedWrite METHOD { var s = c.prepareStatement(\"" + sql + "\"); " + calls
