@@ -228,8 +228,10 @@ final class RefusedCodeTest {
                                         .subList(0, method.getParameterCount())
                                         .toArray());
                     } catch (InvocationTargetException thrown) {
-                        assertThat(((SQLException) thrown.getCause()).getSQLState())
-                                .isEqualTo("45FEN");
+                        assertThat(thrown.getCause())
+                                .isInstanceOfSatisfying(
+                                        SQLException.class,
+                                        cause -> assertThat(cause.getSQLState()).isEqualTo("45FEN"));
                         refused.add(method.getName());
                     }
                     connection.rollback();
