@@ -23,6 +23,6 @@ assert !new File(basedir, 'writes/fencing-baseline.json').exists()
 assert places('writes/target/fencing/fencing.sarif') == []
 
 // Pruning one module keeps the entries of the other.
-assert log.contains('and kept 2 (2 not rechecked).')
+assert log.contains('and kept 2.')
 assert log.contains('Fencing, all modules: no new findings, 2 in the baseline.')
 return true

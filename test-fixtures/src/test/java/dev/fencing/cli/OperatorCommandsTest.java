@@ -16,7 +16,6 @@ import dev.fencing.runtime.NamedLeases;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Statement;
@@ -144,7 +143,7 @@ final class OperatorCommandsTest {
     @Tag("servers")
     void aWorkerFromBeforeARestoreOfPostgreSqlIsFencedOut() throws Exception {
         try (DatabaseServer server = PostgreSqlServer.start()) {
-            String database = "--dbname=postgresql://postgres@127.0.0.1:" + port(server) + "/postgres";
+            String database = "--dbname=postgresql://postgres@127.0.0.1:" + server.port() + "/" + server.database();
             restoreBehindAPausedWorker(
                     server,
                     List.of("pg_dump", database, "--clean", "--file=dump.sql"),
@@ -156,7 +155,7 @@ final class OperatorCommandsTest {
     @Tag("servers")
     void aWorkerFromBeforeARestoreOfMySqlIsFencedOut() throws Exception {
         try (DatabaseServer server = MySqlServer.start()) {
-            String port = "--port=" + port(server);
+            String port = "--port=" + server.port();
             restoreBehindAPausedWorker(
                     server,
                     List.of(
@@ -167,7 +166,7 @@ final class OperatorCommandsTest {
                             "--user=root",
                             "--set-gtid-purged=OFF",
                             "--result-file=dump.sql",
-                            "fencing"),
+                            server.database()),
                     List.of(
                             "mysql",
                             "--no-defaults",
@@ -176,7 +175,7 @@ final class OperatorCommandsTest {
                             "--user=root",
                             "--commands",
                             "--execute=source dump.sql",
-                            "fencing"));
+                            server.database()));
         }
     }
 
@@ -251,10 +250,6 @@ final class OperatorCommandsTest {
 
     private static DataSource pool(DatabaseServer server) {
         return new DriverManagerDataSource(server.url());
-    }
-
-    private static int port(DatabaseServer server) {
-        return URI.create(server.url().substring("jdbc:".length())).getPort();
     }
 
     /** Claims a name, and writes in a fenced transaction when its parent says so. */

@@ -29,6 +29,15 @@ public final class NameIndex {
 
     private static final int BUCKETS = 1 << 16;
 
+    /**
+     * Whether an ASCII character is part of a word. The scan runs once, so the JIT comes too late for a method call.
+     */
+    private static final boolean[] IN_WORD = new boolean[128];
+
+    static {
+        IntStream.range(0, IN_WORD.length).forEach(each -> IN_WORD[each] = Character.isJavaIdentifierPart(each));
+    }
+
     private final List<SourceFile> files;
     private final Map<String, List<SourceFile>> byWord = new HashMap<>();
     private final Map<String, IdentityHashMap<SourceFile, Boolean>> searched = new HashMap<>();
@@ -121,10 +130,10 @@ public final class NameIndex {
         String text = files.get(file).text();
         escaped.set(file, text.contains("\\u"));
         int hash = 0;
-        for (int i = 0; i < text.length(); i++) {
-            char next = text.charAt(i);
-            if ((next >= 'a' && next <= 'z')
-                    || (next != ' ' && (Character.isJavaIdentifierPart(next) || Character.isSurrogate(next)))) {
+        for (char next : text.toCharArray()) {
+            if (next < IN_WORD.length
+                    ? IN_WORD[next]
+                    : Character.isJavaIdentifierPart(next) || Character.isSurrogate(next)) {
                 hash = 31 * hash + next;
             } else if (hash != 0) {
                 words.get(hash & (BUCKETS - 1)).set(file);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.fencing.fixtures.database.Intercepted;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.testing.TestClaims;
 import java.io.IOException;

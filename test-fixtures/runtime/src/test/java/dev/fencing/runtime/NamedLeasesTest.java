@@ -4,6 +4,7 @@ import static dev.fencing.runtime.JobService.MINUTE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fencing.fixtures.database.Intercepted;
 import java.io.IOException;
 import java.sql.Connection;
 import java.time.Duration;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.fencing.fixtures.database.Intercepted;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -2,6 +2,7 @@ package dev.fencing.runtime;
 
 import static dev.fencing.runtime.JobService.increment;
 
+import dev.fencing.fixtures.database.Intercepted;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.concurrent.Callable;

@@ -4,6 +4,7 @@ import static dev.fencing.runtime.JobService.MINUTE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fencing.fixtures.database.Intercepted;
 import dev.fencing.runtime.internal.jdbc.Dialect;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.startup.ServerCheck;

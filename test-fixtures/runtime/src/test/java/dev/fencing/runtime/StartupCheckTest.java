@@ -2,10 +2,10 @@ package dev.fencing.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.fixtures.database.Prerequisite;
+import dev.fencing.fixtures.database.DatabaseServer;
+import dev.fencing.fixtures.database.PostgreSqlServer;
 import dev.fencing.fixtures.database.SkippedClasses;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -14,6 +14,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import javax.sql.DataSource;
@@ -34,17 +35,14 @@ class StartupCheckTest {
     private static final JobTable JOBS = JobTable.of("jobs");
     private static final List<FencedRows> FENCED = List.of(FencedRows.of("inventory"));
 
-    private static EmbeddedPostgres durablePostgres;
+    private static DatabaseServer durablePostgres;
 
     /**
      * Makes commits durable. The servers of the other tests do not flush them, which the startup check would report.
      */
     @BeforeAll
     static void makeCommitsDurable() throws Exception {
-        durablePostgres = Prerequisite.POSTGRESQL.get(() -> EmbeddedPostgres.builder()
-                .setServerConfig("fsync", "on")
-                .setServerConfig("synchronous_commit", "on")
-                .start());
+        durablePostgres = PostgreSqlServer.startWith(Map.of("fsync", "on", "synchronous_commit", "on"));
         flushLogAtCommit(1);
     }
 
