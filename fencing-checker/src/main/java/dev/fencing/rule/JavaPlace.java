@@ -9,8 +9,8 @@ import java.util.Optional;
  *
  * @param permission which tables may be written here
  * @param claims whether the string is in a {@code @ClaimStatement} method
- * @param moduleHasClaims whether the module has any {@code @ClaimStatement} method; if so, a claim outside such a
- *     method is reported
+ * @param moduleHasClaims whether a claim outside a {@code @ClaimStatement} method is reported: the module has such a
+ *     method, and the string is not the statement of a mapper's method that only those call
  * @param run whether the string is known to be executed; if not, prose that resembles SQL is ignored
  * @param bindings where the values of its bind parameters come from
  * @param method the interface method that declares the SQL, if any

@@ -73,7 +73,7 @@ public final class MapperMethods {
         return new JavaPlace(
                 rights.permission(),
                 rights.claims(),
-                module.hasClaims(known.file()),
+                Permissions.of(module).mustMarkClaim(known, Optional.of(method)),
                 true,
                 (name, ordinal) -> use.bound(
                                 name,

@@ -8,9 +8,11 @@ import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Usages;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.JavaPlace.Permission;
@@ -26,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Determines what the members of a class may write. A private member inherits what all of its users may do. */
 public final class Permissions {
@@ -63,6 +66,8 @@ public final class Permissions {
     private final Fixpoint<Key, Rights> inherited = new Fixpoint<>(this::inherit);
     private final Fixpoint<Member, Boolean> handlers = new Fixpoint<>(this::findHandler);
 
+    private @Nullable Set<String> calledByClaims;
+
     private Permissions(ProgramIndex module) {
         this.module = module;
         this.usages = new Usages(module);
@@ -87,6 +92,32 @@ public final class Permissions {
                         names.stream().map(Names::table).toList(), className))
                 .orElse(new Permission.None());
         return new Rights(permission, claims, false);
+    }
+
+    /**
+     * Whether a claim in a member needs {@code @ClaimStatement}. One that a library runs does not if only claim methods
+     * call it, because they are checked together with the statements of their callees.
+     */
+    public boolean mustMarkClaim(ProgramIndex.Known in, Optional<Method> method) {
+        return module.hasClaims(in.file())
+                && method.filter(each -> each.body().isEmpty() && calledByClaims().contains(each.name()))
+                        .map(each -> calls(new Member(in, each)))
+                        .filter(uses -> !uses.isEmpty()
+                                && uses.stream().allMatch(use -> use.at() instanceof Expression.Call && own(use.member()).claims()))
+                        .isEmpty();
+    }
+
+    /** Spares the search for the callers of every other method. */
+    private Set<String> calledByClaims() {
+        if (calledByClaims == null) {
+            calledByClaims = module.files().stream()
+                    .filter(file -> SourceText.contains(file, "ClaimStatement"))
+                    .flatMap(file -> module.mentions().members(file).stream())
+                    .flatMap(member -> Trees.find(member.method(), Expression.Call.class))
+                    .map(Expression.Call::name)
+                    .collect(Collectors.toSet());
+        }
+        return calledByClaims;
     }
 
     /** Whether a method is a job's handler, or a private one that such a handler calls. */

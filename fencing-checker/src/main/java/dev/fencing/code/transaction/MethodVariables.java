@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 /** Resolves the variables of a method that have a single definition. */
 final class MethodVariables {
 
-    private static final Set<String> IMMUTABLE = Set.of("long", "int", "Long", "Integer", "String", "UUID");
+    /** The types of epochs, keys and leases. Changing a {@code Timestamp} between two bindings affects only a lease. */
+    private static final Set<String> IMMUTABLE = Set.of("long", "int", "Long", "Integer", "String", "UUID", "Instant", "LocalDateTime", "OffsetDateTime", "Timestamp");
 
     private final BodySyntax scopes;
 

@@ -73,6 +73,15 @@ public record ClaimSetting(
                 .orElse(expression);
     }
 
+    /** Whether two expressions are written alike, or are parameters to which the program binds the same value. */
+    boolean isSame(Tokens one, Tokens other) {
+        // A script gives all its ? the same identity, which says nothing about their values.
+        Optional<BoundValue> value = parameter(one)
+                .flatMap(token -> bound.apply(token).filter(each -> !each.identity().equals(token.value())));
+        return Equality.key(one).equals(Equality.key(other))
+                || (value.isPresent() && value.equals(parameter(other).flatMap(bound)));
+    }
+
     /**
      * Whether the expression is a SQL parameter that holds the application's current time, judging by its name (such as
      * {@code :now}) or by the value bound to it.

@@ -4,6 +4,7 @@ import dev.fencing.proof.Scope;
 import dev.fencing.proof.Term;
 import dev.fencing.proof.TermParser;
 import dev.fencing.proof.fence.StoredEpoch;
+import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.Select;
 import dev.fencing.table.ClaimTable;
@@ -11,6 +12,7 @@ import dev.fencing.write.Assignment;
 import dev.fencing.write.Write;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -56,7 +58,9 @@ record NewRow(
         RowChange change = change(row);
         StatusValue status = change.status();
         boolean leased = status == StatusValue.KEPT && change.setsLease();
-        boolean claimed = takesOver || status == StatusValue.CLAIMED || (leased && change.setsHolder(List.of()));
+        // A claim method may leave the first lease to the column's default.
+        boolean mayLease = leased || (setting.inClaimMethod() && !table.hasStatus());
+        boolean claimed = takesOver || status == StatusValue.CLAIMED || (mayLease && change.setsHolder(List.of()));
         int index = columns.indexOf(table.epochColumn());
         if (table.hasTicket()) {
             return index < 0
@@ -80,7 +84,7 @@ record NewRow(
         if (epoch instanceof Term.NextValue || (mayClaim && EpochChange.isPositive(epoch))) {
 
             return new ClaimVerdict.Sound(
-                    Optional.of(Grant.opaque(isCertain(row))).filter(grant -> mayClaim),
+                    Optional.of(new Grant(isCertain(row), value -> !takesOver && isConstant(value, epoch), value -> false, Map.of())).filter(grant -> mayClaim),
                     false,
                     List.of(),
                     EpochChange.isPositive(epoch));
@@ -96,6 +100,12 @@ record NewRow(
                         + (mayClaim
                                 ? ", which is neither a constant nor the next value of a sequence"
                                 : " instead of 0 for an unclaimed row"));
+    }
+
+    private static boolean isConstant(BoundValue value, Term stored) {
+        return value.constant()
+                .filter(constant -> constant.isNumber() && stored.equals(new Term.Numeral(constant.value())))
+                .isPresent();
     }
 
     /** A row that starts with a ticket is claimed. */

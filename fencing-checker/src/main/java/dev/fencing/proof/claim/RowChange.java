@@ -128,9 +128,7 @@ record RowChange(ClaimTable table, Scope scope, List<Assignment> assignments) {
         return assignments.stream().anyMatch(this::isHolder);
     }
 
-    boolean stores(String column, Tokens value) {
-        return to(column).anyMatch(each -> Equality.key(each.value()).equals(Equality.key(value)));
-    }
+    
 
     private RelativeTime timeOf(Assignment assignment) {
         return RelativeTimeParser.parse(assignment.value(), scope, value -> false);

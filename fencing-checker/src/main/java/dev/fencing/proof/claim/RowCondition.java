@@ -178,7 +178,8 @@ final class RowCondition {
         // A comparison with a time that the application passes counts as an expiry test, except in SET lease = :until
         // WHERE lease < :until, which only keeps the lease from getting shorter.
         boolean byCaller =
-                time.base() == RelativeTime.Base.CALLER && (timeout || !change.stores(table.leaseColumn(), later));
+                time.base() == RelativeTime.Base.CALLER && (timeout
+ || change.to(table.leaseColumn()).noneMatch(each -> locked.setting().isSame(each.value(), later)));
         if (!time.isNowOrEarlier() && !byCaller) {
             return ANY;
         }

@@ -147,12 +147,14 @@ final class Transition {
 
     /**
      * Whether anyone may change the row. A wrong clock in the application only ends a lease early, and the next claim
-     * still fences its holder out. A deleted job would be lost, so that needs the database's clock.
+     * still fences its holder out. The same holds for an expiry test that takes a missing lease for an expired one. A
+     * deleted job would be lost, so that needs a lease that has ended by the database's clock.
      */
     private boolean mayRelease(RowState row) {
-        return row.isFree(table)
-                || (row.lease() == RowState.Lease.EXPIRED_FOR_CALLER
-                        && !change.assignments().isEmpty());
+        boolean countsAsExpired = row.lease() == RowState.Lease.EXPIRED_FOR_CALLER
+                || (row.lease() == RowState.Lease.NULL
+                        && before.stream().anyMatch(each -> each.lease() == RowState.Lease.EXPIRED && each.status().equals(row.status())));
+        return row.isFree(table) || (countsAsExpired && !change.assignments().isEmpty());
     }
 
     /** Whether the write may assign the job to a worker, or start or extend its lease. */

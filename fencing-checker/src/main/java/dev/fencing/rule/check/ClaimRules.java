@@ -138,7 +138,7 @@ final class ClaimRules {
                         .apply(token)
                         .flatMap(BoundValue::constant)
                         .isEmpty())
-                .filter(bindings::isEpochOfObject)
+                .filter(token -> bindings.isEpochOfObject(token, table.epochColumn()))
                 .toList();
         BoundValue unclaimed =
                 BoundValue.named("").with(BoundValue.Constant.ofLiteral(table.hasTicket() ? "null" : "0"));

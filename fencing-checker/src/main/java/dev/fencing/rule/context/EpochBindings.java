@@ -9,6 +9,7 @@ import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -92,10 +93,16 @@ public final class EpochBindings {
                 ofMapper);
     }
 
-    /** Whether a parameter is bound to the epoch that an object or a claim holds, whoever made that. */
-    public boolean isEpochOfObject(Token parameter) {
+    /**
+     * Whether a parameter is bound to the epoch that an object or a claim holds, whoever made that. A mapper's row class
+     * holds it in the property that maps to the column.
+     */
+    public boolean isEpochOfObject(Token parameter, String column) {
         Bindings.Source source = source(new EpochUse(parameter, EpochUse.Role.STORED));
-        return source instanceof Bindings.Source.Claim || Origins.isForeign(source);
+        return source instanceof Bindings.Source.Claim
+                || Origins.isForeign(source)
+                || (ofMapper && source instanceof Bindings.Source.Other other
+                        && other.what().replace("_", "").toLowerCase(Locale.ROOT).endsWith("." + column.replace("_", "")));
     }
 
     public Optional<BoundValue> value(Token parameter, WriteContext context) {

@@ -214,7 +214,7 @@ public record SqlCheck(
         JavaPlace declared = new JavaPlace(
                 rights.permission(),
                 rights.claims(),
-                module.hasClaims(file),
+                Permissions.of(module).mustMarkClaim(body.place().in(), body.place().method()),
                 use.isRun(),
                 bindings,
                 StatementParameters.at(body.place()),
