@@ -10,7 +10,9 @@ import java.lang.annotation.Target;
  * Declares which table a class or method writes when it takes the table's name from configuration. Its statements are
  * then checked as writes to that table instead of being reported as {@code UnverifiableWrite}.
  *
- * <p>The innermost annotation applies.
+ * <p>For example, {@code @ConfiguredTable("locks")} makes {@code "UPDATE " + table + " SET …"} a write to the declared
+ * table {@code locks}. You can list several tables, if a constant part of each name shows which is meant, as in
+ * {@code prefix + "locks"}. The innermost annotation applies.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)
