@@ -40,6 +40,13 @@ class Renewals {
     }
 
     // expect: UnfencedAcknowledgement
+    int completesItsJobUnlessALeaseRuns(long id) {
+        return jdbc.update(
+                "UPDATE jobs SET status = 'done' WHERE id = ? AND (lease_expires_at IS NULL OR lease_expires_at < CURRENT_TIMESTAMP)",
+                id);
+    }
+
+    // expect: UnfencedAcknowledgement
     int deletesExpiredAndMissingLeases() {
         return jdbc.update("DELETE FROM jobs WHERE lease_expires_at IS NULL OR lease_expires_at < CURRENT_TIMESTAMP");
     }

@@ -33,6 +33,25 @@ class Shards {
         return new Shard(id, FIRST);
     }
 
+    // expect: none
+    @ClaimStatement
+    long returnsTheLiteral(long id, String address) {
+        return jdbc.update(ADD, id, 1, address) == 1 ? 1 : 0;
+    }
+
+    // expect: EpochNotFromClaim
+    @ClaimStatement
+    long returnsAnotherLiteral(long id, String address) {
+        return jdbc.update(ADD, id, 1, address) == 1 ? 2 : 0;
+    }
+
+    // expect: EpochNotFromClaim
+    @ClaimStatement
+    long raisesAndReturnsAConstant(long id) {
+        String sql = "UPDATE jobs SET status = 'claimed', lease_epoch = lease_epoch + 1 WHERE id = ? AND status = 'pending'";
+        return jdbc.update(sql, id) == 1 ? 1L : -1;
+    }
+
     // expect: UnfencedClaim
     int isNoClaim(long id, String address) {
         return jdbc.update(ADD, id, FIRST, address);

@@ -130,7 +130,8 @@ public final class NameIndex {
         String text = files.get(file).text();
         escaped.set(file, text.contains("\\u"));
         int hash = 0;
-        for (char next : text.toCharArray()) {
+        char[] chars = text.toCharArray();
+        for (char next : chars) {
             if (next < IN_WORD.length
                     ? IN_WORD[next]
                     : Character.isJavaIdentifierPart(next) || Character.isSurrogate(next)) {

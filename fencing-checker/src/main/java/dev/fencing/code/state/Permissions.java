@@ -100,10 +100,13 @@ public final class Permissions {
      */
     public boolean mustMarkClaim(ProgramIndex.Known in, Optional<Method> method) {
         return module.hasClaims(in.file())
-                && method.filter(each -> each.body().isEmpty() && calledByClaims().contains(each.name()))
+                && method.filter(each ->
+                                each.body().isEmpty() && calledByClaims().contains(each.name()))
                         .map(each -> calls(new Member(in, each)))
                         .filter(uses -> !uses.isEmpty()
-                                && uses.stream().allMatch(use -> use.at() instanceof Expression.Call && own(use.member()).claims()))
+                                && uses.stream()
+                                        .allMatch(use -> use.at() instanceof Expression.Call
+                                                && own(use.member()).claims()))
                         .isEmpty();
     }
 

@@ -102,7 +102,9 @@ public final class ClaimValues implements LockedValues.Evaluated {
 
     @Override
     public Optional<BoundValue.Constant> constant(Expression value) {
-        if (value instanceof Expression.Call call && call.arguments().isEmpty()) {
+        if (value instanceof Expression.Value literal) {
+            return BoundValue.Constant.ofLiteral(literal.asWritten()).filter(BoundValue.Constant::isNumber);
+        } else if (value instanceof Expression.Call call && call.arguments().isEmpty()) {
             return call.receiver()
                     .filter(any -> call.name().equals("toString") || call.name().equals("name"))
                     .flatMap(body.types()::field)

@@ -20,7 +20,17 @@ import java.util.stream.Stream;
 final class MethodVariables {
 
     /** The types of epochs, keys and leases. Changing a {@code Timestamp} between two bindings affects only a lease. */
-    private static final Set<String> IMMUTABLE = Set.of("long", "int", "Long", "Integer", "String", "UUID", "Instant", "LocalDateTime", "OffsetDateTime", "Timestamp");
+    private static final Set<String> IMMUTABLE = Set.of(
+            "long",
+            "int",
+            "Long",
+            "Integer",
+            "String",
+            "UUID",
+            "Instant",
+            "LocalDateTime",
+            "OffsetDateTime",
+            "Timestamp");
 
     private final BodySyntax scopes;
 

@@ -77,7 +77,8 @@ public record ClaimSetting(
     boolean isSame(Tokens one, Tokens other) {
         // A script gives all its ? the same identity, which says nothing about their values.
         Optional<BoundValue> value = parameter(one)
-                .flatMap(token -> bound.apply(token).filter(each -> !each.identity().equals(token.value())));
+                .flatMap(token ->
+                        bound.apply(token).filter(each -> !each.identity().equals(token.value())));
         return Equality.key(one).equals(Equality.key(other))
                 || (value.isPresent() && value.equals(parameter(other).flatMap(bound)));
     }

@@ -84,7 +84,12 @@ record NewRow(
         if (epoch instanceof Term.NextValue || (mayClaim && EpochChange.isPositive(epoch))) {
 
             return new ClaimVerdict.Sound(
-                    Optional.of(new Grant(isCertain(row), value -> !takesOver && isConstant(value, epoch), value -> false, Map.of())).filter(grant -> mayClaim),
+                    Optional.of(new Grant(
+                                    isCertain(row),
+                                    value -> !takesOver && isConstant(value, epoch),
+                                    value -> false,
+                                    Map.of()))
+                            .filter(grant -> mayClaim),
                     false,
                     List.of(),
                     EpochChange.isPositive(epoch));

@@ -128,8 +128,6 @@ record RowChange(ClaimTable table, Scope scope, List<Assignment> assignments) {
         return assignments.stream().anyMatch(this::isHolder);
     }
 
-    
-
     private RelativeTime timeOf(Assignment assignment) {
         return RelativeTimeParser.parse(assignment.value(), scope, value -> false);
     }

@@ -177,9 +177,10 @@ final class RowCondition {
         boolean timeout = requiresGap || lease.hasDuration() || (time.hasDuration() && !time.mayBeLater());
         // A comparison with a time that the application passes counts as an expiry test, except in SET lease = :until
         // WHERE lease < :until, which only keeps the lease from getting shorter.
-        boolean byCaller =
-                time.base() == RelativeTime.Base.CALLER && (timeout
- || change.to(table.leaseColumn()).noneMatch(each -> locked.setting().isSame(each.value(), later)));
+        boolean byCaller = time.base() == RelativeTime.Base.CALLER
+                && (timeout
+                        || change.to(table.leaseColumn())
+                                .noneMatch(each -> locked.setting().isSame(each.value(), later)));
         if (!time.isNowOrEarlier() && !byCaller) {
             return ANY;
         }

@@ -47,6 +47,9 @@ final class Transition {
     private final boolean setsLease;
     private final boolean setsHolder;
 
+    /** Whether the condition selects jobs by their status and not by a key, so that it is no worker's own. */
+    private final boolean sweeps;
+
     /**
      * Analyses a change to the rows that a condition selects.
      *
@@ -71,6 +74,11 @@ final class Transition {
                 .toList();
         this.epoch = new EpochChange(
                 scope, new EpochBoundsInference(scope).where(new Condition(condition)), setting, locked::isEpoch);
+        this.sweeps = condition.stream()
+                        .flatMap(part -> part.list().stream())
+                        .filter(Token::isName)
+                        .noneMatch(token -> table.keyColumns().stream().anyMatch(token.value()::equalsIgnoreCase))
+                && required.stream().allMatch(each -> each.column().equals(table.statusColumn()));
         this.status = change.status();
         this.setsLease = change.setsLease();
         this.setsHolder = change.setsHolder(required);
@@ -147,13 +155,16 @@ final class Transition {
 
     /**
      * Whether anyone may change the row. A wrong clock in the application only ends a lease early, and the next claim
-     * still fences its holder out. The same holds for an expiry test that takes a missing lease for an expired one. A
-     * deleted job would be lost, so that needs a lease that has ended by the database's clock.
+     * still fences its holder out. The same holds for a sweep that takes a missing lease for an expired one. A deleted
+     * job would be lost, so that needs a lease that has ended by the database's clock.
      */
     private boolean mayRelease(RowState row) {
         boolean countsAsExpired = row.lease() == RowState.Lease.EXPIRED_FOR_CALLER
                 || (row.lease() == RowState.Lease.NULL
-                        && before.stream().anyMatch(each -> each.lease() == RowState.Lease.EXPIRED && each.status().equals(row.status())));
+                        && sweeps
+                        && before.stream()
+                                .anyMatch(each -> each.lease() == RowState.Lease.EXPIRED
+                                        && each.status().equals(row.status())));
         return row.isFree(table) || (countsAsExpired && !change.assignments().isEmpty());
     }
 

@@ -94,15 +94,19 @@ public final class EpochBindings {
     }
 
     /**
-     * Whether a parameter is bound to the epoch that an object or a claim holds, whoever made that. A mapper's row class
-     * holds it in the property that maps to the column.
+     * Whether a parameter is bound to the epoch that an object or a claim holds, whoever made that. A mapper's row
+     * class holds it in the property that maps to the column.
      */
     public boolean isEpochOfObject(Token parameter, String column) {
         Bindings.Source source = source(new EpochUse(parameter, EpochUse.Role.STORED));
         return source instanceof Bindings.Source.Claim
                 || Origins.isForeign(source)
-                || (ofMapper && source instanceof Bindings.Source.Other other
-                        && other.what().replace("_", "").toLowerCase(Locale.ROOT).endsWith("." + column.replace("_", "")));
+                || (ofMapper
+                        && source instanceof Bindings.Source.Other other
+                        && other.what()
+                                .replace("_", "")
+                                .toLowerCase(Locale.ROOT)
+                                .endsWith("." + column.replace("_", "")));
     }
 
     public Optional<BoundValue> value(Token parameter, WriteContext context) {

@@ -29,13 +29,13 @@ record ClaimedEpochs(
     /** Returns whether one of them is proved to be the epoch that the claim stores. */
     boolean check() {
         Method method = body.place().method().orElseThrow();
-        List<Expression> results =
-                body.module().methods().callee(body.place().in(), method).givesEpoch()
-                                || Set.of("int", "Integer").contains(method.result())
-                        ? body.types().syntax().results(method).stream()
-                                .flatMap(each -> alternatives(each, new HashSet<>()))
-                                .toList()
-                        : List.of();
+        boolean givesEpoch =
+                body.module().methods().callee(body.place().in(), method).givesEpoch();
+        List<Expression> results = givesEpoch || Set.of("int", "Integer").contains(method.result())
+                ? body.types().syntax().results(method).stream()
+                        .flatMap(each -> alternatives(each, new HashSet<>()))
+                        .toList()
+                : List.of();
         Map<MethodState.Passed, Expression> arguments = new LinkedHashMap<>();
         body.passed()
                 .forEach(passed -> values.argumentAt(passed.at())
@@ -44,6 +44,9 @@ record ClaimedEpochs(
         boolean proved =
                 Stream.concat(results.stream(), arguments.values().stream()).anyMatch(this::isNew);
         results.forEach(this::report);
+        if (givesEpoch) {
+            results.forEach(this::reportConstant);
+        }
         arguments.forEach((passed, argument) -> {
             // An object with the old epoch may be a candidate, from which the method computes the new one.
             boolean candidate = proved && passed.source() instanceof Bindings.Source.Unknown;
@@ -129,6 +132,21 @@ record ClaimedEpochs(
             return true;
         }
         return false;
+    }
+
+    /** 0 and negative numbers are how a method says that it has claimed nothing. */
+    private void reportConstant(Expression epoch) {
+        boolean isPositive = at(claims.get(0), epoch)
+                .constant()
+                .filter(constant -> constant.isNumber() && !constant.value().equals("0"))
+                .isPresent();
+        if (isPositive && !isNew(epoch)) {
+            body.report(
+                    Rule.EpochNotFromClaim,
+                    epoch.span(),
+                    body.file().written(epoch.span()) + " is a constant, and the claim may store another epoch.",
+                    "Let the claim return the epoch, as with RETURNING. Return 0 or throw if it has claimed nothing.");
+        }
     }
 
     private boolean isReadBefore(Expression epoch) {

@@ -214,7 +214,8 @@ public record SqlCheck(
         JavaPlace declared = new JavaPlace(
                 rights.permission(),
                 rights.claims(),
-                Permissions.of(module).mustMarkClaim(body.place().in(), body.place().method()),
+                Permissions.of(module)
+                        .mustMarkClaim(body.place().in(), body.place().method()),
                 use.isRun(),
                 bindings,
                 StatementParameters.at(body.place()),
