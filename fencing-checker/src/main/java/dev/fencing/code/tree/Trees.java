@@ -150,8 +150,8 @@ public final class Trees {
     /** Returns the nodes directly inside a node, in the order in which they come into scope. */
     public static List<Object> children(Object node) {
         Deque<Object> reversed = new ArrayDeque<>(4);
-        pushChildren(node, reversed);
-        List<Object> children = new ArrayList<>(reversed);
+  pushChildren(node, reversed);
+  List<Object> children = new ArrayList<>(reversed);
         Collections.reverse(children);
         return children;
     }
@@ -165,10 +165,10 @@ public final class Trees {
             pushAll(rest, type.annotations(), type.fields(), type.methods(), type.initializers(), type.types());
         } else if (next instanceof Field field) {
             pushAll(rest, field.annotations());
-            field.initializer().ifPresent(rest::push);
+            push(rest, field.initializer());
         } else if (next instanceof Method method) {
             pushAll(rest, method.annotations(), method.parameters());
-            method.body().ifPresent(rest::push);
+            push(rest, method.body());
         } else if (next instanceof Parameter parameter) {
             pushAll(rest, parameter.annotations());
         } else if (next instanceof Annotation annotation) {
@@ -177,6 +177,12 @@ public final class Trees {
             pushAll(rest, each.labels(), each.body());
         } else if (next instanceof Statement.Catch each) {
             rest.push(each.body());
+        }
+    }
+
+    private static void push(Deque<Object> rest, Optional<?> child) {
+        if (child.isPresent()) {
+            rest.push(child.get());
         }
     }
 
@@ -189,17 +195,20 @@ public final class Trees {
     }
 
     private static void below(Expression expression, Deque<Object> rest) {
-        if (expression instanceof Expression.Annotated annotated) {
-            rest.push(annotated.annotation());
+        if (expression instanceof Expression.Name) {
+            // Nearly half of all expressions are names, so they skip the other tests.
+            return;
+        } else if (expression instanceof Expression.Annotated annotated) {
+   rest.push(annotated.annotation());
         } else if (expression instanceof Expression.Select select) {
             rest.push(select.target());
         } else if (expression instanceof Expression.Call call) {
-            call.receiver().ifPresent(rest::push);
+            push(rest, call.receiver());
             pushAll(rest, call.arguments());
         } else if (expression instanceof Expression.New made) {
-            made.outer().ifPresent(rest::push);
+            push(rest, made.outer());
             pushAll(rest, made.arguments());
-            made.body().ifPresent(rest::push);
+            push(rest, made.body());
         } else if (expression instanceof Expression.Array array) {
             pushAll(rest, array.elements());
         } else if (expression instanceof Expression.Concatenation concatenation) {
@@ -230,11 +239,11 @@ public final class Trees {
     private static void below(Statement statement, Deque<Object> rest) {
         if (statement instanceof Statement.Local local) {
             pushAll(rest, local.annotations());
-            local.initializer().ifPresent(rest::push);
+            push(rest, local.initializer());
         } else if (statement instanceof Statement.Run run) {
             rest.push(run.expression());
         } else if (statement instanceof Statement.Return returned) {
-            returned.value().ifPresent(rest::push);
+            push(rest, returned.value());
         } else if (statement instanceof Statement.Throw thrown) {
             rest.push(thrown.value());
         } else if (statement instanceof Statement.Yield yielded) {
@@ -243,16 +252,16 @@ public final class Trees {
             pushAll(rest, block.statements());
         } else if (statement instanceof Statement.If branch) {
             pushAll(rest, List.of(branch.condition(), branch.then()));
-            branch.otherwise().ifPresent(rest::push);
+            push(rest, branch.otherwise());
         } else if (statement instanceof Statement.Loop loop) {
-            loop.over().ifPresent(rest::push);
+            push(rest, loop.over());
             pushAll(rest, loop.before());
-            loop.condition().ifPresent(rest::push);
+            push(rest, loop.condition());
             pushAll(rest, loop.after());
             rest.push(loop.body());
         } else if (statement instanceof Statement.Try attempt) {
             pushAll(rest, attempt.resources(), List.of(attempt.body()), attempt.catches());
-            attempt.last().ifPresent(rest::push);
+            push(rest, attempt.last());
         } else if (statement instanceof Statement.Choose choose) {
             rest.push(choose.selector());
             pushAll(rest, choose.cases());
