@@ -1,5 +1,4 @@
 package dev.fencing.code.paths;
-import dev.fencing.code.tree.Method;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.DatabaseTypes;
@@ -23,6 +22,7 @@ import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.DeferredStatements;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
@@ -174,7 +174,9 @@ public final class UnexplainedCalls {
         List<Expression> calls = new ArrayList<>();
         Trees.forEachExpression(method, each -> {
             each.facts().type().ifPresent(types::add);
-            if ((each instanceof Expression.Call || each instanceof Expression.New || each instanceof Expression.Reference)
+            if ((each instanceof Expression.Call
+                            || each instanceof Expression.New
+                            || each instanceof Expression.Reference)
                     && mayBeOne(each, names)) {
                 calls.add(each);
             }

@@ -150,8 +150,8 @@ public final class Trees {
     /** Returns the nodes directly inside a node, in the order in which they come into scope. */
     public static List<Object> children(Object node) {
         Deque<Object> reversed = new ArrayDeque<>(4);
-  pushChildren(node, reversed);
-  List<Object> children = new ArrayList<>(reversed);
+        pushChildren(node, reversed);
+        List<Object> children = new ArrayList<>(reversed);
         Collections.reverse(children);
         return children;
     }
@@ -199,7 +199,7 @@ public final class Trees {
             // Nearly half of all expressions are names, so they skip the other tests.
             return;
         } else if (expression instanceof Expression.Annotated annotated) {
-   rest.push(annotated.annotation());
+            rest.push(annotated.annotation());
         } else if (expression instanceof Expression.Select select) {
             rest.push(select.target());
         } else if (expression instanceof Expression.Call call) {

@@ -1,0 +1,25 @@
+package com.example.bank;
+
+import java.util.Optional;
+
+/** For the compiler, each receiver has the type of a plain interface. */
+class Closing {
+    interface Cache {
+        void removeById(Long id);
+    }
+
+    void afterACast(JpaAccounts stored) {
+        // expect: UnverifiableWrite
+        ((Accounts) stored).removeById(1L);
+    }
+
+    void asAnElement(JpaAccounts stored) {
+        // expect: UnverifiableWrite
+        Optional.of((Accounts) stored).orElseThrow().removeById(1L);
+    }
+
+    void besideARepository(JpaAccounts stored, Cache cache) {
+        // expect: none
+        cache.removeById(stored.count());
+    }
+}
