@@ -93,7 +93,11 @@ public record BrokenGuards(CheckResult result, GuardStatus status) {
         List<ScriptedGuard> guards = state.guards().stream()
                 .filter(guard -> table.name().matches(guard.table()))
                 .toList();
-        if (guards.isEmpty()) {
+        // Generating the guards of every dialect and version is slow, and only a guard that was touched needs them.
+        if (guards.stream()
+                .allMatch(guard -> Stream.of(
+                                guard.lostBy(), guard.disabledBy(), guard.replacedBy(), state.functionReplacedBy(guard))
+                        .allMatch(Optional::isEmpty))) {
             return List.of();
         }
         // The guards name the table as its CREATE TABLE does, with or without a schema.
