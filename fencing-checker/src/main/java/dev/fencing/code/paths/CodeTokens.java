@@ -12,6 +12,7 @@ import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.sql.StatementDigest;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
@@ -139,13 +140,14 @@ public final class CodeTokens {
         } else if (position >= 0 && isSql) {
             tokens.append(position);
         }
-        push(
-                member,
-                Stream.concat(
-                                variable.initialValue().stream(),
-                                syntax.uses(variable.declaration()).stream()
-                                        .flatMap(each -> syntax.change(each).stream()))
-                        .toList());
+        List<Expression> values = new ArrayList<>();
+        variable.initialValue().ifPresent(values::add);
+        // Each part of a long statement is hashed on its own, so a scan of all uses for each would be quadratic.
+        if (syntax.isReassigned(variable.declaration())) {
+            syntax.uses(variable.declaration())
+                    .forEach(each -> syntax.change(each).ifPresent(values::add));
+        }
+        push(member, values);
     }
 
     /** An object of a library's class, such as a {@code Specification}, may hold the condition of a write. */

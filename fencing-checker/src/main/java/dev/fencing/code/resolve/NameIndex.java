@@ -46,8 +46,8 @@ public final class NameIndex {
     private final Map<String, Map<String, List<Member>>> byFile = new HashMap<>();
     private final IdentityHashMap<Member, Map<String, List<Mention>>> byMember = new IdentityHashMap<>();
 
-    /** For each hash of a word, the files that contain such a word. */
-    private final List<BitSet> words = new ArrayList<>();
+    /** For each hash of a word, the files that contain such a word. Empty until the first search. */
+    private @Nullable BitSet[] words = {};
 
     /** The files with a Unicode escape, which can spell any name. */
     private final BitSet escaped = new BitSet();
@@ -88,11 +88,11 @@ public final class NameIndex {
     }
 
     private List<SourceFile> search(String name) {
-        if (words.isEmpty()) {
-            Stream.generate(BitSet::new).limit(BUCKETS).forEach(words::add);
+        if (words.length == 0) {
+            words = new BitSet[BUCKETS];
             IntStream.range(0, files.size()).forEach(this::scan);
         }
-        IntStream containing = words.get(name.hashCode() & (BUCKETS - 1)).stream()
+        IntStream containing = bucket(name.hashCode()).stream()
                 .filter(i -> !escaped.get(i) && files.get(i).text().contains(name));
         return IntStream.concat(containing, escaped.stream())
                 .mapToObj(files::get)
@@ -137,11 +137,20 @@ public final class NameIndex {
                     : Character.isJavaIdentifierPart(next) || Character.isSurrogate(next)) {
                 hash = 31 * hash + next;
             } else if (hash != 0) {
-                words.get(hash & (BUCKETS - 1)).set(file);
+                bucket(hash).set(file);
                 hash = 0;
             }
         }
-        words.get(0).set(file);
+        bucket(0).set(file);
+    }
+
+    private BitSet bucket(int hash) {
+        BitSet found = words[hash & (BUCKETS - 1)];
+        if (found == null) {
+            found = new BitSet();
+            words[hash & (BUCKETS - 1)] = found;
+        }
+        return found;
     }
 
     /** Returns the members that may mention each name, without parsing deferred bodies. */
