@@ -14,6 +14,7 @@ import java.sql.DriverManager;
 import java.sql.Statement;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource.Mode;
 import org.springframework.util.FileSystemUtils;
 
 /** Command lines that a release accepted still run, and end with the same exit code. */
+@Tag("slow")
 final class ReleasedCommandsTest {
 
     /** Each line is an exit code and the arguments. The commands run in order, in a copy of the release's project. */

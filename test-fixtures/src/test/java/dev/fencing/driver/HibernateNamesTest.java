@@ -18,11 +18,13 @@ import org.hibernate.boot.registry.StandardServiceRegistry;
 import org.hibernate.boot.registry.StandardServiceRegistryBuilder;
 import org.hibernate.mapping.Table;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The name that Fencing gives the table of an entity is the one that Hibernate gives it. */
+@Tag("slow")
 final class HibernateNamesTest {
 
     private static final String STRATEGIES = "org.hibernate.boot.model.naming.";
