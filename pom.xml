@@ -170,10 +170,9 @@
             --add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED
         </javac.exports>
 
-        <!-- Test runs end before the optimising compiler pays off; without it they need less than half the CPU time. -->
-        <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:-DontCompileHugeMethods -XX:+UseSerialGC -Xms512m ${test.huge-pages}</test.jvm>
-        <!-- Fewer page faults and address translations, as in .mvn/jvm.config. Only Linux knows the option. -->
-        <test.huge-pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.huge-pages>
+        <!-- For the tests' JVMs and those that they start. They end before the optimising compiler pays off, and without it they
+             need less than half the CPU time. Only Linux has huge pages. The consumer's command line verifies the shaded bytecode. -->
+        <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:-DontCompileHugeMethods -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm>
         <!-- javac's default class path in tests. Otherwise it opens every test jar for each trigger that H2 compiles. -->
         <test.h2.jar>${settings.localRepository}/com/h2database/h2/${h2.version}/h2-${h2.version}.jar</test.h2.jar>
         <!-- Arguments without effect, which the profile "lint" replaces. -->
@@ -743,7 +742,7 @@
                     <artifactId>maven-surefire-plugin</artifactId>
                     <version>3.6.1</version>
                     <configuration>
-                        <argLine>${javac.exports} ${test.jvm}</argLine>
+                        <argLine>${javac.exports} ${test.jvm} -Xms512m</argLine>
                         <groups>${test.groups}</groups>
                         <excludedGroups>${test.excludedGroups}</excludedGroups>
                         <trimStackTrace>false</trimStackTrace>

@@ -49,7 +49,7 @@
                     <localRepositoryPath>${project.build.directory}/local-repo</localRepositoryPath>
                     <settingsFile>../goals/src/it/settings.xml</settingsFile>
                     <mergeUserSettings>true</mergeUserSettings>
-                    <mavenOpts>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${test.huge-pages}</mavenOpts>
+                    <mavenOpts>${test.jvm}</mavenOpts>
                     <extraArtifacts>
                         <extraArtifact>dev.fencing:fencing-annotations:${project.version}:jar:sources</extraArtifact>
                         <extraArtifact>dev.fencing:fencing-runtime-core:${project.version}:jar:sources</extraArtifact>

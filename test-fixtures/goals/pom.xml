@@ -50,8 +50,7 @@
                     <localRepositoryPath>${project.build.directory}/local-repo</localRepositoryPath>
                     <settingsFile>src/it/settings.xml</settingsFile>
                     <mergeUserSettings>true</mergeUserSettings>
-                    <!-- These runs end before the optimising compiler or a concurrent collector pays off. -->
-                    <mavenOpts>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${test.huge-pages}</mavenOpts>
+                    <mavenOpts>${test.jvm}</mavenOpts>
                     <extraArtifacts>
                         <!-- The driver in the sample project that has a database. -->
                         <extraArtifact>com.h2database:h2:${h2.version}</extraArtifact>

@@ -114,7 +114,7 @@
                 <version>3.6.1</version>
                 <configuration>
                     <!-- The tests end before the optimising compiler pays off. -->
-                    <argLine>-XX:TieredStopAtLevel=1</argLine>
+                    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
                 </configuration>
             </plugin>
         </plugins>
