@@ -22,7 +22,6 @@ import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.DeferredStatements;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
@@ -165,34 +164,11 @@ public final class UnexplainedCalls {
                 .body()
                 .flatMap(DeferredStatements::of)
                 .map(body -> body.anyWord((word, end) -> names.test(word)))
-                .orElseGet(() -> mayCall(member.method(), names));
-    }
-
-    /** Lets the compiler's types rule a method out, so that its own types need not be inferred. */
-    private boolean mayCall(Method method, Predicate<String> names) {
-        Set<String> types = new HashSet<>();
-        List<Expression> calls = new ArrayList<>();
-        Trees.forEachExpression(method, each -> {
-            each.facts().type().ifPresent(types::add);
-            if ((each instanceof Expression.Call
-                            || each instanceof Expression.New
-                            || each instanceof Expression.Reference)
-                    && mayBeOne(each, names)) {
-                calls.add(each);
-            }
-        });
-        return !calls.stream().allMatch(call -> isPlain(call, types));
-    }
-
-    /** Inference sees through casts and conditionals, so the receiver may have any narrower type in its method. */
-    private boolean isPlain(Expression call, Set<String> types) {
-        return call instanceof Expression.Call made
-                && made.receiver()
-                        .flatMap(each -> each.facts().type())
-                        .filter(receiver -> types.stream()
-                                .filter(type -> module.withSupertypes(type).contains(receiver))
-                                .allMatch(type -> framework.isPlain(call, type)))
-                        .isPresent();
+                .orElseGet(() -> Trees.find(member.method(), Expression.class)
+                        .anyMatch(each -> (each instanceof Expression.Call
+                                        || each instanceof Expression.New
+                                        || each instanceof Expression.Reference)
+                                && mayBeOne(each, names)));
     }
 
     /** Rules most calls out by their name and by what the compiler has told, before anything is resolved. */
@@ -210,11 +186,15 @@ public final class UnexplainedCalls {
                     .orElse(true);
         }
         String owner = call.facts().owner().orElse("");
+        // Inference can know more than the compiler about other receivers, but not about a field.
+        Expression on = call instanceof Expression.Call made ? made.receiver().orElse(call) : call;
+        boolean isField = on instanceof Expression.Name && on.facts().owner().isPresent();
         return !owner.startsWith("java.")
                 && module.type(owner)
                         .map(in -> module.methods().of(in, name).stream()
                                 .anyMatch(method -> method.body().isEmpty()))
-                        .orElse(true);
+                        .orElse(true)
+                && !(isField && framework.isPlain(call, on.facts().type().orElse("")));
     }
 
     private List<Found> at(TypedBody body, Expression.Call call, Statements explained) {
