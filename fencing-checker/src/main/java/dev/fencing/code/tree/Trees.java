@@ -196,7 +196,7 @@ public final class Trees {
 
     private static void below(Expression expression, Deque<Object> rest) {
         if (expression instanceof Expression.Name) {
-            // Nearly half of all expressions are names, so they skip the other tests.
+            // Names are frequent and have no children, so they skip the other tests.
             return;
         } else if (expression instanceof Expression.Annotated annotated) {
             rest.push(annotated.annotation());
