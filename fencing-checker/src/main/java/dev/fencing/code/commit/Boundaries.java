@@ -65,11 +65,12 @@ record Boundaries(Interpreter run) {
             return intercepted.run(frame, self, state);
         }
         ProxyAdvice.Rules rules = advice.transaction().get();
-        boolean isKnown = run.goal.trustsWiring() || run.model.wiring().isOwnManager(rules.manager());
+        boolean isKnown = run.goal.trustsWiring()
+                || rules.manager().filter(run.model.wiring()::isOwnManager).isPresent();
         return ofSpring(
                 frame,
                 at,
-                isKnown ? rules.propagation() : "",
+                isKnown ? rules.propagation() : Propagation.UNKNOWN,
                 rules::rollsBack,
                 Gap.name(method),
                 state,
@@ -111,8 +112,8 @@ record Boundaries(Interpreter run) {
         Span at = call.call().span();
         String name = "the callback of " + call.name() + "() in " + frame.name();
         if (run.model.wiring().isTemplateCall(frame.body(), call.call())) {
-            Set<String> propagations = arguments.size() > 1
-                    ? Set.of("")
+            Set<Propagation> propagations = arguments.size() > 1
+                    ? Set.of(Propagation.UNKNOWN)
                     : run.model
                             .wiring()
                             .propagations(frame.member(), frame.body().receiver(call.call()), run.goal.trustsWiring());
@@ -125,7 +126,7 @@ record Boundaries(Interpreter run) {
             return Optional.of(ofLibrary(
                     frame, at, call.receiver(), entry, !Transactions.nestsBySavepoint(call.name()), name, code));
         } else if (StatementApis.lendsHandle(call.owner(), call.name())) {
-            String connection = "connection " + run.place(frame, at);
+            ConnectionId connection = ConnectionId.ofSession(run.place(frame, at));
             return Optional.of(around(
                     frame,
                     entry.disconnect(connection),
@@ -136,19 +137,17 @@ record Boundaries(Interpreter run) {
         return Optional.empty();
     }
 
-    /**
-     * An empty propagation is unknown. The caller of the first method may have a transaction, which changes nothing.
-     */
+    /** The caller of the first method may have a transaction, which changes nothing. */
     private List<State.Result> ofSpring(
             Frame frame,
             Span at,
-            String propagation,
+            Propagation propagation,
             Predicate<Thrown> rollsBack,
             String name,
             State entry,
             Code code) {
         Frame.Scope scope = frame.scope();
-        boolean joins = Set.of("REQUIRED", "MANDATORY", "SUPPORTS").contains(propagation);
+        boolean joins = propagation.joins();
         if (joins && entry.on(scope.thread()).isPresent()) {
             return around(
                     frame,
@@ -159,15 +158,17 @@ record Boundaries(Interpreter run) {
                             ? state.update(scope.thread(), Transaction::markedForRollback)
                             : state);
         }
-        String connection = joins ? scope.thread() : "transaction " + run.place(frame, at);
-        if (!Set.of("REQUIRED", "MANDATORY", "REQUIRES_NEW", "NESTED").contains(propagation)) {
+        ConnectionId connection = joins ? scope.thread() : ConnectionId.ofTransaction(run.place(frame, at));
+        if (!propagation.ensuresTransaction()) {
             Frame inner = frame.with(scope.on(connection, connection).doubting(Gap.unknownBoundary(name)));
-            return code.run(inner, Tracked.on(Tracked.Handle.ANY), entry);
+            return code.run(inner, Tracked.on(ConnectionId.UNKNOWN), entry);
         }
         // A savepoint is proved like a transaction of its own, but a rollback to it does not undo the changes to
         // entities.
         Frame inner = frame.with(
-                joins ? scope : scope.on(connection, propagation.equals("NESTED") ? Tracked.Handle.ANY : connection));
+                joins
+                        ? scope
+                        : scope.on(connection, propagation == Propagation.NESTED ? ConnectionId.UNKNOWN : connection));
         Gap returns = !joins && entry.on(scope.thread()).isPresent() ? Gap.separate(name) : Gap.returns(name);
         return around(
                 inner,
@@ -205,9 +206,10 @@ record Boundaries(Interpreter run) {
             return code.run(frame, receiver, entry);
         }
         boolean keepsHandle = mayJoin
-                && !receiver.connection().isEmpty()
-                && !receiver.connection().equals(Tracked.Handle.ANY);
-        String connection = keepsHandle ? receiver.connection() : "transaction " + run.place(frame, at);
+                && !receiver.connection().isNone()
+                && !receiver.connection().equals(ConnectionId.UNKNOWN);
+        ConnectionId connection =
+                keepsHandle ? receiver.connection() : ConnectionId.ofTransaction(run.place(frame, at));
         boolean rollsBack = !mayJoin || (!isNested && !run.model.mayBeInTransaction(run.first));
         Gap outer = Gap.mayCommit(name);
         State start = run.mayCommit(keepsHandle ? entry : entry.disconnect(connection), outer)

@@ -327,7 +327,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
                             site,
                             isElsewhere
                                             && state.transactions().keySet().stream()
-                                                    .anyMatch(each -> !each.equals("probe"))
+                                                    .anyMatch(each -> !each.equals(ConnectionId.CALLER))
                                     ? Gap.OTHER_CONNECTION
                                     : frame.scope().doubt().orElse(Gap.NO_TRANSACTION));
                 }

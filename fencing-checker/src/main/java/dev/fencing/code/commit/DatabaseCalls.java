@@ -4,14 +4,10 @@ import dev.fencing.code.library.ConnectionWrappers;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.QueryResults;
-import dev.fencing.code.library.SpringTransactions;
 import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.value.Callee;
 import dev.fencing.rule.check.StatementRole;
 import java.util.HashSet;
 import java.util.List;
@@ -23,104 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Evaluates the calls that run statements, and those that begin and end a transaction by hand. */
+/** Evaluates the calls that run statements. */
 record DatabaseCalls(Interpreter run) {
-
-    /** What MyBatis returns for an update that it has only added to a batch. */
-    private static final String BATCHED = "-2147482646";
-
-    /** Evaluates a call of a library, if it concerns the database. */
-    Optional<List<State.Result>> call(SourceCalls.Invocation call, State state) {
-        Frame frame = call.frame();
-        String owner = call.owner();
-        String connection = call.receiver().connection();
-        if (StatementApis.returnsThreadConnection(owner, call.name())) {
-            boolean joins = call.call().arguments().stream()
-                    .allMatch(pool -> run.model.wiring().isOwnPool(frame.member(), pool));
-            return Optional.of(
-                    List.of(state.giving(Tracked.on(joins ? frame.scope().thread() : Tracked.Handle.ANY))));
-        } else if (SpringTransactions.returnsStatus(owner, call.name())) {
-            return Optional.of(List.of(state.giving(Tracked.on(
-                    frame.scope().aspect().isEmpty()
-                            ? Tracked.Handle.ANY
-                            : frame.scope().aspect()))));
-        } else if (StatementApis.releasesThreadConnection(owner, call.name())) {
-            return Optional.of(List.of(state.giving(Tracked.UNKNOWN)));
-        } else if (call.name().equals("setRollbackOnly")) {
-            return Optional.of(List.of(
-                    state.update(connection, Transaction::markedForRollback).giving(Tracked.UNKNOWN)));
-        } else if (connection.isEmpty() && StatementApis.opensConnection(owner, call.name())) {
-            run.libraries.mayThrow(call, state, state);
-            String opened = "connection " + run.place(frame, call.call().span());
-            return Optional.of(List.of(forget(state, opened, frame).giving(Tracked.on(opened))));
-        } else if (run.model.sql().controls(frame.body(), call.call())
-                || (call.name().equals("close") && StatementApis.keepsConnection(owner))) {
-            State after = control(call, run.escape(frame, call.arguments(), state));
-            run.libraries.mayThrow(call, after, after);
-            return Optional.of(List.of(after.giving(call.name().equals("begin") ? call.receiver() : Tracked.UNKNOWN)));
-        }
-        return run.model.sql().isStatement(frame.body(), call.call())
-                ? Optional.of(direct(call, state))
-                : Optional.empty();
-    }
-
-    /** Makes room for a new connection, from the place that has opened one before. */
-    private State forget(State state, String connection, Frame frame) {
-        return run.commit(state, connection, Gap.mayCommit("a connection that " + frame.name() + " leaves open"))
-                .disconnect(connection);
-    }
-
-    private State control(SourceCalls.Invocation call, State state) {
-        String connection = call.receiver().connection();
-        String argument =
-                call.arguments().isEmpty() ? "" : call.arguments().get(0).constant();
-        Gap fault = Gap.mayCommit(
-                call.name() + "(" + argument + ") in " + call.frame().name());
-        // The transaction of an entity manager, say, is not that of the connection from which it was taken.
-        boolean isKnown = !connection.isEmpty() && StatementApis.keepsConnection(call.owner());
-        Optional<Transaction> open = state.on(connection).filter(any -> isKnown);
-        if (isKnown
-                && (call.name().equals("begin") || (call.name().equals("setAutoCommit") && argument.equals("false")))) {
-            return open.isPresent()
-                    ? state
-                    : state.with(
-                            connection,
-                            Optional.of(Transaction.begin(!call.name().equals("begin"))));
-        } else if (StatementApis.undoesPart(call.name(), call.arguments().size())) {
-            return state.updateAll(Transaction::partlyUndone);
-        }
-        Optional<Transaction> next = open.filter(
-                        each -> each.manual() && Set.of("commit", "rollback").contains(call.name()))
-                .map(any -> Transaction.begin(true));
-        State rest =
-                open.isPresent() && call.name().equals("rollback") ? state.with(connection, Optional.empty()) : state;
-        if (isKnown && call.name().equals("close")) {
-            return closed(rest, connection, fault);
-        }
-        // Two objects may stand for one connection, so the call may end any transaction.
-        State ended = run.mayCommit(rest, fault);
-        for (String each : isKnown ? Set.of(connection) : ended.transactions().keySet()) {
-            ended = run.commit(ended, each, fault);
-        }
-        return ended.with(connection, next);
-    }
-
-    /** Closes a resource. Some pools and drivers commit what is left on a connection. */
-    State close(Frame frame, LocalVariable resource, State state) {
-        String type = frame.body().types().type(resource).name();
-        String connection = state.get(frame.slot(resource)).connection();
-        if (StatementApis.keepsConnection(type)) {
-            return closed(state, connection, Gap.mayCommit("closing the connection in " + frame.name()));
-        }
-        return run.model.graph().declared(type, "close").stream().anyMatch(each -> run.model.has(each, Effect.DATABASE))
-                ? run.mayCommit(state, Gap.UNFOLLOWED)
-                : state;
-    }
-
-    private State closed(State state, String connection, Gap fault) {
-        state.on(connection).ifPresent(each -> each.unchecked().forEach(write -> run.goal.fail(write.site(), fault)));
-        return state.with(connection, Optional.empty());
-    }
 
     /** Returns the database object that a call's result is made from: its receiver, or what a wrapper is given. */
     Tracked.Handle handleOf(SourceCalls.Invocation call, StaticType type) {
@@ -135,7 +35,7 @@ record DatabaseCalls(Interpreter run) {
         return (Containers.isValue(type.name()) && !type.guessed()) || QueryResults.readsColumn(call.name())
                 ? Tracked.Handle.NONE
                 : new Tracked.Handle(
-                        call.frame().body().targets(call.call()).isEmpty() ? handle.connection() : "",
+                        call.frame().body().targets(call.call()).isEmpty() ? handle.connection() : ConnectionId.NONE,
                         handle.context(),
                         prepared);
     }
@@ -150,7 +50,7 @@ record DatabaseCalls(Interpreter run) {
                         0,
                         Math.min(
                                 call.arguments().size(), call.call().arguments().size()))
-                .anyMatch(i -> !List.of("", call.receiver().connection())
+                .anyMatch(i -> !List.of(ConnectionId.NONE, call.receiver().connection())
                                 .contains(call.arguments().get(i).connection())
                         && !StatementApis.isPartOfStatement(call.frame()
                                 .body()
@@ -168,9 +68,7 @@ record DatabaseCalls(Interpreter run) {
         Set<Site> sites = run.goal.sitesAt(run.root(frame, change), frame.body(), Optional.of(change)).stream()
                 .filter(site -> run.model.changesEntity(frame.body(), change, site))
                 .collect(Collectors.toSet());
-        String context = entity.handle().context().isEmpty()
-                ? Frame.THREAD
-                : entity.handle().context();
+        ConnectionId context = entity.handle().context().or(ConnectionId.THREAD);
         return sites.isEmpty()
                 ? state
                 : run.goal.execute(
@@ -194,9 +92,9 @@ record DatabaseCalls(Interpreter run) {
     }
 
     /** Runs a statement that a library's method is given. */
-    private List<State.Result> direct(SourceCalls.Invocation call, State entry) {
+    List<State.Result> direct(SourceCalls.Invocation call, State entry) {
         Frame frame = call.frame();
-        String connection =
+        ConnectionId connection =
                 connection(call, run.model.wiring().joinsThread(frame.member(), call.call(), run.goal.trustsWiring()));
         List<ExecutedSql.Sql> sql =
                 run.model.sql().of(frame.body(), call.call(), frame.call().given());
@@ -212,7 +110,7 @@ record DatabaseCalls(Interpreter run) {
                     connection,
                     sql,
                     run.escape(frame, call.arguments(), entry),
-                    (state, found) -> direct(call, sql.get(0), found, state));
+                    (state, found) -> CheckResults.ofLibrary(call, sql.get(0), found, state));
         }
         // The template executes the statement that the callback prepares.
         Tracked given = Tracked.on(connection);
@@ -228,7 +126,7 @@ record DatabaseCalls(Interpreter run) {
                 .stream()
                 .flatMap(each -> {
                     List<Tracked> operands = Stream.concat(
-                                    Stream.of(each.value().is("")), call.arguments().stream())
+                                    Stream.of(each.value().is(Constant.UNKNOWN)), call.arguments().stream())
                             .toList();
                     boolean hasRun = !StatementApis.executesPrepared(call.name());
                     SourceCalls.Invocation whole =
@@ -249,42 +147,6 @@ record DatabaseCalls(Interpreter run) {
                 .toList();
     }
 
-    private List<State.Result> direct(SourceCalls.Invocation call, ExecutedSql.Sql sql, boolean found, State state) {
-        String method = call.name();
-        boolean hasMapper = call.arguments().isEmpty()
-                || call.call().arguments().stream()
-                        .anyMatch(each -> StatementApis.isRowMapper(
-                                        call.frame().body().type(each).name())
-                                || each instanceof Expression.ClassLiteral)
-                || call.arguments().stream()
-                        .flatMap(each -> each.closure().stream())
-                        .reduce((setter, last) -> last)
-                        .filter(each -> each.parameters() == 2)
-                        .isPresent();
-        StatementApis.Rows rows = StatementApis.rowsOf(method, hasMapper);
-        String constant = "";
-        if (sql.outcome() == Operation.Outcome.COUNT
-                && StatementApis.returnsOneCount(method)
-                && !sql.role().returnsRows()) {
-            constant = found ? "1" : "0";
-        } else if (sql.outcome() == Operation.Outcome.ROWS
-                && sql.role().check().orElseThrow().counts()) {
-            constant = method.equals("queryForObject")
-                            && call.call().arguments().stream().anyMatch(Expression.ClassLiteral.class::isInstance)
-                    ? found ? "1" : "0"
-                    : "";
-        } else if (sql.outcome() == Operation.Outcome.ROWS && sql.role().returnsRows()) {
-            if (rows == StatementApis.Rows.ONE && !found) {
-                call.frame().exits().raise(state, Thrown.OF_LIBRARY);
-                return List.of();
-            }
-            constant = rows == StatementApis.Rows.ALL
-                    ? found ? Tracked.ROWS : Tracked.NO_ROWS
-                    : rows == StatementApis.Rows.ONE_OR_NULL && !found ? Tracked.NULL : "";
-        }
-        return List.of(state.giving(Tracked.UNKNOWN.is(constant)));
-    }
-
     /** Runs the statement of a mapper's or repository's method. */
     List<State.Result> declared(SourceCalls.Invocation invocation, Member method, State entry) {
         Frame frame = invocation.frame();
@@ -298,7 +160,7 @@ record DatabaseCalls(Interpreter run) {
                 ClaimId.union(own, invocation.sites()));
         boolean joins = run.model.sql().joinsThread(method)
                 && run.model.wiring().joinsThread(frame.member(), call.call(), run.goal.trustsWiring());
-        String connection = connection(call, joins);
+        ConnectionId connection = connection(call, joins);
         List<ExecutedSql.Sql> sql = run.model.sql().of(method);
         State state = run.escape(frame, call.arguments(), entry);
         run.model
@@ -309,51 +171,20 @@ record DatabaseCalls(Interpreter run) {
                 connection,
                 sql,
                 state,
-                (after, found) -> declared(method, sql.get(0).role(), found, after));
+                (after, found) -> new CheckResults(run.model)
+                        .ofDeclared(method, sql.get(0).role(), found, after));
     }
 
-    private List<State.Result> declared(Member method, StatementRole role, boolean found, State state) {
-        String type = run.model.callee(method).result();
-        boolean isFlag = Names.unboxed(type).equals("boolean") || type.endsWith("Boolean");
-        boolean isCount = Callee.COUNTS.contains(type) && !type.endsWith("[]");
-        String count = isFlag ? String.valueOf(found) : found ? "1" : "0";
-        String constant = "";
-        if (!role.returnsRows() || role.check().orElseThrow().counts()) {
-            constant = isCount ? count : "";
-            if (isCount
-                    && !isFlag
-                    && !found
-                    && !role.returnsRows()
-                    && run.model.wiring().mayBatch(method)) {
-                return List.of(
-                        state.giving(Tracked.UNKNOWN.is(count)),
-                        state.marked(BATCHED).giving(Tracked.UNKNOWN.is(BATCHED)));
-            }
-        } else if (StatementApis.holdsRows(type)) {
-            constant = found ? Tracked.ROWS : Tracked.NO_ROWS;
-        } else if (role.isQuery() || !isCount || run.model.sql().isDeclaredAsQuery(method)) {
-            boolean isPrimitive = isCount && !type.contains(".") && Character.isLowerCase(type.charAt(0));
-            // Without a row, a library throws, or gives a primitive its default value.
-            boolean isNullable = !isPrimitive
-                    && (Containers.isValue(type) || run.model.graph().isApplication(type));
-            constant = isPrimitive && !found
-                    ? count
-                    : isNullable && !found
-                            ? Tracked.NULL
-                            : isNullable && !Containers.isValue(type) ? Tracked.NOT_NULL : "";
-        }
-        return List.of(state.giving(Tracked.UNKNOWN.is(constant)));
-    }
-
-    private static String connection(SourceCalls.Invocation call, boolean joinsThread) {
-        String own = call.receiver().connection();
-        return !own.isEmpty() ? own : joinsThread ? call.frame().scope().thread() : Tracked.Handle.ANY;
+    private static ConnectionId connection(SourceCalls.Invocation call, boolean joinsThread) {
+        return call.receiver()
+                .connection()
+                .or(joinsThread ? call.frame().scope().thread() : ConnectionId.UNKNOWN);
     }
 
     /** Sends a statement. {@code answer} gives the result of a claim check that has, or has not, found its row. */
     private List<State.Result> execute(
             SourceCalls.Invocation call,
-            String connection,
+            ConnectionId connection,
             List<ExecutedSql.Sql> sql,
             State entry,
             BiFunction<State, Boolean, List<State.Result>> answer) {
@@ -394,7 +225,7 @@ record DatabaseCalls(Interpreter run) {
 
     /** Returns the claim that every possible text of a statement checks. */
     private Optional<ClaimId> checked(
-            SourceCalls.Invocation call, String connection, List<ExecutedSql.Sql> sql, State state) {
+            SourceCalls.Invocation call, ConnectionId connection, List<ExecutedSql.Sql> sql, State state) {
         Set<Optional<ClaimId>> claims = new HashSet<>();
         for (ExecutedSql.Sql each : sql) {
             Optional<String> flaw = each.role().flaw();
@@ -406,7 +237,7 @@ record DatabaseCalls(Interpreter run) {
                 boolean isOwnKey = check.key().stream()
                         .map(key -> each.bound().of(key, call, state))
                         .allMatch(key -> key.exact()
-                                && !KnownValues.isNumber(key.constant())
+                                && !key.constant().isNumber()
                                 && epoch.claims().containsAll(key.claims()));
                 boolean mayBeCached = each.isMapperQuery()
                         && state.on(connection).filter(Transaction::failed).isPresent();

@@ -153,7 +153,7 @@ record ExpressionInterpreter(Interpreter run) {
                             old.with(ClaimId.union(
                                             old.claims(), Tracked.from(stored).claims()))
                                     .asExact(exact)
-                                    .is(""));
+                                    .is(Constant.UNKNOWN));
                 })
                 .orElse(state);
     }
@@ -168,7 +168,7 @@ record ExpressionInterpreter(Interpreter run) {
                     frame,
                     each.span(),
                     frame.body().types().type(variable),
-                    state.giving(matched.value().is("")));
+                    state.giving(matched.value().is(Constant.UNKNOWN)));
             state = typed.state().with(frame.slot(variable), typed.value());
         }
         return state;
@@ -183,8 +183,8 @@ record ExpressionInterpreter(Interpreter run) {
             return List.of(state.giving(frame.call().self()));
         }
         Optional<KnownField> field = types.field(name);
-        String constant = KnownValues.of(name, field);
-        if (!constant.isEmpty() || types.named(name).isPresent()) {
+        Constant constant = KnownValues.of(name, field);
+        if (constant.isKnown() || types.named(name).isPresent()) {
             return List.of(state.giving(Tracked.of(constant)));
         } else if (name instanceof Expression.Select select && !Trees.isThis(select.target())) {
             return evaluate(frame, select.target(), state).stream()
@@ -197,7 +197,7 @@ record ExpressionInterpreter(Interpreter run) {
         if (field.isPresent() && StatementApis.keepsConnection(type.name())) {
             // Other threads may commit on it, which only the proof of a lock has always ruled out.
             return List.of(state.giving(
-                    Tracked.on(run.goal.trustsWiring() ? field.get().qualifiedName() : Tracked.Handle.ANY)));
+                    Tracked.on(run.goal.trustsWiring() ? ConnectionId.inField(field.get()) : ConnectionId.UNKNOWN)));
         }
         // A field that can be replaced may hold another claim each time that it is read.
         boolean isOfSelf = holdsClaim
@@ -220,7 +220,7 @@ record ExpressionInterpreter(Interpreter run) {
         Tracked value = Tracked.from(List.of(whole))
                 .asExact(whole.exact())
                 .asEpoch(whole.exact() && run.model.types().readsEpoch(frame.body(), access))
-                .with(new Tracked.Handle("", whole.handle().context(), Set.of()));
+                .with(new Tracked.Handle(ConnectionId.NONE, whole.handle().context(), Set.of()));
         return run.typed(frame, access.span(), frame.body().type(access), owner.with(value));
     }
 
@@ -231,7 +231,7 @@ record ExpressionInterpreter(Interpreter run) {
                     run.model.module().qualified(created.type(), frame.member().in());
             return run.calls.call(frame, frame.syntax().asCall(created), state).stream()
                     .map(each ->
-                            each.with(each.value().is(Tracked.NOT_NULL).holding(new Thrown(name, true, false, false))))
+                            each.with(each.value().is(Constant.NOT_NULL).holding(new Thrown(name, true, false, false))))
                     .toList();
         }
         boolean isFunction = type.get().methods().size() == 1
@@ -267,10 +267,10 @@ record ExpressionInterpreter(Interpreter run) {
             values.stream()
                     .filter(each -> each.value().mayBe(decisive))
                     .forEach(each -> results.add(
-                            each.with(Tracked.from(List.of(each.value())).is(String.valueOf(decisive)))));
+                            each.with(Tracked.from(List.of(each.value())).is(Constant.of(decisive)))));
             states = State.merge(StatementInterpreter.where(values, !decisive));
         }
-        states.forEach(each -> results.add(each.giving(Tracked.UNKNOWN.is(String.valueOf(!decisive)))));
+        states.forEach(each -> results.add(each.giving(Tracked.UNKNOWN.is(Constant.of(!decisive)))));
         return results;
     }
 

@@ -20,9 +20,6 @@ import java.util.stream.Stream;
  */
 record Frame(Call call, int context, Scope scope, List<String> checked, Exits exits) {
 
-    /** The connection that Spring binds to the thread of the first method. */
-    static final String THREAD = "thread";
-
     /**
      * One call of a method, which its closures share.
      *
@@ -42,11 +39,17 @@ record Frame(Call call, int context, Scope scope, List<String> checked, Exits ex
      * @param element the claim that the innermost loop over claims has reached
      * @param doubt why the code has no transaction although it seems to
      */
-    record Scope(String thread, String context, String aspect, Optional<ClaimId> element, Optional<Gap> doubt) {
+    record Scope(
+            ConnectionId thread,
+            ConnectionId context,
+            ConnectionId aspect,
+            Optional<ClaimId> element,
+            Optional<Gap> doubt) {
 
-        static final Scope START = new Scope(THREAD, THREAD, "", Optional.empty(), Optional.empty());
+        static final Scope START = new Scope(
+                ConnectionId.THREAD, ConnectionId.THREAD, ConnectionId.NONE, Optional.empty(), Optional.empty());
 
-        Scope on(String connection, String entities) {
+        Scope on(ConnectionId connection, ConnectionId entities) {
             return new Scope(connection, entities, aspect, element, doubt);
         }
 

@@ -61,7 +61,7 @@ interface Goal {
             Frame frame,
             Span root,
             Span at,
-            String connection,
+            ConnectionId connection,
             Set<Site> sites,
             Set<ClaimId> claims,
             List<StatementRole> roles) {}

@@ -46,6 +46,7 @@ final class Interpreter {
     final SourceCalls calls = new SourceCalls(this);
     final LibraryCalls libraries = new LibraryCalls(this);
     final DatabaseCalls database = new DatabaseCalls(this);
+    final ConnectionCalls connections = new ConnectionCalls(this);
     final Boundaries boundaries = new Boundaries(this);
 
     private final Map<List<Object>, Integer> places = new HashMap<>();
@@ -84,7 +85,7 @@ final class Interpreter {
                                     .with(Set.of(new ClaimId(place, type.isContainer())))
                                     .asEpoch(true)
                             : StatementApis.keepsConnection(type.name())
-                                    ? Tracked.on("parameter " + place)
+                                    ? Tracked.on(ConnectionId.ofSession(place))
                                     : typed(frame, parameter.span(), type, State.START.giving(Tracked.INPUT))
                                             .value());
         }
@@ -202,16 +203,18 @@ final class Interpreter {
      */
     State detached(
             Frame frame, Span at, State state, boolean maySwallow, BiFunction<Frame, State, List<State.Result>> code) {
-        String thread = "task " + place(frame, at);
-        Frame inner = frame.with(
-                        new Frame.Scope(thread, thread, "", frame.scope().element(), Optional.of(Gap.CALLBACK)))
+        ConnectionId thread = ConnectionId.ofThread(place(frame, at));
+        Frame inner = frame.with(new Frame.Scope(
+                        thread, thread, ConnectionId.NONE, frame.scope().element(), Optional.of(Gap.CALLBACK)))
                 .nested();
         State start = new State(
-                state.values(), Map.of("probe", Transaction.begin(false).check(PROBE)), state.marks());
+                state.values(),
+                Map.of(ConnectionId.CALLER, Transaction.begin(false).check(PROBE)),
+                state.marks());
         List<State> ends = new ArrayList<>();
         code.apply(inner, start).forEach(each -> ends.add(each.state()));
-        Predicate<State> isDisturbed =
-                end -> end.on("probe").filter(probe -> !probe.failed()).isEmpty();
+        Predicate<State> isDisturbed = end ->
+                end.on(ConnectionId.CALLER).filter(probe -> !probe.failed()).isEmpty();
         boolean disturbs = ends.stream().anyMatch(isDisturbed)
                 || (maySwallow
                         && inner.exits().all().stream().map(Exits.Exit::state).anyMatch(isDisturbed));
@@ -240,7 +243,7 @@ final class Interpreter {
     }
 
     /** Ends the transaction of a connection with a commit. */
-    State commit(State state, String connection, Gap fault) {
+    State commit(State state, ConnectionId connection, Gap fault) {
         state.on(connection)
                 .filter(each -> !each.rollbackOnly())
                 .ifPresent(each ->

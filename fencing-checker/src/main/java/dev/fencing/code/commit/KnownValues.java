@@ -6,80 +6,82 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Computes with the constants by which code learns whether a check has found its row. An unknown result is empty. */
+/** Computes with the constants by which code learns whether a check has found its row. */
 final class KnownValues {
 
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d{0,17})");
-    private static final Set<String> BOOLEANS = Set.of("true", "false");
-    private static final Set<String> OBJECTS = Set.of(Tracked.NOT_NULL, Tracked.ROWS, Tracked.NO_ROWS);
-    private static final String ENUM = "#";
 
     private KnownValues() {}
 
-    static String of(Expression.Value literal) {
+    static Constant of(Expression.Value literal) {
         String text = literal.asWritten().replaceFirst("(?<=\\d)[lL]$", "");
-        return isNumber(text) || BOOLEANS.contains(text) || text.equals(Tracked.NULL) ? text : "";
+        return switch (text) {
+            case "true" -> Constant.TRUE;
+            case "false" -> Constant.FALSE;
+            case "null" -> Constant.NULL;
+            default -> NUMBER.matcher(text).matches() ? Constant.of(Long.parseLong(text)) : Constant.UNKNOWN;
+        };
     }
 
     /** Returns the value of a constant, such as {@code Boolean.TRUE} or that of an enum. */
-    static String of(Expression name, Optional<KnownField> field) {
+    static Constant of(Expression name, Optional<KnownField> field) {
         if (name instanceof Expression.Select select
                 && Trees.nameOf(select.target()).equals("Boolean")) {
-            return Optional.of(select.name().toLowerCase(Locale.ROOT))
-                    .filter(BOOLEANS::contains)
-                    .orElse("");
+            return switch (select.name()) {
+                case "TRUE" -> Constant.TRUE;
+                case "FALSE" -> Constant.FALSE;
+                default -> Constant.UNKNOWN;
+            };
         }
         return field.filter(each -> each.field().isFinal())
-                .flatMap(each -> each.field()
-                        .initializer()
-                        .map(value -> value instanceof Expression.Value literal
-                                ? of(literal)
-                                : each.in().type().kind() == TypeDeclaration.Kind.ENUM
-                                                && value instanceof Expression.New
-                                                && each.field()
-                                                        .type()
-                                                        .equals(each.in().type().name())
-                                        ? ENUM + each.field().name()
-                                        : ""))
-                .orElse("");
+                .map(KnownValues::ofFinal)
+                .orElse(Constant.UNKNOWN);
     }
 
-    static boolean isNumber(String constant) {
-        return NUMBER.matcher(constant).matches();
+    private static Constant ofFinal(KnownField known) {
+        Expression value = known.field().initializer().orElse(null);
+        if (value instanceof Expression.Value literal) {
+            return of(literal);
+        }
+        TypeDeclaration owner = known.in().type();
+        boolean isEnumConstant = owner.kind() == TypeDeclaration.Kind.ENUM
+                && value instanceof Expression.New
+                && known.field().type().equals(owner.name());
+        return isEnumConstant ? Constant.ofEnum(known.field().name()) : Constant.UNKNOWN;
     }
 
     /** Whether a value is known to select a case. */
     static boolean matches(Tracked value, Expression label) {
         return value.constant()
-                .equals(label instanceof Expression.Value literal ? of(literal) : ENUM + Trees.nameOf(label));
+                .equals(label instanceof Expression.Value literal ? of(literal) : Constant.ofEnum(Trees.nameOf(label)));
     }
 
-    static String apply(String operator, List<Tracked> operands) {
+    static Constant apply(String operator, List<Tracked> operands) {
         if (operands.size() == 1) {
-            String value = operands.get(0).constant();
-            return operator.equals("!") ? not(value) : "";
+            Constant value = operands.get(0).constant();
+            return operator.equals("!") ? value.not() : Constant.UNKNOWN;
         } else if (operands.size() != 2) {
-            return "";
+            return Constant.UNKNOWN;
         }
-        String left = operands.get(0).constant();
-        String right = operands.get(1).constant();
+        Constant left = operands.get(0).constant();
+        Constant right = operands.get(1).constant();
         if (operator.equals("==") || operator.equals("!=")) {
-            return operator.equals("==") ? equal(left, right) : not(equal(left, right));
-        } else if (!isNumber(left) || !isNumber(right)) {
-            return "";
+            return operator.equals("==")
+                    ? left.isEqualTo(right)
+                    : left.isEqualTo(right).not();
+        } else if (!left.isNumber() || !right.isNumber()) {
+            return Constant.UNKNOWN;
         }
-        int order = Long.compare(Long.parseLong(left), Long.parseLong(right));
+        int order = Long.compare(left.number(), right.number());
         return switch (operator) {
-            case "<" -> String.valueOf(order < 0);
-            case "<=" -> String.valueOf(order <= 0);
-            case ">" -> String.valueOf(order > 0);
-            case ">=" -> String.valueOf(order >= 0);
-            default -> "";
+            case "<" -> Constant.of(order < 0);
+            case "<=" -> Constant.of(order <= 0);
+            case ">" -> Constant.of(order > 0);
+            case ">=" -> Constant.of(order >= 0);
+            default -> Constant.UNKNOWN;
         };
     }
 
@@ -92,18 +94,19 @@ final class KnownValues {
                 && arguments.size() == (owner.equals("java.util.Objects") ? 2 : 1)) {
             Tracked other = arguments.size() == 2 ? arguments.get(1) : receiver;
             // An Integer does not equal a Long of the same value.
-            String equal = equal(other.constant(), first.constant());
-            return Optional.of(computed.is(isNumber(first.constant()) && equal.equals("true") ? "" : equal));
+            Constant equal = other.constant().isEqualTo(first.constant());
+            return Optional.of(
+                    computed.is(first.constant().isNumber() && equal.equals(Constant.TRUE) ? Constant.UNKNOWN : equal));
         }
         if (arguments.size() == 1 || (owner.equals("java.util.Objects") && arguments.size() == 2)) {
-            String isNull = equal(first.constant(), Tracked.NULL);
+            Constant isNull = first.constant().isEqualTo(Constant.NULL);
             Tracked known = switch (owner + "." + method) {
                 case "java.util.Objects.isNull" -> computed.is(isNull);
-                case "java.util.Objects.nonNull" -> computed.is(not(isNull));
+                case "java.util.Objects.nonNull" -> computed.is(isNull.not());
                 case "java.util.Objects.requireNonNull" -> first;
-                case "java.util.Optional.of" -> first.is(Tracked.ROWS);
+                case "java.util.Optional.of" -> first.is(Constant.ROWS);
                 case "java.util.Optional.ofNullable" ->
-                    first.is(isNull.isEmpty() ? "" : isNull.equals("true") ? Tracked.NO_ROWS : Tracked.ROWS);
+                    first.is(isNull.isKnown() ? Constant.rows(isNull.equals(Constant.FALSE)) : Constant.UNKNOWN);
                 default -> null;
             };
             if (known != null && first.closure().isEmpty()) {
@@ -111,7 +114,7 @@ final class KnownValues {
             }
         }
         if (owner.equals("java.util.Optional") && method.equals("empty")) {
-            return Optional.of(Tracked.of(Tracked.NO_ROWS));
+            return Optional.of(Tracked.of(Constant.NO_ROWS));
         } else if (arguments.isEmpty() && method.matches("(int|long|boolean)Value")) {
             return Optional.of(receiver);
         }
@@ -119,33 +122,18 @@ final class KnownValues {
     }
 
     private static Optional<Tracked> ofRows(String method, Tracked rows, Tracked argument) {
-        boolean none = rows.constant().equals(Tracked.NO_ROWS);
-        if (!none && !rows.constant().equals(Tracked.ROWS)) {
+        boolean none = rows.constant().equals(Constant.NO_ROWS);
+        if (!none && !rows.constant().equals(Constant.ROWS)) {
             return Optional.empty();
         }
         return Optional.ofNullable(
                 switch (method) {
-                    case "isEmpty" -> Tracked.UNKNOWN.is(String.valueOf(none));
-                    case "isPresent", "isNotEmpty" -> Tracked.UNKNOWN.is(String.valueOf(!none));
-                    case "size" -> Tracked.UNKNOWN.is(none ? "0" : "");
-                    case "next", "hasNext" -> Tracked.UNKNOWN.is(none ? "false" : "");
+                    case "isEmpty" -> Tracked.UNKNOWN.is(Constant.of(none));
+                    case "isPresent", "isNotEmpty" -> Tracked.UNKNOWN.is(Constant.of(!none));
+                    case "size" -> Tracked.UNKNOWN.is(none ? Constant.of(0) : Constant.UNKNOWN);
+                    case "next", "hasNext" -> Tracked.UNKNOWN.is(none ? Constant.FALSE : Constant.UNKNOWN);
                     case "orElse" -> none && argument.closure().isEmpty() ? argument : null;
                     default -> none && StatementApis.keepsNoRows(method) ? rows : null;
                 });
-    }
-
-    private static String equal(String left, String right) {
-        if (left.isEmpty() || right.isEmpty()) {
-            return "";
-        }
-        boolean comparable = left.equals(Tracked.NULL)
-                || right.equals(Tracked.NULL)
-                || !(OBJECTS.contains(left) || OBJECTS.contains(right));
-        // Constants of different enums can have the same name, and then no code compares them with ==.
-        return comparable ? String.valueOf(left.equals(right)) : "";
-    }
-
-    private static String not(String value) {
-        return BOOLEANS.contains(value) ? String.valueOf(value.equals("false")) : "";
     }
 }

@@ -1,5 +1,6 @@
 package dev.fencing.code.commit;
 
+import dev.fencing.code.library.CallbackUse;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.PlainCalls;
@@ -22,7 +23,10 @@ record LibraryCalls(Interpreter run) {
     List<State.Result> call(SourceCalls.Invocation call, State state) {
         return run.boundaries
                 .callback(call, state)
-                .or(() -> run.database.call(call, state))
+                .or(() -> run.connections.call(call, state))
+                .or(() -> run.model.sql().isStatement(call.frame().body(), call.call())
+                        ? Optional.of(run.database.direct(call, state))
+                        : Optional.empty())
                 .or(() -> assertion(call, state))
                 .or(() -> inPlace(call, state))
                 .or(() -> KnownValues.call(call.owner(), call.name(), call.receiver(), call.arguments())
@@ -112,14 +116,16 @@ record LibraryCalls(Interpreter run) {
     /** Ends the path if a method throws for the value that it is given. */
     private Optional<List<State.Result>> assertion(SourceCalls.Invocation call, State state) {
         Frame frame = call.frame();
-        Optional<String> refused = PlainCalls.refusedBy(call.owner(), call.name());
+        Optional<Constant> refused = PlainCalls.refusedBy(call.owner(), call.name())
+                .map(each -> switch (each) {
+                    case FALSE -> Constant.FALSE;
+                    case NULL -> Constant.NULL;
+                    case EMPTY -> Constant.NO_ROWS;
+                });
         boolean fails = refused.isPresent()
                 ? !call.arguments().isEmpty()
-                        && call.arguments()
-                                .get(0)
-                                .constant()
-                                .equals(refused.get().equals("empty") ? Tracked.NO_ROWS : refused.get())
-                : call.receiver().constant().equals(Tracked.NO_ROWS)
+                        && call.arguments().get(0).constant().equals(refused.get())
+                : call.receiver().constant().equals(Constant.NO_ROWS)
                         && call.arguments().stream()
                                 .allMatch(each -> each.closure().isEmpty())
                         && StatementApis.requiresRow(
@@ -140,13 +146,13 @@ record LibraryCalls(Interpreter run) {
         }
         Frame frame = call.frame();
         Tracked rows = call.receiver();
-        boolean isEmpty = rows.constant().equals(Tracked.NO_ROWS);
+        boolean isEmpty = rows.constant().equals(Constant.NO_ROWS);
         List<State.Result> results = new ArrayList<>();
         List<Closure> ofElements = new ArrayList<>(closures);
         if (PlainCalls.takesFallback(call.name())
                 && call.arguments().get(call.arguments().size() - 1).closure().isPresent()) {
             Closure fallback = ofElements.remove(ofElements.size() - 1);
-            for (State.Result each : rows.constant().equals(Tracked.ROWS)
+            for (State.Result each : rows.constant().equals(Constant.ROWS)
                     ? List.<State.Result>of()
                     : run.closure(frame, fallback, List.of(), entry)) {
                 if (call.name().equals("orElseThrow")) {
@@ -176,7 +182,8 @@ record LibraryCalls(Interpreter run) {
             for (State state : head) {
                 Tracked any = Tracked.from(given)
                         .asExact(rows.exact())
-                        .with(new Tracked.Handle("", rows.handle().context(), Set.of()));
+                        .with(new Tracked.Handle(
+                                ConnectionId.NONE, rows.handle().context(), Set.of()));
                 State.Result one = run.typed(
                         frame,
                         ofElements.isEmpty()
@@ -212,7 +219,7 @@ record LibraryCalls(Interpreter run) {
                 .asExact(maps ? returned.stream().allMatch(Tracked::exact) : rows.exact())
                 .asEpoch(!maps && rows.epoch())
                 .with(new Tracked.Handle(
-                        "",
+                        ConnectionId.NONE,
                         maps
                                 ? returned.get(returned.size() - 1).handle().context()
                                 : rows.handle().context(),
@@ -227,7 +234,7 @@ record LibraryCalls(Interpreter run) {
     private boolean runsInPlace(SourceCalls.Invocation call) {
         BodySyntax syntax = call.frame().syntax();
         if (!PlainCalls.isStream(call.owner())) {
-            return PlainCalls.runsAtOnce(call.owner(), call.name())
+            return !CallbackUse.of(call.owner(), call.name()).maySwallow()
                     && Trees.chain(call.call()).stream()
                             .noneMatch(step -> step.name().startsWith("parallel"));
         }

@@ -204,7 +204,7 @@ public final class LockProofs implements Locks {
 
         @Override
         public State execute(Execution execution, State before) {
-            String connection = execution.connection();
+            ConnectionId connection = execution.connection();
             State state = before;
             for (Site site : execution.sites()) {
                 boolean isOwn = execution.frame().member().equals(member)
@@ -214,15 +214,13 @@ public final class LockProofs implements Locks {
                     boolean isHeld = state.on(connection)
                                     .filter(each -> each.held().contains(LOCK))
                                     .isPresent()
-                            || (onlySession
-                                    && (connection.startsWith("connection")
-                                            || connection.startsWith("parameter")
-                                            || connection.contains(".")));
+                            || (onlySession && connection.keepsSession());
                     isMet = true;
                     isBroken |= state.marks().stream()
-                            .anyMatch(mark -> mark.startsWith(FIRST) && !(isHeld && mark.equals(FIRST + connection)));
+                            .anyMatch(mark -> mark instanceof Mark.Locked locked
+                                    && !(isHeld && locked.connection().equals(connection)));
                 } else if (isOwn || execution.roles().stream().anyMatch(StatementRole::locksClaims)) {
-                    state = state.marked(FIRST + connection).update(connection, each -> each.check(LOCK));
+                    state = state.marked(new Mark.Locked(connection)).update(connection, each -> each.check(LOCK));
                     hasLocked = true;
                 }
             }

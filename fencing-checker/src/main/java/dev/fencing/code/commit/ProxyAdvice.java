@@ -15,7 +15,6 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,13 +35,12 @@ record ProxyAdvice(
     /**
      * The settings of {@code @Transactional}.
      *
-     * @param propagation empty if it is not known
-     * @param manager empty for the default one
+     * @param manager its name as in the annotation, unless that cannot be read
      */
     record Rules(
             ProgramIndex module,
-            String propagation,
-            String manager,
+            Propagation propagation,
+            Optional<String> manager,
             List<String> rollbackFor,
             List<String> rollbackForNames,
             List<String> commitFor) {
@@ -77,7 +75,13 @@ record ProxyAdvice(
         boolean hasBody = method.method().body().isPresent();
         return new ProxyAdvice(
                 isComposed(graph, method)
-                        ? Optional.of(new Rules(module, "", "", List.of(), List.of(), List.of(Thrown.THROWABLE)))
+                        ? Optional.of(new Rules(
+                                module,
+                                Propagation.UNKNOWN,
+                                Optional.empty(),
+                                List.of(),
+                                List.of(),
+                                List.of(Thrown.THROWABLE)))
                         : new DeclaredTransactions(graph).written(method).map(each -> rules(module, method, each)),
                 hasBody
                         && own.stream().anyMatch(SpringTransactions::isJdbiTransaction)
@@ -123,26 +127,26 @@ record ProxyAdvice(
                 Attribute.constants(annotation, element).stream().map(type -> module.qualified(type, method.in()));
         // The value is the propagation in Jakarta's annotation, and the manager in Spring's.
         List<String> value = Attribute.constants(annotation, "value").stream()
-                .filter(SpringTransactions.PROPAGATIONS::contains)
+                .filter(each -> Propagation.named(each) != Propagation.UNKNOWN)
                 .toList();
-        String propagation = Stream.concat(value.stream(), Attribute.constants(annotation, "propagation").stream())
+        Propagation propagation = Stream.concat(value.stream(), Attribute.constants(annotation, "propagation").stream())
                 .findFirst()
-                .orElse("REQUIRED");
-        String manager = Stream.of("value", "transactionManager")
+                .map(Propagation::named)
+                .orElse(Propagation.REQUIRED);
+        List<List<String>> managers = Stream.of("value", "transactionManager")
                 .filter(element -> value.isEmpty() && annotation.value(element).isPresent())
-                .map(element -> module.strings(annotation, element, method.in()).stream()
-                        .findFirst()
-                        .orElse("?"))
-                .collect(Collectors.joining());
+                .map(element -> module.strings(annotation, element, method.in()))
+                .toList();
+        Optional<String> manager = managers.contains(List.of())
+                ? Optional.empty()
+                : Optional.of(managers.stream().map(names -> names.get(0)).collect(Collectors.joining()));
         boolean isReadOnly = annotation
                 .value("readOnly")
                 .filter(each -> !Trees.isLiteral(each, "false"))
                 .isPresent();
         return new Rules(
                 module,
-                !isReadOnly
-                        ? propagation
-                        : Set.of("REQUIRED", "MANDATORY", "SUPPORTS").contains(propagation) ? "SUPPORTS" : "",
+                isReadOnly ? propagation.withoutOwnTransaction() : propagation,
                 manager,
                 Stream.of("rollbackFor", "rollbackOn").flatMap(types).toList(),
                 module.strings(annotation, "rollbackForClassName", method.in()).stream()

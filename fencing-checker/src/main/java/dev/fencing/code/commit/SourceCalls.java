@@ -99,7 +99,7 @@ record SourceCalls(Interpreter run) {
             if (isData
                     && !Containers.isValue(type.name())
                     && run.model.types().of(type) != ClaimTypes.Count.ONE
-                    && (value.connection().isEmpty() || !StatementApis.keepsConnection(type.name()))
+                    && (value.connection().isNone() || !StatementApis.keepsConnection(type.name()))
                     && (hasSource || stores || Containers.mutates(call.name()))) {
                 state = run.expressions.absorb(frame, operand, values, state);
             }
@@ -188,7 +188,7 @@ record SourceCalls(Interpreter run) {
                         Math.min(
                                 invocation.arguments().size(),
                                 invocation.call().arguments().size()))
-                .anyMatch(i -> !Set.of("", Tracked.NOT_NULL)
+                .anyMatch(i -> !Set.of(Constant.UNKNOWN, Constant.NOT_NULL)
                                 .contains(invocation.arguments().get(i).constant())
                         && !(invocation.call().arguments().get(i) instanceof Expression.Value));
         boolean givesClaim = !model.claims(target)
@@ -208,7 +208,7 @@ record SourceCalls(Interpreter run) {
                                         model.callee(target).result())
                                 || invocation.operands().stream()
                                         .anyMatch(each -> each.closure().isPresent()
-                                                || !each.connection().isEmpty()
+                                                || !each.connection().isNone()
                                                 || !each.handle().prepared().isEmpty())));
     }
 

@@ -20,7 +20,7 @@ import java.util.function.UnaryOperator;
  * @param transactions by connection; one that is missing may be in auto-commit mode
  * @param marks what a {@link Goal} remembers about a path
  */
-record State(Map<Slot, Tracked> values, Map<String, Transaction> transactions, Set<String> marks) {
+record State(Map<Slot, Tracked> values, Map<ConnectionId, Transaction> transactions, Set<Mark> marks) {
 
     static final State START = new State(Map.of(), Map.of(), Set.of());
 
@@ -97,40 +97,41 @@ record State(Map<Slot, Tracked> values, Map<String, Transaction> transactions, S
     }
 
     /** Makes room for a new connection. The objects of the previous one from the same place are of no known one. */
-    State disconnect(String connection) {
+    State disconnect(ConnectionId connection) {
         return changed(all -> all.replaceAll((slot, value) -> value.connection().equals(connection)
                 ? value.with(value.handle().join(Tracked.Handle.NONE))
                 : value));
     }
 
-    State marked(String mark) {
+    State marked(Mark mark) {
         return new State(values, transactions, ClaimId.union(marks, Set.of(mark)));
     }
 
-    Optional<Transaction> on(String connection) {
+    Optional<Transaction> on(ConnectionId connection) {
         return Optional.ofNullable(transactions.get(connection));
     }
 
     /** Sets the transaction of a connection, or ends it. */
-    State with(String connection, Optional<Transaction> transaction) {
-        Map<String, Transaction> all = new HashMap<>(transactions);
-        all.compute(connection, (key, old) -> connection.equals(Tracked.Handle.ANY) ? null : transaction.orElse(null));
+    State with(ConnectionId connection, Optional<Transaction> transaction) {
+        Map<ConnectionId, Transaction> all = new LinkedHashMap<>(transactions);
+        all.compute(
+                connection, (key, old) -> connection.equals(ConnectionId.UNKNOWN) ? null : transaction.orElse(null));
         return new State(values, all, marks);
     }
 
-    State update(String connection, UnaryOperator<Transaction> change) {
+    State update(ConnectionId connection, UnaryOperator<Transaction> change) {
         return with(connection, on(connection).map(change));
     }
 
     State updateAll(UnaryOperator<Transaction> change) {
-        Map<String, Transaction> all = new HashMap<>(transactions);
+        Map<ConnectionId, Transaction> all = new LinkedHashMap<>(transactions);
         all.replaceAll((connection, each) -> change.apply(each));
         return new State(values, all, marks);
     }
 
     Object key() {
         Budget.spend(1000);
-        Map<String, Object> key = new HashMap<>();
+        Map<ConnectionId, Object> key = new HashMap<>();
         transactions.forEach((connection, each) -> key.put(connection, each.key()));
         return List.of(key, marks);
     }
@@ -144,7 +145,7 @@ record State(Map<Slot, Tracked> values, Map<String, Transaction> transactions, S
             all.replaceAll((slot, value) -> value.join(other.get(slot)));
             other.values.forEach((slot, value) -> all.computeIfAbsent(slot, any -> value.join(Tracked.UNKNOWN)));
         });
-        Map<String, Transaction> all = new HashMap<>(transactions);
+        Map<ConnectionId, Transaction> all = new LinkedHashMap<>(transactions);
         other.transactions.forEach((connection, each) -> all.merge(connection, each, Transaction::join));
         return new State(joined.values, all, marks);
     }

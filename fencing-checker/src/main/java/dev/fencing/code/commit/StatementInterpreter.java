@@ -118,7 +118,7 @@ record StatementInterpreter(Interpreter run) {
         if (loop.over().isPresent()) {
             for (State.Result each : values(frame, loop.over(), entry)) {
                 ends.addAll(
-                        each.value().constant().equals(Tracked.NO_ROWS)
+                        each.value().constant().equals(Constant.NO_ROWS)
                                 ? List.of(each.state())
                                 : run.repeat(
                                         List.of(each.state()),
@@ -144,8 +144,10 @@ record StatementInterpreter(Interpreter run) {
     /** Runs the body of an enhanced {@code for} with one element. */
     private List<State> visit(Frame frame, Statement.Loop loop, State.Result container, List<String> labels) {
         Statement variable = loop.before().get(0);
-        State state =
-                declare(frame, variable, container.with(container.value().is("").asEpoch(false)));
+        State state = declare(
+                frame,
+                variable,
+                container.with(container.value().is(Constant.UNKNOWN).asEpoch(false)));
         Tracked element = state.get(frame.slot(frame.syntax().declaredBy(variable)));
         return round(
                 frame.with(frame.scope()
@@ -170,7 +172,7 @@ record StatementInterpreter(Interpreter run) {
         List<State> ends = new ArrayList<>();
         for (State.Result selected : values(frame, Optional.of(selector), entry)) {
             Optional<Statement.Case> match = cases.stream()
-                    .filter(each -> !selected.value().constant().isEmpty()
+                    .filter(each -> selected.value().constant().isKnown()
                             && each.labels().stream().anyMatch(label -> KnownValues.matches(selected.value(), label)))
                     .findFirst();
             List<State> open = List.of();
@@ -260,7 +262,7 @@ record StatementInterpreter(Interpreter run) {
                 inner,
                 ends,
                 open -> open.stream()
-                        .map(state -> variable.map(each -> run.database.close(frame, each, state))
+                        .map(state -> variable.map(each -> run.connections.close(frame, each, state))
                                 .orElse(state))
                         .toList());
     }

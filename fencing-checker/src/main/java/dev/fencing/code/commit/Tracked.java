@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param claims the claims from which it is computed
  * @param exact whether it is a claim, an input, or an unchanged part of one, rather than computed or read from a table
  * @param epoch whether it is the epoch of its claim
- * @param constant a literal, an enum constant or one of the markers below; empty if unknown
  * @param handle the database object that it is or comes from
  * @param object its {@link Closure} or its {@link Thrown}
  */
@@ -21,46 +20,38 @@ record Tracked(
         Set<ClaimId> claims,
         boolean exact,
         boolean epoch,
-        String constant,
+        Constant constant,
         Handle handle,
         @Nullable Object object) {
 
-    static final String NULL = "null";
-    static final String NOT_NULL = "<object>";
-    static final String ROWS = "<rows>";
-    static final String NO_ROWS = "<no rows>";
-
-    static final Tracked UNKNOWN = new Tracked(Set.of(), false, false, "", Handle.NONE, null);
+    static final Tracked UNKNOWN = new Tracked(Set.of(), false, false, Constant.UNKNOWN, Handle.NONE, null);
     static final Tracked INPUT = UNKNOWN.asExact(true);
 
     /**
-     * Ties a value to the database. Each name is empty if there is none.
+     * Ties a value to the database.
      *
      * @param connection the connection on which it runs statements, unless it looks that up for each of them
      * @param context the connection of the persistence context that has loaded it
      * @param prepared the statements that it runs when it is executed
      */
-    record Handle(String connection, String context, Set<Site> prepared) {
+    record Handle(ConnectionId connection, ConnectionId context, Set<Site> prepared) {
 
-        static final Handle NONE = new Handle("", "", Set.of());
-
-        /** A connection on which no transaction is ever known. */
-        static final String ANY = "?";
+        static final Handle NONE = new Handle(ConnectionId.NONE, ConnectionId.NONE, Set.of());
 
         Handle join(Handle other) {
             return new Handle(
-                    connection.equals(other.connection) ? connection : ANY,
-                    context.equals(other.context) ? context : ANY,
+                    connection.join(other.connection),
+                    context.join(other.context),
                     ClaimId.union(prepared, other.prepared));
         }
     }
 
-    static Tracked of(String constant) {
+    static Tracked of(Constant constant) {
         return INPUT.is(constant);
     }
 
-    static Tracked on(String connection) {
-        return INPUT.with(new Handle(connection, "", Set.of()));
+    static Tracked on(ConnectionId connection) {
+        return INPUT.with(new Handle(connection, ConnectionId.NONE, Set.of()));
     }
 
     /** Returns a value that is computed from others. */
@@ -69,7 +60,7 @@ record Tracked(
                 operands.stream().flatMap(each -> each.claims.stream()).collect(Collectors.toSet()));
     }
 
-    Tracked is(String other) {
+    Tracked is(Constant other) {
         return new Tracked(claims, exact, epoch, other, handle, object);
     }
 
@@ -93,7 +84,7 @@ record Tracked(
         return new Tracked(claims, exact, epoch, constant, handle, other);
     }
 
-    String connection() {
+    ConnectionId connection() {
         return handle.connection();
     }
 
@@ -112,7 +103,7 @@ record Tracked(
 
     /** Whether it is not known to be the opposite. */
     boolean mayBe(boolean truth) {
-        return !constant.equals(String.valueOf(!truth));
+        return !constant.equals(Constant.of(!truth));
     }
 
     Tracked join(Tracked other) {
@@ -120,16 +111,16 @@ record Tracked(
             return this;
         }
         // Nothing can be done with null, so a variable that starts as null is what it is given later.
-        if (constant.equals(NULL) != other.constant.equals(NULL)) {
-            return (constant.equals(NULL) ? other : this)
+        if (constant.equals(Constant.NULL) != other.constant.equals(Constant.NULL)) {
+            return (constant.equals(Constant.NULL) ? other : this)
                     .with(ClaimId.union(claims, other.claims))
-                    .is("");
+                    .is(Constant.UNKNOWN);
         }
         return new Tracked(
                 ClaimId.union(claims, other.claims),
                 exact && other.exact,
                 epoch && other.epoch,
-                constant.equals(other.constant) ? constant : "",
+                constant.join(other.constant),
                 handle.join(other.handle),
                 Objects.equals(object, other.object) ? object : null);
     }

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -150,8 +151,9 @@ final class Wiring {
                                 in.type().annotations().stream().flatMap(each -> graph.withMetaAnnotations(in, each)))
                         .filter(each -> each.is(Transactions.ANNOTATION))
                         .anyMatch(each -> Stream.of("value", "propagation", "transactionManager")
-                                .anyMatch(element -> !Set.of("REQUIRED", "MANDATORY", "SUPPORTS")
-                                        .containsAll(Attribute.constants(each, element))));
+                                .anyMatch(element -> !Attribute.constants(each, element).stream()
+                                        .map(Propagation::named)
+                                        .allMatch(Propagation::joins)));
     }
 
     /** jOOQ joins only through Spring's proxy of the pool, which Boot gives it. */
@@ -256,15 +258,17 @@ final class Wiring {
                 .anyMatch(type -> module.type(type).isEmpty() && Transactions.bindsToThread(type, call.name()));
     }
 
-    /** Returns the propagations that a template may have. An empty one is unknown. */
-    Set<String> propagations(Member member, Expression template, boolean trusted) {
+    /** Returns the propagations that a template may have. */
+    Set<Propagation> propagations(Member member, Expression template, boolean trusted) {
         TemplateSettings.Settings settings = templates.of(member, template);
         boolean isKnown = trusted
                 || (settings.isTraced()
                         && !settings.isReadOnly()
                         && isOwnManager("")
                         && settings.managers().stream().allMatch(each -> isOwnPool(each.member(), each.at())));
-        return isKnown ? settings.propagations() : Set.of("");
+        return isKnown
+                ? settings.propagations().stream().map(Propagation::named).collect(Collectors.toSet())
+                : Set.of(Propagation.UNKNOWN);
     }
 
     private String typeOf(Mention use) {

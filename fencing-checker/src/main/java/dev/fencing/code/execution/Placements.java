@@ -4,6 +4,7 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.library.BackgroundWork;
+import dev.fencing.code.library.CallbackUse;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Exposed;
 import dev.fencing.code.library.Operation;
@@ -293,7 +294,7 @@ public final class Placements {
 
         return container
                 ? !Containers.stores(call.name()) && !isParallel(body.syntax(), call) && !comesParallel(body, call)
-                : ThreadTransactions.runsCallbackInPlace(owner, call.name())
+                : CallbackUse.of(owner, call.name()).isInPlace()
                         || graph.module().withSupertypes(owner).stream().anyMatch(Exposed::runsInPlace);
     }
 

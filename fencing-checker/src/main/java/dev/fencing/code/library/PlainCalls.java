@@ -4,8 +4,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** What a proof may assume about the JDK and about common helpers: when they run a callback, and what they throw. */
+/** What a proof may assume about the JDK and about common helpers: what they return, keep and throw. */
 public final class PlainCalls {
+
+    /** The value that an assertion refuses. */
+    public enum Refused {
+        FALSE,
+        NULL,
+        EMPTY
+    }
 
     private static final Pattern OWN_EXCEPTIONS = Pattern.compile(
             "(org\\.springframework\\.(jdbc|data|util)|jakarta\\.persistence|javax\\.persistence|org\\.jooq|org\\.jdbi|org\\.slf4j|java\\.sql)\\..*"
@@ -27,15 +34,16 @@ public final class PlainCalls {
         return method.matches("sneak\\w*|rethrow|throwException|throwAsUnchecked\\w*|asRuntimeException");
     }
 
-    /** Returns {@code false}, {@code null} or {@code empty} if a method throws when its first argument is that. */
-    public static Optional<String> refusedBy(String type, String method) {
-        String refused = Callbacks.asserts(method)
-                ? "false"
-                : method.matches("(not|checkNot|verifyNot|requireNon)Null")
-                        ? "null"
-                        : method.equals("notEmpty") ? "empty" : null;
-        return Optional.ofNullable(refused)
-                .filter(any -> ASSERTIONS.matcher(type).matches());
+    /** Returns the first argument for which a method throws. */
+    public static Optional<Refused> refusedBy(String type, String method) {
+        if (!ASSERTIONS.matcher(type).matches()) {
+            return Optional.empty();
+        } else if (Callbacks.asserts(method)) {
+            return Optional.of(Refused.FALSE);
+        } else if (method.matches("(not|checkNot|verifyNot|requireNon)Null")) {
+            return Optional.of(Refused.NULL);
+        }
+        return method.equals("notEmpty") ? Optional.of(Refused.EMPTY) : Optional.empty();
     }
 
     /** Whether a method of a function runs it, rather than making another function of it. */
@@ -66,17 +74,6 @@ public final class PlainCalls {
 
     public static boolean endsStream(String method) {
         return method.matches("forEach\\w*|to(List|Array)|collect|count|sum|reduce|min|max|find\\w+|\\w+Match");
-    }
-
-    /** Whether a method of an optional or a collection runs its callback on this thread before it returns. */
-    public static boolean runsAtOnce(String type, String method) {
-        // Only optionals have methods of these names, so their type need not be known.
-        return method.equals("ifPresent")
-                || takesFallback(method)
-                || (type.equals("java.util.Optional") && visitsRows(method))
-                || ((type.startsWith("java.util.") || type.equals("java.lang.Iterable"))
-                        && Containers.isSynchronous(type)
-                        && method.matches("forEach|removeIf|replaceAll|compute\\w*|sort"));
     }
 
     /** Whether a method calls its first callback only for the elements that there are. */

@@ -18,10 +18,7 @@ public final class ThreadTransactions {
 
     private static final String RUNTIME = "dev.fencing.runtime.spring.";
     private static final String CURRENT_JOB = "dev.fencing.runtime.CurrentJob";
-    private static final Pattern RUNS_IN_PLACE = Pattern.compile(
-            "(?:with|use)(?:Handle|Extension)|(?:in|use)Transaction|transaction(?:Result)?|do(?:Returning)?Work"
-                    + "|executeWithLock|executeBatch|(?:run|call)(?:InTransaction|WithConnection)"
-                    + "|tx(?:WithResult)?|(?:in|from)(?:Stateless)?(?:Session|Transaction)");
+
     private static final Pattern COMPONENT = Pattern.compile(
             "Component|Service|Repository|(?:Rest|RepositoryRest)?Controller(?:Advice)?|(?:Auto)?Configuration|SpringBootApplication");
     private static final Set<String> SUSPENDING = Set.of("REQUIRES_NEW", "NOT_SUPPORTED", "NEVER");
@@ -74,22 +71,6 @@ public final class ThreadTransactions {
     /** Whether a call of a method with this annotation returns the bean's proxy. */
     public static boolean declaresBean(String annotation) {
         return annotation.equals("Bean");
-    }
-
-    /** Whether a library runs the callback of this method on the calling thread, before it returns. */
-    public static boolean runsCallbackInPlace(String type, String method) {
-        return Transactions.bindsToThread(type, method)
-                || KotlinLibrary.runsInPlace(type)
-                || Transactions.looksLikeDatabase(type)
-                || RUNS_IN_PLACE.matcher(method).matches()
-                || (type.startsWith("dev.fencing.runtime.") && method.endsWith("nTransaction"))
-                || type.endsWith(".RetryTemplate")
-                || type.equals(MyBatisDynamicSql.UTILITIES)
-                || (type.startsWith("io.github.resilience4j.retry.") && method.startsWith("execute"))
-                || (type.matches(
-                                "(?:com\\.github\\.benmanes\\.caffeine|com\\.google\\.common|org\\.springframework)\\.cache\\.(?:Loading)?Cache")
-                        && method.startsWith("get"))
-                || type.startsWith("io.micrometer.");
     }
 
     /** Whether a method returns a function that runs the callback on the thread that calls that function. */

@@ -1,0 +1,105 @@
+package dev.fencing.code.commit;
+
+import dev.fencing.code.library.SpringTransactions;
+import dev.fencing.code.library.StatementApis;
+import dev.fencing.code.scope.LocalVariable;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Evaluates the calls that open and close connections, and that begin and end a transaction by hand. */
+record ConnectionCalls(Interpreter run) {
+
+    /** Evaluates a call of a library, if it is one of those. */
+    Optional<List<State.Result>> call(SourceCalls.Invocation call, State state) {
+        Frame frame = call.frame();
+        String owner = call.owner();
+        ConnectionId connection = call.receiver().connection();
+        if (StatementApis.returnsThreadConnection(owner, call.name())) {
+            boolean joins = call.call().arguments().stream()
+                    .allMatch(pool -> run.model.wiring().isOwnPool(frame.member(), pool));
+            return Optional.of(
+                    List.of(state.giving(Tracked.on(joins ? frame.scope().thread() : ConnectionId.UNKNOWN))));
+        } else if (SpringTransactions.returnsStatus(owner, call.name())) {
+            return Optional.of(
+                    List.of(state.giving(Tracked.on(frame.scope().aspect().or(ConnectionId.UNKNOWN)))));
+        } else if (StatementApis.releasesThreadConnection(owner, call.name())) {
+            return Optional.of(List.of(state.giving(Tracked.UNKNOWN)));
+        } else if (call.name().equals("setRollbackOnly")) {
+            return Optional.of(List.of(
+                    state.update(connection, Transaction::markedForRollback).giving(Tracked.UNKNOWN)));
+        } else if (connection.isNone() && StatementApis.opensConnection(owner, call.name())) {
+            run.libraries.mayThrow(call, state, state);
+            ConnectionId opened =
+                    ConnectionId.ofSession(run.place(frame, call.call().span()));
+            return Optional.of(List.of(forget(state, opened, frame).giving(Tracked.on(opened))));
+        } else if (run.model.sql().controls(frame.body(), call.call())
+                || (call.name().equals("close") && StatementApis.keepsConnection(owner))) {
+            State after = control(call, run.escape(frame, call.arguments(), state));
+            run.libraries.mayThrow(call, after, after);
+            return Optional.of(List.of(after.giving(call.name().equals("begin") ? call.receiver() : Tracked.UNKNOWN)));
+        }
+        return Optional.empty();
+    }
+
+    /** Makes room for a new connection, from the place that has opened one before. */
+    private State forget(State state, ConnectionId connection, Frame frame) {
+        return run.commit(state, connection, Gap.mayCommit("a connection that " + frame.name() + " leaves open"))
+                .disconnect(connection);
+    }
+
+    private State control(SourceCalls.Invocation call, State state) {
+        ConnectionId connection = call.receiver().connection();
+        Constant argument = call.arguments().isEmpty()
+                ? Constant.UNKNOWN
+                : call.arguments().get(0).constant();
+        Gap fault = Gap.mayCommit(call.name() + "(" + (argument.isBoolean() ? argument.equals(Constant.TRUE) : "")
+                + ") in " + call.frame().name());
+        // The transaction of an entity manager, say, is not that of the connection from which it was taken.
+        boolean isKnown = !connection.isNone() && StatementApis.keepsConnection(call.owner());
+        Optional<Transaction> open = state.on(connection).filter(any -> isKnown);
+        if (isKnown
+                && (call.name().equals("begin")
+                        || (call.name().equals("setAutoCommit") && argument.equals(Constant.FALSE)))) {
+            return open.isPresent()
+                    ? state
+                    : state.with(
+                            connection,
+                            Optional.of(Transaction.begin(!call.name().equals("begin"))));
+        } else if (StatementApis.undoesPart(call.name(), call.arguments().size())) {
+            return state.updateAll(Transaction::partlyUndone);
+        }
+        Optional<Transaction> next = open.filter(
+                        each -> each.manual() && Set.of("commit", "rollback").contains(call.name()))
+                .map(any -> Transaction.begin(true));
+        State rest =
+                open.isPresent() && call.name().equals("rollback") ? state.with(connection, Optional.empty()) : state;
+        if (isKnown && call.name().equals("close")) {
+            return closed(rest, connection, fault);
+        }
+        // Two objects may stand for one connection, so the call may end any transaction.
+        State ended = run.mayCommit(rest, fault);
+        for (ConnectionId each :
+                isKnown ? Set.of(connection) : ended.transactions().keySet()) {
+            ended = run.commit(ended, each, fault);
+        }
+        return ended.with(connection, next);
+    }
+
+    /** Closes a resource. Some pools and drivers commit what is left on a connection. */
+    State close(Frame frame, LocalVariable resource, State state) {
+        String type = frame.body().types().type(resource).name();
+        ConnectionId connection = state.get(frame.slot(resource)).connection();
+        if (StatementApis.keepsConnection(type)) {
+            return closed(state, connection, Gap.mayCommit("closing the connection in " + frame.name()));
+        }
+        return run.model.graph().declared(type, "close").stream().anyMatch(each -> run.model.has(each, Effect.DATABASE))
+                ? run.mayCommit(state, Gap.UNFOLLOWED)
+                : state;
+    }
+
+    private State closed(State state, ConnectionId connection, Gap fault) {
+        state.on(connection).ifPresent(each -> each.unchecked().forEach(write -> run.goal.fail(write.site(), fault)));
+        return state.with(connection, Optional.empty());
+    }
+}

@@ -1,0 +1,92 @@
+package dev.fencing.code.commit;
+
+/**
+ * What is known about a value by which code can learn whether a check has found its row.
+ *
+ * @param number the value of a {@code NUMBER}
+ * @param name the name of an {@code ENUM} constant
+ */
+record Constant(Kind kind, long number, String name) {
+
+    enum Kind {
+        UNKNOWN,
+        NULL,
+        TRUE,
+        FALSE,
+        NUMBER,
+        ENUM,
+        NOT_NULL,
+        ROWS,
+        NO_ROWS
+    }
+
+    static final Constant UNKNOWN = new Constant(Kind.UNKNOWN);
+    static final Constant NULL = new Constant(Kind.NULL);
+    static final Constant TRUE = new Constant(Kind.TRUE);
+    static final Constant FALSE = new Constant(Kind.FALSE);
+    static final Constant NOT_NULL = new Constant(Kind.NOT_NULL);
+
+    /** A list or an optional that is not empty. */
+    static final Constant ROWS = new Constant(Kind.ROWS);
+
+    static final Constant NO_ROWS = new Constant(Kind.NO_ROWS);
+
+    private Constant(Kind kind) {
+        this(kind, 0, "");
+    }
+
+    static Constant of(boolean truth) {
+        return truth ? TRUE : FALSE;
+    }
+
+    static Constant of(long number) {
+        return new Constant(Kind.NUMBER, number, "");
+    }
+
+    static Constant ofEnum(String name) {
+        return new Constant(Kind.ENUM, 0, name);
+    }
+
+    /** Returns the update count of a statement that selects one row by its key. */
+    static Constant count(boolean found) {
+        return of(found ? 1 : 0);
+    }
+
+    static Constant rows(boolean found) {
+        return found ? ROWS : NO_ROWS;
+    }
+
+    boolean isKnown() {
+        return kind != Kind.UNKNOWN;
+    }
+
+    boolean isNumber() {
+        return kind == Kind.NUMBER;
+    }
+
+    boolean isBoolean() {
+        return kind == Kind.TRUE || kind == Kind.FALSE;
+    }
+
+    Constant not() {
+        return isBoolean() ? of(kind == Kind.FALSE) : UNKNOWN;
+    }
+
+    /** Returns the result of {@code ==}. Code cannot compare the constants of different enums, so names suffice. */
+    Constant isEqualTo(Constant other) {
+        if (!isKnown() || !other.isKnown()) {
+            return UNKNOWN;
+        }
+        boolean testsForNull = kind == Kind.NULL || other.kind == Kind.NULL;
+        return testsForNull || (isOneValue() && other.isOneValue()) ? of(equals(other)) : UNKNOWN;
+    }
+
+    Constant join(Constant other) {
+        return equals(other) ? this : UNKNOWN;
+    }
+
+    /** The other kinds stand for many objects, of which two may or may not be the same. */
+    private boolean isOneValue() {
+        return isBoolean() || isNumber() || kind == Kind.ENUM;
+    }
+}

@@ -1,0 +1,78 @@
+package dev.fencing.code.library;
+
+import java.util.regex.Pattern;
+
+/**
+ * How a library's method runs the callback that it is given. Both the paths and the proof of a transaction ask here.
+ */
+public enum CallbackUse {
+    /** Runs it for each element of an optional or a collection, and lets its exceptions out. */
+    FOR_EACH_ELEMENT(true, false),
+    /** Runs it before returning, but may skip it, retry it, catch its exceptions or give it a transaction. */
+    ON_THIS_THREAD(true, true),
+    /** May run it at any time, on any thread. */
+    UNKNOWN(true, true);
+
+    private static final Pattern OF_OPTIONAL = Pattern.compile("ifPresent(?:OrElse)?|orElse(?:Get|Throw)");
+    private static final Pattern OF_COLLECTION = Pattern.compile("forEach|removeIf|replaceAll|compute\\w*|sort");
+    private static final Pattern OF_DATABASE = Pattern.compile(
+            "(?:with|use)(?:Handle|Extension)|(?:in|use)Transaction|transaction(?:Result)?|do(?:Returning)?Work"
+                    + "|executeWithLock|executeBatch|(?:run|call)(?:InTransaction|WithConnection)"
+                    + "|tx(?:WithResult)?|(?:in|from)(?:Stateless)?(?:Session|Transaction)");
+
+    private final boolean repeats;
+    private final boolean swallows;
+
+    CallbackUse(boolean repeats, boolean swallows) {
+        this.repeats = repeats;
+        this.swallows = swallows;
+    }
+
+    /** Looks up a method. The steps of a stream are not listed, because they depend on the whole pipeline. */
+    public static CallbackUse of(String type, String method) {
+        if (visitsElements(type, method)) {
+            return FOR_EACH_ELEMENT;
+        }
+        return staysOnThread(type, method) ? ON_THIS_THREAD : UNKNOWN;
+    }
+
+    /** Whether the callback runs on the calling thread, before the method returns. */
+    public boolean isInPlace() {
+        return this != UNKNOWN;
+    }
+
+    /** Whether the callback may run any number of times, including never. */
+    public boolean mayRepeat() {
+        return repeats;
+    }
+
+    /** Whether the method may return although the callback has thrown. */
+    public boolean maySwallow() {
+        return swallows;
+    }
+
+    private static boolean visitsElements(String type, String method) {
+        // Only optionals have methods of these names, so their type need not be known.
+        return (OF_OPTIONAL.matcher(method).matches() && (!type.contains(".") || type.startsWith("java.util.")))
+                || (type.equals("java.util.Optional") && PlainCalls.visitsRows(method))
+                || ((type.startsWith("java.util.") || type.equals("java.lang.Iterable"))
+                        && Containers.isSynchronous(type)
+                        && !PlainCalls.isStream(type)
+                        && OF_COLLECTION.matcher(method).matches());
+    }
+
+    private static boolean staysOnThread(String type, String method) {
+        return Transactions.bindsToThread(type, method)
+                || KotlinLibrary.runsInPlace(type)
+                || Transactions.looksLikeDatabase(type)
+                || OF_DATABASE.matcher(method).matches()
+                || (type.startsWith("dev.fencing.runtime.") && method.endsWith("nTransaction"))
+                || type.endsWith(".RetryTemplate")
+                || type.equals(MyBatisDynamicSql.UTILITIES)
+                || (type.startsWith("io.github.resilience4j.retry.") && method.startsWith("execute"))
+                || (type.matches(
+                                "(?:com\\.github\\.benmanes\\.caffeine|com\\.google\\.common|org\\.springframework)\\.cache\\.(?:Loading)?Cache")
+                        && method.startsWith("get"))
+                || type.startsWith("io.micrometer.");
+    }
+}
