@@ -38,4 +38,7 @@ public sealed interface ClaimVerdict {
 
     /** A write that changes a held job without comparing the row's epoch with the epoch of the writer's claim. */
     record UnfencedAcknowledgement(String why) implements ClaimVerdict {}
+
+    /** A claim that stores a status, given as the declaration would spell it, which does not count as held. */
+    record UndeclaredStatus(String status) implements ClaimVerdict {}
 }

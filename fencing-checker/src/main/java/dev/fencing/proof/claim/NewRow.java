@@ -62,10 +62,15 @@ record NewRow(
         boolean mayLease = leased || (setting.inClaimMethod() && !table.hasStatus());
         boolean claimed = takesOver || status == StatusValue.CLAIMED || (mayLease && change.setsHolder(List.of()));
         int index = columns.indexOf(table.epochColumn());
+        if (setting.inClaimMethod()
+                && change.freeStatus().isPresent()
+                && change.setsHolder(List.of())
+                && change.setsLease()) {
+            return new ClaimVerdict.UndeclaredStatus(change.freeStatus().get());
+        }
         if (table.hasTicket()) {
-            return index < 0
-                    ? ClaimVerdict.Sound.UNCLAIMED
-                    : withTicket(row, change.to(table.epochColumn()).toList());
+            boolean isHeld = claimed || (leased && (setting.inClaimMethod() || change.setsFutureLease()));
+            return withTicket(row, change.to(table.epochColumn()).toList(), isHeld);
         }
         Term epoch = index < 0 ? new Term.Default() : value(row.values().get(index));
         if (StoredEpoch.isZero(epoch) || epoch instanceof Term.Default) {
@@ -114,12 +119,14 @@ record NewRow(
     }
 
     /** A row that starts with a ticket is claimed. */
-    private ClaimVerdict withTicket(Select row, List<Assignment> stored) {
+    private ClaimVerdict withTicket(Select row, List<Assignment> stored, boolean isHeld) {
         if (stored.isEmpty()) {
             return ClaimVerdict.Sound.UNCLAIMED;
         }
         Tokens value = stored.get(0).value();
-        return switch (TicketValue.of(value)) {
+        // 0 or '' may stand for no ticket in a free row. In a held one, it is a ticket that every holder has.
+        boolean isShared = isHeld && StatusValue.literal(value).isPresent();
+        return switch (isShared ? TicketValue.REPEATABLE : TicketValue.of(value)) {
             case CLEARED -> ClaimVerdict.Sound.UNCLAIMED;
             case GENERATED, BOUND ->
                 new ClaimVerdict.Sound(

@@ -8,6 +8,7 @@ import dev.fencing.table.ClaimTable;
 import dev.fencing.write.Assignment;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -148,5 +149,16 @@ record RowChange(ClaimTable table, Scope scope, List<Assignment> assignments) {
                         || StatusValue.literal(value)
                                 .filter(text -> text.matches("|0|-infinity|epoch|19\\d\\d-.*"))
                                 .isPresent());
+    }
+
+    /** Returns the status that the write stores, without quotes, if it is a literal that does not count as held. */
+    Optional<String> freeStatus() {
+        return to(table.statusColumn())
+                .map(each -> StatusValue.withoutCast(each.value()))
+                .filter(value -> status() == StatusValue.FREE
+                        && value.size() == 1
+                        && StatusValue.literal(value).isPresent())
+                .map(value -> value.get(0).value())
+                .findFirst();
     }
 }

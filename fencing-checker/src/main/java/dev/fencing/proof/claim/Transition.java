@@ -114,6 +114,9 @@ final class Transition {
                         .ifPresent(ref -> uses.addAll(ref.uses(EpochUse.Role.STORED)));
             }
         }
+        if (change.freeStatus().isPresent() && claimsApartFromStatus(raises)) {
+            return new ClaimVerdict.UndeclaredStatus(change.freeStatus().get());
+        }
         if (!grants(raises)) {
             if (always(this::mayRelease) && !always(row -> row.hasFreeStatus(table))) {
                 // The lease has ended, so the writer needs no claim, even if it also compares an epoch that it has
@@ -123,6 +126,20 @@ final class Transition {
             return always(row -> row.ownEpoch() || mayRelease(row)) ? accepted() : notCompared();
         }
         return raises ? claim() : renewal();
+    }
+
+    /** Whether everything but the status that the write stores shows that it takes a waiting job for a worker. */
+    private boolean claimsApartFromStatus(boolean raises) {
+        if (always(row -> !row.hasFreeStatus(table))) {
+            return false;
+        }
+        if (setting.inClaimMethod()) {
+            // A claim method may also free or give up a job, but then it clears the lease or the holder.
+            boolean clears = change.changesHolder()
+                    || change.to(table.leaseColumn()).findAny().isPresent();
+            return raises ? setsHolder || setsLease || !clears : setsHolder && setsLease;
+        }
+        return raises && !always(RowState::ownEpoch) && (change.setsFutureLease() || (setsHolder && setsLease));
     }
 
     /** Whether the write changes no column of the claim, or takes the epoch from its holder and grants no new claim. */

@@ -79,6 +79,9 @@ final class ClaimRules {
             return WriteOutcome.of(checkContext(write, table, sound, declared.wording()));
         }
         Wording wording = declared.wording();
+        if (verdict instanceof ClaimVerdict.UndeclaredStatus undeclared) {
+            return WriteOutcome.violation(ClaimMessages.undeclaredStatus(table, undeclared.status(), wording));
+        }
         if (declared.isTopLevel()
                 && (write instanceof Write.Update || write instanceof Write.Delete)
                 && origin.context().nonJobReason(table.name()).isPresent()) {

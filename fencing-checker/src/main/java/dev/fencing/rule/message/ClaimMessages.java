@@ -9,6 +9,7 @@ import dev.fencing.write.Write;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The messages and fixes for writes to claim tables. */
 public final class ClaimMessages {
@@ -100,6 +101,25 @@ public final class ClaimMessages {
         return ClaimWrites.mentionsAttempts(clauses)
                 ? " An attempt counter that can decrease cannot order claims" + change
                 : "";
+    }
+
+    /** Reports a claim whose status is missing from the table's declaration. */
+    public static Diagnostic undeclaredStatus(ClaimTable table, String status, Wording wording) {
+        // The default was not chosen by the user, so the right declaration does not keep it.
+        List<String> held = Stream.concat(
+                        table.claimedStatuses().stream()
+                                .filter(any -> !table.claimedStatuses().equals(List.of("claimed"))),
+                        Stream.of(status))
+                .toList();
+        String quoted = held.stream().collect(Collectors.joining("\", \"", "\"", "\""));
+        return Diagnostic.of(
+                Rule.UnfencedClaim,
+                "This claim of " + wording.table(table.name()) + " sets " + wording.column(table.statusColumn())
+                        + " to " + status
+                        + ", which is not among the claimed statuses " + claimedStatuses(table)
+                        + ". Its jobs would count as free, so that any statement could change them.",
+                "Declare claimedStatuses = " + (held.size() == 1 ? quoted : "{" + quoted + "}") + " in @ClaimTable, or "
+                        + String.join("|", held) + " as the fourth setting of the option claimTables.");
     }
 
     /** Reports a DELETE of a job whose next claim would insert the row again, and so reuse an old epoch. */
