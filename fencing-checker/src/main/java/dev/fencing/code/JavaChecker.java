@@ -195,7 +195,7 @@ public final class JavaChecker {
         this.pathCheck = new PathCheck(orm, paths, checkedWrites, followsPaths, seesBuild);
         this.unreadCode = new UnreadCodeCheck(orm.graph(), paths, demand);
         this.jobStarts = new JobStartCheck(orm, paths);
-        this.claimEntities = new ClaimEntityCheck(module, declarations);
+        this.claimEntities = new ClaimEntityCheck(module, declarations, mapperSql.keySet());
         this.workerCalls = new WorkerCallCheck(declaredSql, declarations, queries, summaries);
         this.requestAdvice = new RequestAdvice(orm.graph(), declarations);
         this.today = today;
@@ -248,7 +248,7 @@ public final class JavaChecker {
 
     /** Entity changes and the paths to other files' writes are found without evaluating any member. */
     private Optional<Predicate<Span>> selected(SourceFile file) {
-        boolean isNeeded = followsPaths || jobStarts.isNeeded() || claimEntities.isNeeded();
+        boolean isNeeded = followsPaths || jobStarts.isNeeded() || claimEntities.isNeeded(file);
         return demand.in(file)
                 .or(() -> isNeeded || unexplained.mayBeIn(file) ? Optional.of(member -> false) : Optional.empty());
     }
@@ -396,7 +396,7 @@ public final class JavaChecker {
                 .flatMap(member -> member.bodies().stream())
                 .toList();
         rules.checkFile(bodies, unexplained);
-        claimEntities.check(file, bodies, rules.found());
+        claimEntities.check(file, bodies, () -> MemberChecker.statements(bodies), rules.found());
         evaluated.forEach(new BudgetCheck(demand, rules.found())::check);
         Diagnostics.record(() -> evaluated.stream()
                 .filter(EvaluatedMember::hasCode)

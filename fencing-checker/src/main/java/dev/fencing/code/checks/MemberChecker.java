@@ -160,7 +160,7 @@ public final class MemberChecker {
                         .forEach(inFile::put));
     }
 
-    private static UnexplainedCalls.Statements statements(List<MethodState> bodies) {
+    public static UnexplainedCalls.Statements statements(List<MethodState> bodies) {
         UnexplainedCalls.Statements found = new UnexplainedCalls.Statements();
         for (MethodState body : bodies) {
             Set<SqlUse> fetched = body.calls().keySet().stream()

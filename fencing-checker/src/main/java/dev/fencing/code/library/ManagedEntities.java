@@ -21,6 +21,12 @@ public final class ManagedEntities {
     public static final String DESERIALIZED = "RequestBody";
 
     public static final String LISTENERS = "EntityListeners";
+
+    public static final Set<String> KEYS = Set.of("Id", "EmbeddedId", "TableId");
+
+    /** The interface by which an entity tells Spring Data whether it is new. */
+    public static final String PERSISTABLE = "Persistable";
+
     public static final String MAPPER = "org.mapstruct.Mapper";
     public static final String MAPPING_TARGET = "MappingTarget";
 
@@ -94,6 +100,18 @@ public final class ManagedEntities {
     public static boolean savesByInsert(List<String> supertypes, String method) {
         return (method.equals("save") || method.equals("saveBatch"))
                 && supertypes.stream().anyMatch(MyBatisPlus::isRepository);
+    }
+
+    /** Whether a method that generates its SQL, or a statement with this verb, never changes an existing row. */
+    public static boolean onlyInserts(String method) {
+        return (method.matches("(?i)(batch|execute|createCriteria)?(insert|persist).*")
+                        && !method.matches("(?i).*(update|replace).*"))
+                || method.matches("(with|set)TableName|into");
+    }
+
+    /** Whether a method inserts a new object, and updates the row of any other. */
+    public static boolean insertsOrUpdates(String method) {
+        return method.matches("(save|merge|upsert|insertOrUpdate).*");
     }
 
     public static boolean deletes(String method) {

@@ -1,22 +1,27 @@
 package dev.fencing.code.checks.claims;
 
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.file.FileFindings;
+import dev.fencing.code.checks.file.FileWrites;
 import dev.fencing.code.entity.Change;
 import dev.fencing.code.entity.EntityChanges;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
-import dev.fencing.code.models.orm.ImplicitWrites;
+import dev.fencing.code.models.mybatis.InheritedWrites;
+import dev.fencing.code.models.orm.RestExports;
+import dev.fencing.code.paths.UnexplainedCalls;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.Allowance;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
@@ -27,10 +32,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
- * Reports the writes that JPA generates for an entity of a claim table. They select the row by its id, so they also hit
- * a row that another worker holds. Inserting a new entity enqueues a job, and is accepted.
+ * Reports the writes that a library generates for a claim table. They select the row by its id, so they also hit a row
+ * that another worker holds. Inserting a new entity enqueues a job, and is accepted.
  */
 public final class ClaimEntityCheck {
 
@@ -40,8 +46,11 @@ public final class ClaimEntityCheck {
     private final OrmAnalysis orm;
     private final CallGraph graph;
     private final List<Claimed> claimed;
+    private final GeneratedWrites generated;
+    private final Optional<UnexplainedCalls> unexplained;
 
-    public ClaimEntityCheck(ProgramIndex module, Declarations declarations) {
+    /** {@code statements} holds the ids of the statements in mapper files. */
+    public ClaimEntityCheck(ProgramIndex module, Declarations declarations, Set<String> statements) {
         this.declarations = declarations;
         // The analysis follows the entities of whichever tables it is given.
         this.orm = new OrmAnalysis(
@@ -58,6 +67,9 @@ public final class ClaimEntityCheck {
                                 .toList(),
                         List.of()));
         this.graph = orm.graph();
+        this.generated = new GeneratedWrites(orm);
+        this.unexplained =
+                declarations.claims().isEmpty() ? Optional.empty() : Optional.of(new UnexplainedCalls(orm, statements));
         this.claimed = orm.entities().all().stream()
                 .flatMap(entity -> entity.rows().stream()
                         .flatMap(table -> declarations.claim(table).stream())
@@ -66,13 +78,18 @@ public final class ClaimEntityCheck {
                 .toList();
     }
 
-    /** Whether files without SQL must be checked too. */
-    public boolean isNeeded() {
-        return !claimed.isEmpty();
+    /** Whether a file must be checked even if it has no SQL. */
+    public boolean isNeeded(SourceFile file) {
+        return !claimed.isEmpty()
+                || unexplained.filter(calls -> calls.mayBeIn(file)).isPresent();
     }
 
-    public void check(SourceFile file, List<MethodState> bodies, FileFindings findings) {
-        if (!isNeeded()) {
+    public void check(
+            SourceFile file,
+            List<MethodState> bodies,
+            Supplier<UnexplainedCalls.Statements> sql,
+            FileFindings findings) {
+        if (declarations.claims().isEmpty()) {
             return;
         }
         Set<Member> changing = new HashSet<>();
@@ -90,11 +107,12 @@ public final class ClaimEntityCheck {
                             .findFirst()
                             .ifPresent(each -> {
                                 changing.add(member);
-                                report(member, site.at().span(), each, "DIRTY CHECK", findings);
+                                report(member, site.at().span(), each.table(), "DIRTY CHECK", findings);
                             });
                 }
             }
         }
+        FileWrites places = new FileWrites(orm, file);
         for (MethodState body : bodies) {
             // A claim that changes its entity has been reported, and its epoch follows from that.
             if (body.place().claims()
@@ -102,48 +120,64 @@ public final class ClaimEntityCheck {
                 body.passed().forEach(each -> findings.withdraw(Rule.EpochNotFromClaim, each.at()));
             }
             for (SqlUse use : body.uses()) {
-                // The statement of a derived query is recorded with its type.
+                // A mapper's generic default method is checked at each call, as a write of its receiver's table.
                 Optional.of(use)
                         .filter(each -> each.generated().isPresent())
-                        .flatMap(any -> graph.members(file).stream()
-                                .filter(each -> each.method().span().contains(use.at()))
-                                .findFirst())
-                        .ifPresent(member -> check(member, use, changing.contains(member), findings));
+                        .flatMap(any -> places.at(use.at()))
+                        .filter(at -> !(at.at() instanceof Expression.Call call
+                                && new InheritedWrites(graph.module()).isLeftToCallers(body, call)))
+                        .ifPresent(at -> check(at, use, changing.contains(at.member()), findings));
             }
+        }
+        unexplained.orElseThrow().in(file, sql).forEach(call -> check(call, findings));
+        RestExports exports = new RestExports(graph.module(), orm.entities());
+        for (Known type : Known.in(file)) {
+            exports.at(type, "claim")
+                    .forEach(export -> findings.add(
+                            findings.allowances(type.type().annotations(), type),
+                            export.as(Rule.UnfencedAcknowledgement)));
         }
     }
 
     /** A method that changes the entity and then saves it makes one mistake. */
-    private void check(Member member, SqlUse use, boolean changes, FileFindings findings) {
-        boolean deletes = use.generated().filter(ManagedEntities::deletes).isPresent();
-        ImplicitWrites.table(use)
-                .flatMap(declarations::claim)
-                .flatMap(table -> claimed.stream()
-                        .filter(each -> each.table().equals(table))
-                        .findFirst())
-                .filter(any -> deletes || (!changes && savesOldRow(graph.body(member), use.at())))
-                .ifPresent(
-                        each -> report(member, use.at(), each, use.generated().orElseThrow(), findings));
-    }
-
-    private boolean savesOldRow(TypedBody body, Span at) {
-        for (Expression.Call call : body.syntax().calls()) {
-            if (call.span().equals(at)
-                    || call.arguments().stream().anyMatch(each -> each.span().equals(at))) {
-                if (orm.changes().saves(body, call)) {
-                    return !call.name().startsWith("persist")
-                            && orm.changes()
-                                    .mayBeLoaded(body.member(), orm.changes().saved(body, call));
-                }
-            }
+    private void check(Mention at, SqlUse use, boolean changes, FileFindings findings) {
+        String method = use.generated().orElseThrow();
+        if (!changes || ManagedEntities.deletes(method)) {
+            generated
+                    .changedBy(at, use)
+                    .forEach(table -> report(at.member(), use.at(), claimTable(table), method, findings));
         }
-        return true;
     }
 
-    private void report(Member member, Span at, Claimed written, String kind, FileFindings findings) {
-        ClaimTable table = written.table();
-        String entity = written.entity().name();
-        String epoch = Entities.of(graph.module()).attribute(written.entity(), table.epochColumn());
+    private void check(UnexplainedCalls.Found found, FileFindings findings) {
+        Mention at = found.call();
+        boolean isOfTable = found.open().isEmpty()
+                || generated.entities(found.table()).anyMatch(entity -> generated.isCalledWith(at.member(), entity));
+        if (isOfTable && !generated.onlyInserts(at, Trees.methodOf(at.at()), found.table())) {
+            findings.add(
+                    at.member(),
+                    Rule.UnverifiableWrite,
+                    at.at().span(),
+                    found.table().name(),
+                    "The SQL of " + found.callee() + " is unknown, and may change a job in the claim table "
+                            + found.table().name() + ".",
+                    "Use an explicit statement, so that its condition can be checked.");
+        }
+    }
+
+    private ClaimTable claimTable(FencedTable table) {
+        return declarations.claim(table.name()).orElseThrow();
+    }
+
+    private void report(Member member, Span at, ClaimTable table, String kind, FileFindings findings) {
+        Optional<Entity> mapped = claimed.stream()
+                .filter(each -> each.table().equals(table))
+                .map(Claimed::entity)
+                .findFirst();
+        String entity = mapped.map(Entity::name).orElse(table.name().toString());
+        String epoch = mapped.map(each -> Entities.of(graph.module()).attribute(each, table.epochColumn()))
+                .orElse(table.epochColumn());
+        String value = table.hasTicket() ? "ticket" : "epoch";
         boolean claims =
                 graph.module().methods().callee(member.in(), member.method()).claims();
         Rule rule = claims ? Rule.UnfencedClaim : Rule.UnfencedAcknowledgement;
@@ -151,12 +185,18 @@ public final class ClaimEntityCheck {
         String message = subject + " writes the claim table " + table.name()
                 + (claims
                         ? " without requiring the row to be free."
-                        : " without comparing " + epoch + " with the claim's epoch.");
+                        : " without comparing " + epoch + " with the claim's " + value + ".");
         String fix = claims
-                ? "Use an update query that sets " + epoch + " = " + epoch
-                        + " + 1 where the row is free, and test its count."
+                ? "Use an update query that sets " + epoch
+                        + (table.hasTicket() ? " to a new random UUID" : " = " + epoch + " + 1")
+                        + " where the row is free, and test its count."
                 : "Use " + (ManagedEntities.deletes(kind) ? "a delete" : "an update") + " query on " + entity
-                        + " whose condition has " + epoch + " = :epoch, or excludes claimed rows, and test its count.";
+                        + " whose condition has " + epoch + " = :" + value
+                        + ", or excludes claimed rows, and test its count.";
+        if (!claims && ManagedEntities.insertsOrUpdates(kind)) {
+            fix +=
+                    " To enqueue a job, use persist or an insert: saving a new object with an assigned key overwrites the job that has it.";
+        }
         if (claims) {
             // This is the reason why the method seems to claim nothing.
             member.method().annotations().forEach(each -> findings.withdraw(rule, each.span()));

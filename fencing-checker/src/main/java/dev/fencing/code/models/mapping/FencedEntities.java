@@ -1,6 +1,7 @@
 package dev.fencing.code.models.mapping;
 
 import dev.fencing.code.library.EntityLocking;
+import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -365,10 +366,38 @@ public final class FencedEntities {
 
     /** Whether Spring Data inserts a new object, rather than merging it into the row with its id. */
     public boolean isInsertedWhenNew(Entity entity) {
-        return attributes(entity).stream()
-                .anyMatch(each -> each.annotation("GeneratedValue").isPresent()
-                        || (each.annotation("Version").isPresent()
-                                && each.target().contains(".")));
+        return hasNullableVersion(entity)
+                || attributes(entity).stream()
+                        .anyMatch(each -> each.annotation("GeneratedValue").isPresent());
+    }
+
+    /** Whether Spring Data tells a new object by its version, or by asking it, and not by its key. */
+    public boolean isNewWhateverItsKey(Entity entity) {
+        return hasNullableVersion(entity)
+                || module.withSupertypes(name(entity)).stream()
+                        .map(Names::simple)
+                        .anyMatch(ManagedEntities.PERSISTABLE::equals);
+    }
+
+    private boolean hasNullableVersion(Entity entity) {
+        return version(entity).filter(each -> each.target().contains(".")).isPresent();
+    }
+
+    /** Returns the fields that are annotated as the key, or else the one with the usual name. */
+    public List<KnownField> keyFields(Entity entity) {
+        List<KnownField> all = module.withSupertypes(name(entity)).stream()
+                .flatMap(this::fields)
+                .toList();
+        List<KnownField> annotated = all.stream()
+                .filter(field -> ManagedEntities.KEYS.stream()
+                        .anyMatch(key ->
+                                Attribute.of(module, field).annotation(key).isPresent()))
+                .toList();
+        return annotated.isEmpty()
+                ? all.stream()
+                        .filter(field -> field.field().name().equals("id"))
+                        .toList()
+                : annotated;
     }
 
     /** Returns the attribute with {@code @Version}. */

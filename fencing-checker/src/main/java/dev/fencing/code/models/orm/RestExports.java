@@ -44,9 +44,14 @@ public final class RestExports {
      * Spring Data REST may be on the class path of that module only.
      */
     public List<Finding> at(Known type) {
+        return at(type, "fenced");
+    }
+
+    /** The same, where {@code kind} is the word before "table" in the messages. */
+    public List<Finding> at(Known type, String kind) {
         Optional<Annotation> explicit = resource(type.type().annotations());
         if (explicit.isPresent()) {
-            return problems(type, type.file(), explicit.get().span()).toList();
+            return problems(type, type.file(), explicit.get().span(), kind).toList();
         }
         return type.type().annotations().stream()
                 .filter(each -> (each.is("SpringBootApplication")
@@ -58,11 +63,11 @@ public final class RestExports {
                                 module.allTypes(),
                                 module.outside().entities().stream().flatMap(name -> module.signature(name).stream()))
                         .filter(each -> resource(each.type().annotations()).isEmpty() && isPublic(each))
-                        .flatMap(each -> problems(each, type.file(), application.span())))
+                        .flatMap(each -> problems(each, type.file(), application.span(), kind)))
                 .toList();
     }
 
-    private Stream<Finding> problems(Known repository, SourceFile file, Span at) {
+    private Stream<Finding> problems(Known repository, SourceFile file, Span at, String kind) {
         String name = repository.type().qualifiedName();
         if (repository.type().kind() != TypeDeclaration.Kind.INTERFACE
                 || isHidden(repository.type().annotations())
@@ -94,7 +99,7 @@ public final class RestExports {
                                 at,
                                 Optional.of(each.getKey().name().toString()),
                                 "Spring Data REST exports " + repository.type().name()
-                                        + ", so HTTP requests write the fenced table "
+                                        + ", so HTTP requests write the " + kind + " table "
                                         + each.getKey().name() + "."
                                         + each.getValue()
                                                 .map(how -> " " + how.explanation())

@@ -1,0 +1,121 @@
+package dev.fencing.code.checks.claims;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.entity.NewRows;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.models.mapping.Cascade;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.models.orm.ImplicitWrites;
+import dev.fencing.code.resolve.Generics;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.table.FencedTable;
+import dev.fencing.table.TableName;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Finds the calls for which a library generates SQL that may change an existing row of a claim table.
+ *
+ * @param orm an analysis to which the claim tables are declared as fenced ones
+ */
+record GeneratedWrites(OrmAnalysis orm) {
+
+    /** Returns the claim tables whose rows a generated statement may change. */
+    Stream<FencedTable> changedBy(Mention at, SqlUse use) {
+        String method = use.kind().orElseThrow().replace("()", "");
+        Optional<TableName> known = ImplicitWrites.table(use);
+        if (known.isEmpty()) {
+            // A computed name is reported as such. Here it is the class of an object that is unknown.
+            return orm.declarations().fenced().stream()
+                    .filter(table -> !use.isAmongAll()
+                            && (use.among().isEmpty()
+                                    || orm.entities().fenced(use.among()).contains(table))
+                            && entities(table).anyMatch(entity -> isCalledWith(at.member(), entity))
+                            && !onlyInserts(at, method, table));
+        }
+        Stream<FencedTable> cascaded = orm.entities().all().stream()
+                .filter(parent ->
+                        ManagedEntities.deletes(method) && parent.rows().contains(known.get()))
+                .flatMap(parent -> orm.entities().cascaded(parent, Cascade.of(method)).stream());
+        return Stream.concat(
+                        orm
+                                .declarations()
+                                .fenced(known.get())
+                                .filter(table -> !onlyInserts(at, method, table))
+                                .stream(),
+                        cascaded)
+                .distinct();
+    }
+
+    /** Whether a call only enqueues jobs. */
+    boolean onlyInserts(Mention at, String method, FencedTable table) {
+        if (ManagedEntities.onlyInserts(method)) {
+            return true;
+        }
+        TypedBody body = orm.graph().body(at.member());
+        Optional<Expression.Call> save = body.syntax().calls().stream()
+                .filter(call -> call.name().equals(method)
+                        && call.span().contains(at.at().span()))
+                .min(Comparator.comparingInt(call -> call.span().end()));
+        if (save.isEmpty() || !ManagedEntities.insertsOrUpdates(method)) {
+            return false;
+        }
+        return ManagedEntities.savesByInsert(orm.graph().module().withSupertypes(body.owner(save.get())), method)
+                || Entities.of(orm.graph().module())
+                        .ofRows(orm.savedType(body, save.get()))
+                        .filter(entity -> orm.entities().fenced(entity.tables()).contains(table))
+                        .or(() -> entities(table).findFirst())
+                        .filter(entity -> NewRows.areSavedBy(orm, at.member(), save.get(), entity))
+                        .isPresent();
+    }
+
+    Stream<Entity> entities(FencedTable table) {
+        return List.copyOf(Entities.of(orm.graph().module()).all()).stream()
+                .filter(entity -> orm.entities().fenced(entity.rows()).contains(table));
+    }
+
+    /** Whether generic code is given an entity, as an argument or as a type argument of its receiver. */
+    boolean isCalledWith(Member generic, Entity entity) {
+        CallGraph graph = orm.graph();
+        Set<Member> seen = new HashSet<>(Set.of(generic));
+        for (Deque<Member> pending = new ArrayDeque<>(seen); !pending.isEmpty(); ) {
+            Member callee = pending.pop();
+            for (CallGraph.Site site : graph.callers(callee)) {
+                for (StaticType type : typesAt(site, callee)) {
+                    String name = entity.in().type().qualifiedName();
+                    if (type.name().equals(name)) {
+                        return true;
+                    } else if ((type.isVariable() || graph.mayBe(type.name(), name)) && seen.add(site.caller())) {
+                        pending.add(site.caller());
+                    }
+                }
+            }
+        }
+        return false;
+    }
+
+    private List<StaticType> typesAt(CallGraph.Site site, Member callee) {
+        TypedBody body = orm.graph().body(site.caller());
+        StaticType receiver = body.type(body.receiver(site.call()));
+        Generics generics = new Generics(orm.graph().module());
+        return Stream.concat(
+                        orm.graph().module().withSupertypes(callee.className()).stream()
+                                .flatMap(owner -> generics.supertype(receiver, owner::equals).stream()),
+                        site.call().arguments().stream().map(body::type))
+                .flatMap(type -> Stream.concat(Stream.of(type.content()), type.arguments().stream()))
+                .toList();
+    }
+}

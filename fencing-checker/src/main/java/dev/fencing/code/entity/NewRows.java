@@ -1,0 +1,280 @@
+package dev.fencing.code.entity;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.LocalVariable;
+import dev.fencing.code.scope.SourceText;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.types.FreshValues;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Proves that saving an object inserts a row. It must be new, and its key must be absent or a fresh random value. With
+ * any other key, a library overwrites the row that has it.
+ */
+public final class NewRows {
+
+    private final OrmAnalysis orm;
+    private final CallGraph graph;
+    private final Entity entity;
+    private final List<KnownField> keyFields;
+
+    private final Deque<Mention> pending = new ArrayDeque<>();
+    private final Set<Expression> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    /** The values that the object's key may be given. */
+    private final List<Mention> keys = new ArrayList<>();
+
+    /** Whether every source of the object has been followed to its creation. */
+    private boolean isTraced = true;
+
+    private boolean isCreated;
+
+    private NewRows(OrmAnalysis orm, Entity entity) {
+        this.orm = orm;
+        this.graph = orm.graph();
+        this.entity = entity;
+        this.keyFields = orm.entities().keyFields(entity);
+    }
+
+    /** Whether a call such as {@code save(row)} changes no existing row of an entity. */
+    public static boolean areSavedBy(OrmAnalysis orm, Member member, Expression.Call save, Entity entity) {
+        return Budget.separately(() -> new NewRows(orm, entity).inserts(member, save))
+                .orElse(false);
+    }
+
+    private boolean inserts(Member member, Expression.Call save) {
+        TypedBody body = graph.body(member);
+        follow(member, save.arguments().isEmpty() ? List.of(body.receiver(save)) : save.arguments());
+        while (!pending.isEmpty()) {
+            Budget.spend(50);
+            visit(pending.pop());
+        }
+        isTraced &= isCreated;
+        if (!isTraced && orm.changes().mayBeLoaded(member, orm.changes().saved(body, save))) {
+            return false;
+        }
+        if (save.name().startsWith(ManagedEntities.SAVE) && orm.entities().isNewWhateverItsKey(entity)) {
+            return true;
+        }
+        // A converter or a framework has made the object, and is not expected to assign a key that is generated.
+        if (!isTraced && !orm.entities().isInsertedWhenNew(entity)) {
+            return false;
+        }
+        keyFields.forEach(field ->
+                field.field().initializer().ifPresent(value -> keys.add(new Mention(Member.of(field), value))));
+        return keys.stream()
+                .allMatch(key -> Trees.isLiteral(key.at(), "null")
+                        || new FreshValues(graph.module()).repeated(key).isEmpty());
+    }
+
+    private void follow(Member member, List<Expression> values) {
+        values.stream().filter(visited::add).forEach(value -> pending.add(new Mention(member, value)));
+    }
+
+    private void visit(Mention object) {
+        TypedBody body = graph.body(object.member());
+        Expression value = object.at();
+        List<Expression> same = body.syntax().sources().operands(value);
+        if (value instanceof Expression.Lambda || value instanceof Expression.Reference) {
+            follow(body.member(), body.syntax().results(value));
+        } else if (!mayHoldRow(body.type(value)) || value instanceof Expression.Value) {
+            return;
+        } else if (!same.isEmpty()) {
+            follow(body.member(), same);
+        } else if (body.syntax().variable(value).isPresent()) {
+            variable(body, value, body.syntax().variable(value).get());
+        } else if (value instanceof Expression.Element element) {
+            follow(body.member(), List.of(element.array()));
+        } else if (value instanceof Expression.Call || value instanceof Expression.New) {
+            result(body, body.syntax().asCall(value));
+        } else if (!Trees.isItself(value)) {
+            isTraced = false;
+        } else {
+            ofCallers(body.member(), TypedBody.RECEIVER);
+        }
+    }
+
+    private boolean mayHoldRow(StaticType type) {
+        return !type.content().isKnown()
+                || type.arguments().stream().anyMatch(this::mayHoldRow)
+                || type.content().isVariable()
+                || graph.mayBe(type.content().name(), entity.in().type().qualifiedName());
+    }
+
+    private void variable(TypedBody body, Expression name, LocalVariable variable) {
+        BodySyntax syntax = body.syntax();
+        follow(body.member(), syntax.sources().assigned(variable));
+        syntax.uses(variable.declaration()).forEach(use -> changesThrough(body, use));
+        int position = BodySyntax.position(body.member().method().parameters(), variable.declaration());
+        Optional<Expression> container = syntax.inputOf(name)
+                .flatMap(syntax::consumer)
+                .map(body::receiver)
+                .filter(receiver -> body.type(receiver).isContainer());
+        if (position >= 0) {
+            ofCallers(body.member(), position);
+        } else if (container.isPresent()) {
+            follow(body.member(), List.of(container.get()));
+        } else if (syntax.sources().assigned(variable).isEmpty()) {
+            isTraced = false;
+        }
+    }
+
+    private void ofCallers(Member method, int position) {
+        isTraced &= !graph.callers(method).isEmpty();
+        graph.callers(method)
+                .forEach(site ->
+                        follow(site.caller(), graph.body(site.caller()).operands(site.call(), position, false)));
+    }
+
+    /** Records the keys that a use of a variable assigns, and the objects that it adds to a collection. */
+    private void changesThrough(TypedBody body, Expression use) {
+        follow(body.member(), body.syntax().usesOfCopy(use));
+        for (Optional<Expression> at = body.syntax().parent(use);
+                at.isPresent();
+                at = body.syntax().parent(at.get())) {
+            keysAt(body, at.get(), new HashSet<>()).forEach(keys::add);
+            if (at.get() instanceof Expression.Call call) {
+                if (body.type(use).isContainer() && Containers.mutates(call.name())) {
+                    follow(body.member(), call.arguments());
+                }
+                isTraced &= ManagedEntities.copiesInto(body.owner(call), call.name())
+                                .isEmpty()
+                        && !(body.type(use).isContainer() && orm.changes().mayFill(body, call, use));
+            }
+        }
+    }
+
+    private void result(TypedBody body, Expression.Call call) {
+        List<Member> callees = withBodies(body, call);
+        List<Expression> receiver = body.operands(call, TypedBody.RECEIVER, false);
+        if (Containers.isContainer(body.owner(call))) {
+            boolean isMade =
+                    call.name().equals(BodySyntax.CONSTRUCTOR) || Callbacks.flow(call.name()) == Callbacks.Flow.MAP;
+            follow(body.member(), isMade ? List.of() : receiver);
+            follow(body.member(), call.name().equals("collect") ? List.of() : call.arguments());
+        } else if (call.name().equals(BodySyntax.CONSTRUCTOR)) {
+            isCreated = true;
+            isTraced &= isRow(body.owner(call));
+            keysAt(body, call, new HashSet<>()).forEach(keys::add);
+        } else if (!callees.isEmpty()) {
+            keysAt(body, call, new HashSet<>()).forEach(keys::add);
+            callees.forEach(callee -> follow(callee, graph.body(callee).syntax().results(callee.method())));
+        } else if (body.types().passesValue(call) && body.field(call).isPresent()) {
+            keysAt(body, call, new HashSet<>()).forEach(keys::add);
+            follow(body.member(), receiver);
+        } else {
+            built(body, call);
+        }
+    }
+
+    /** A generated builder names its methods after the fields. */
+    private void built(TypedBody body, Expression.Call last) {
+        List<Expression.Call> steps = Trees.chain(last);
+        isCreated = true;
+        isTraced &= last.name().equals("build")
+                && steps.stream().anyMatch(step -> step.name().equals("builder"));
+        steps.stream()
+                .filter(step ->
+                        keyFields.stream().anyMatch(key -> key.field().name().equals(step.name())))
+                .forEach(step -> step.arguments().forEach(key -> keys.add(new Mention(body.member(), key))));
+    }
+
+    /** Returns the keys that an assignment gives an object, or that a call does in the methods that it hands one to. */
+    private List<Mention> keysAt(TypedBody body, Expression at, Set<Member> entered) {
+        Budget.spend(10);
+        if (at instanceof Expression.Assignment assignment && isKey(body, assignment.target())) {
+            return List.of(new Mention(body.member(), assignment.value()));
+        } else if (!(at instanceof Expression.Call || at instanceof Expression.New)) {
+            return List.of();
+        }
+        Expression.Call call = body.syntax().asCall(at);
+        List<Mention> found = new ArrayList<>();
+        generatedKeys(body, call).forEach(key -> found.add(new Mention(body.member(), key)));
+        boolean passesRow = call.arguments().stream()
+                .anyMatch(each -> isRow(body.type(each).content().name()));
+        for (Member callee : withBodies(body, call)) {
+            if ((passesRow || isRow(callee.className())) && entered.add(callee)) {
+                TypedBody code = graph.body(callee);
+                for (Expression each : code.syntax().expressions()) {
+                    keysAt(code, each, entered).forEach(key -> found.add(asPassed(key, callee, body, call)));
+                }
+                entered.remove(callee);
+            }
+        }
+        return found;
+    }
+
+    /** Returns the arguments that a generated setter or constructor stores as the key. */
+    private List<Expression> generatedKeys(TypedBody body, Expression.Call call) {
+        if (!call.name().equals(BodySyntax.CONSTRUCTOR)) {
+            return isKey(body, call) && withBodies(body, call).isEmpty() ? call.arguments() : List.of();
+        }
+        boolean isRecord = entity.in().type().kind() == TypeDeclaration.Kind.RECORD;
+        List<String> fields = entity.in().type().fields().stream()
+                .filter(field -> !SourceText.hasModifier(entity.in().file(), field.span(), "static"))
+                .map(Field::name)
+                .toList();
+        boolean takesAll = fields.size() == call.arguments().size();
+        if (!isRow(body.owner(call)) || !(withBodies(body, call).isEmpty() || (isRecord && takesAll))) {
+            return List.of();
+        }
+        isTraced &= takesAll || call.arguments().isEmpty();
+        return keyFields.stream()
+                .map(key -> fields.indexOf(key.field().name()))
+                .filter(position -> takesAll && position >= 0)
+                .map(call.arguments()::get)
+                .toList();
+    }
+
+    /** Other callers of a setter or constructor pass the keys of other objects, so only this call's argument counts. */
+    private Mention asPassed(Mention key, Member callee, TypedBody caller, Expression.Call call) {
+        BodySyntax syntax = graph.body(key.member()).syntax();
+        List<Expression> ends = syntax.sources().ends(key.at());
+        return ends.stream()
+                .filter(end -> ends.size() == 1 && !syntax.isReassigned(end))
+                .flatMap(end -> syntax.variable(end).stream())
+                .map(variable -> BodySyntax.position(callee.method().parameters(), variable.declaration()))
+                .filter(position -> position >= 0 && position < call.arguments().size())
+                .map(position -> new Mention(caller.member(), call.arguments().get(position)))
+                .findFirst()
+                .orElse(key);
+    }
+
+    private boolean isKey(TypedBody body, Expression access) {
+        return body.field(access).stream()
+                .anyMatch(field ->
+                        keyFields.stream().anyMatch(key -> key.qualifiedName().equals(field.qualifiedName())));
+    }
+
+    private boolean isRow(String type) {
+        return graph.isApplication(type) && graph.mayBe(type, entity.in().type().qualifiedName());
+    }
+
+    private static List<Member> withBodies(TypedBody body, Expression.Call call) {
+        return body.targets(call).stream()
+                .filter(each -> each.method().body().isPresent())
+                .toList();
+    }
+}
