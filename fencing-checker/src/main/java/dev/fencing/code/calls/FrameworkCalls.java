@@ -92,6 +92,10 @@ public final class FrameworkCalls {
         return listeners.stream().filter(each -> mayReceive(each, body, call)).toList();
     }
 
+    public List<Member> listeners() {
+        return listeners;
+    }
+
     public boolean isListener(Member member) {
         return listenerAnnotations(member).findAny().isPresent()
                 || (ThreadTransactions.receivesEvent(member.method().name())

@@ -1,6 +1,8 @@
 package dev.fencing.code.checks;
 
+import dev.fencing.code.checks.claims.CarriedEpochs;
 import dev.fencing.code.checks.claims.ClaimMethodCheck;
+import dev.fencing.code.checks.claims.FetchedClaimCheck;
 import dev.fencing.code.checks.claims.PresentedEpochs;
 import dev.fencing.code.checks.claims.SharedClaimCheck;
 import dev.fencing.code.checks.entities.EntityCheck;
@@ -32,6 +34,7 @@ import dev.fencing.code.models.orm.EntityNames;
 import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.models.orm.ImplicitWrites;
 import dev.fencing.code.paths.UnexplainedCalls;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.scope.SourceText;
@@ -91,7 +94,8 @@ public final class MemberChecker {
     private final WriteClassifier classifier;
     private final MethodSummaries summaries;
     private final ClaimMethodCheck claimMethods;
-    private final PresentedEpochs presented;
+    private final CarriedEpochs epochs;
+    private final FetchedClaimCheck fetchedClaims;
     private final UnlockedReadCheck unlockedReads;
     private final TestedWriteCheck testedWrites;
     private final StaleInputCheck staleInputs;
@@ -134,7 +138,8 @@ public final class MemberChecker {
         this.templates = new TemplateSites(module, checker);
         this.summaries = summaries;
         this.claimMethods = new ClaimMethodCheck(new DeclaredSql(module, mapperSql), declarations, queries, summaries);
-        this.presented = PresentedEpochs.of(new DeclaredSql(module, mapperSql), summaries.sql());
+        this.epochs = CarriedEpochs.of(module, PresentedEpochs.of(new DeclaredSql(module, mapperSql), summaries.sql()));
+        this.fetchedClaims = FetchedClaimCheck.of(new DeclaredSql(module, mapperSql), summaries, epochs);
         this.unlockedReads = new UnlockedReadCheck(analysis, queries, summaries);
         this.testedWrites = new TestedWriteCheck(module, declarations, queries, mapperSql, summaries);
         this.staleInputs = new StaleInputCheck(module, declarations, summaries);
@@ -201,10 +206,10 @@ public final class MemberChecker {
 
     public void check(EvaluatedMember member) {
         ComputedNames names = new ComputedNames(member.seekingNames(), findings, templates);
-        member.bodies().forEach(body -> check(body, names));
+        member.bodies().forEach(body -> check(member.member(), body, names));
     }
 
-    private void check(MethodState body, ComputedNames names) {
+    private void check(Member member, MethodState body, ComputedNames names) {
         new EntityCheck(module, declarations).updates(body);
         Set<SqlUse> counted = new HashSet<>();
         for (SqlUse use : body.uses()) {
@@ -223,9 +228,11 @@ public final class MemberChecker {
         body.evaluatedCalls().forEach(call -> checkTemplates(body, call, names));
         claimMethods.check(body, inFile);
         body.problems().addAll(unlockedReads.check(body));
-        EpochCheck.check(body, presented.passedIn(body), summaries, inFile);
+        EpochCheck.check(body, epochs.passedIn(member, body), summaries, inFile);
         staleInputs.check(body);
-        new SharedClaimCheck(body, summaries).check();
+        if (!new SharedClaimCheck(body, summaries).check()) {
+            fetchedClaims.check(member, body);
+        }
         body.problems()
                 .addAll(ResultCheck.check(
                         body,

@@ -53,10 +53,13 @@ final class CallOrigins {
         this.results = new EpochResults(body.module());
     }
 
-    Value remember(Expression expression, Value value) {
-        if (types.areInUse()) {
-            values.put(expression, value);
+    Value remember(Expression expression, Value evaluated) {
+        if (!types.areInUse()) {
+            return evaluated;
         }
+        Value value = body.assumed().getOrDefault(expression.span(), evaluated);
+        values.put(expression, value);
+        objects.foreign(value).ifPresent(origin -> body.foreign().put(expression, origin));
         return value;
     }
 
@@ -114,6 +117,12 @@ final class CallOrigins {
                 .filter(known -> !foreignEpochs(known, arguments).isEmpty()
                         || results.isForeign(known, foreignPositions(known, Optional.empty(), arguments)))
                 .isPresent();
+        if (constructor.stream()
+                .flatMap(known -> known.epochs().stream())
+                .anyMatch(i -> i < arguments.size() && arguments.get(i).origin("") instanceof Source.Unknown)) {
+            // Putting an unknown number into an object does not make it the claim's.
+            body.foreign().putIfAbsent(made, new Source.Unknown());
+        }
         if (foreign || objects.isUnmarkedRow(type)) {
             unset(bean, type, made, foreign);
         }
@@ -270,7 +279,7 @@ final class CallOrigins {
                 && (!foreign.isEmpty()
                         || types.mayClaim(callee.name())
                         || IntStream.range(0, arguments.size()).anyMatch(i -> objects.carries(callee, i)));
-        if (body.module().methods().bodies(callee).isEmpty()) {
+        if (body.module().methods().namedBodies(callee).isEmpty()) {
             return new Finders(body).isQuery(call, callee) && objects.carries(type)
                     ? foreign(call, type)
                     : Optional.empty();

@@ -70,7 +70,7 @@ public record EpochObjects(ProgramIndex module) {
     }
 
     /** Returns the names of the fields that hold the epoch itself. */
-    List<String> epochFields(String type) {
+    public List<String> epochFields(String type) {
         EpochTypes epochs = EpochTypes.of(module);
         boolean isRow = isUnmarkedRow(type);
         return fields(type)
@@ -149,7 +149,8 @@ public record EpochObjects(ProgramIndex module) {
                 .toList();
     }
 
-    private Stream<KnownField> fields(String type) {
+    /** Returns the declared and inherited fields of a class that may hold an epoch. */
+    public Stream<KnownField> fields(String type) {
         return module.withSupertypes(type).stream()
                 .filter(each -> module.type(each).isPresent()
                         || (!each.startsWith("java.") && module.outside().mayHoldEpoch(each)))

@@ -11,6 +11,8 @@ import dev.fencing.code.state.EnclosingMember;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Receiver;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.types.Lambdas;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Value;
@@ -53,7 +55,7 @@ public record EpochResults(ProgramIndex module) {
     }
 
     /** For a constructor, this is about the object that it makes. */
-    boolean isForeign(Callee callee, Set<Integer> foreign) {
+    public boolean isForeign(Callee callee, Set<Integer> foreign) {
         return summary(callee, foreign).contains(FOREIGN);
     }
 
@@ -76,6 +78,15 @@ public record EpochResults(ProgramIndex module) {
 
     /** Evaluates a method with foreign objects at some positions. */
     public Invocation evaluate(Member member, Set<Integer> foreign) {
+        return evaluate(member, foreign, Optional.empty());
+    }
+
+    /** Evaluates a member in which one expression has such an object as its value. */
+    public MethodState evaluate(Member member, Span foreign) {
+        return evaluate(member, Set.of(), Optional.of(foreign)).body();
+    }
+
+    private Invocation evaluate(Member member, Set<Integer> foreign, Optional<Span> expression) {
         Callee callee = module.methods().callee(member.in(), member.method());
         Set<Integer> epochs = new HashSet<>(callee.epochs());
         module.methods().declared(member.in(), member.method()).ifPresent(each -> epochs.addAll(each.epochs()));
@@ -85,7 +96,9 @@ public record EpochResults(ProgramIndex module) {
                 .filter(index -> index != RECEIVER && index < arguments.size())
                 .forEach(index -> arguments.set(index, GIVEN));
         Receiver receiver = foreign.contains(RECEIVER) ? Receiver.foreign(GIVEN) : new Receiver(Optional.empty());
-        return Invocation.of(new MethodState(module, place, receiver, false), new FieldValues(module), arguments);
+        MethodState body = new MethodState(module, place, receiver, false);
+        expression.ifPresent(at -> body.assumed().put(at, GIVEN));
+        return Invocation.of(body, new FieldValues(module), arguments);
     }
 
     /** Whether a value in such an evaluation comes from one of those objects. */
@@ -95,8 +108,8 @@ public record EpochResults(ProgramIndex module) {
 
     private Set<String> summary(Callee callee, Set<Integer> foreign) {
         return EpochFields.of(module).solve("returns " + callee + new TreeSet<>(foreign), () -> {
-            Map<Boolean, List<Member>> bodies =
-                    module.methods().bodies(callee).stream().collect(Collectors.partitioningBy(this::isClaimMethod));
+            Map<Boolean, List<Member>> bodies = module.methods().namedBodies(callee).stream()
+                    .collect(Collectors.partitioningBy(this::isClaimMethod));
             List<Invocation> runs = bodies.getOrDefault(false, List.of()).stream()
                     .map(each -> evaluate(each, foreign))
                     .toList();
@@ -114,7 +127,11 @@ public record EpochResults(ProgramIndex module) {
                     || runs.stream().anyMatch(EpochResults::delegatesOtherEpoch)) {
                 return Set.of(FOREIGN);
             }
-            return !results.isEmpty() && results.stream().allMatch(EpochResults::isClaimed) ? Set.of(CLAIM) : Set.of();
+            return !results.isEmpty()
+                            && results.stream().allMatch(EpochResults::isClaimed)
+                            && !Lambdas.of(module).allBodies(callee).isEmpty()
+                    ? Set.of(CLAIM)
+                    : Set.of();
         });
     }
 

@@ -1,15 +1,18 @@
 package dev.fencing.code.dataflow;
 
+import dev.fencing.code.library.Containers;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.BodyTypes;
 import dev.fencing.code.types.Usages;
 import java.util.Collections;
@@ -42,6 +45,27 @@ public record SharedClaims(ProgramIndex module) {
                 .filter(member -> !isSetter(member)
                         || new Usages(module).calls(member).stream().anyMatch(this::isOnSharedObject))
                 .findFirst();
+    }
+
+    /** Whether a field is a map of claims that outlives a job, so that a later claim can take the same key. */
+    public boolean isRegistry(KnownField known) {
+        Field field = known.field();
+        if (field.arguments().size() != 2
+                || !Containers.isKeyed(module.qualified(field.type(), known.in()))
+                || !new EpochObjects(module)
+                        .carries(module.qualified(field.arguments().get(1), known.in()))) {
+            return false;
+        }
+        boolean belongsToOneRun = !SourceText.hasModifier(known.in().file(), field.span(), "static")
+                && module.mentions()
+                        .find(known.in().type().name())
+                        .anyMatch(use -> use.at() instanceof Expression.New
+                                && use.member().field().isEmpty()
+                                && BodyTypes.in(module, use.member())
+                                        .syntax()
+                                        .initialized(use.at())
+                                        .isPresent());
+        return !belongsToOneRun && known.in().type().kind() != TypeDeclaration.Kind.RECORD;
     }
 
     /** Returns the values that are assigned to a field, or set in the reference that it holds. */

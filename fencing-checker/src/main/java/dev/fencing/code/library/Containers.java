@@ -22,6 +22,9 @@ public final class Containers {
                     + "|orElse\\w*|join|apply|getSingleResult\\w*|uniqueResult|firstResult|singleResult|fetchOne|fetchSingle|fetchAny|getAcquire|getPlain|getNow|getIfUnique|call|block|fetchFirst");
     private static final Pattern MUTATOR = Pattern.compile(
             "(?:add|remove|put|poll|offer|compute|replace|retain|set)(?:[A-Z]\\w*)?|clear|merge|push|pop|fill");
+    private static final Pattern KEEPER = Pattern.compile(
+            "(?:add|put|offer|compute|replace|set|complete)(?:[A-Z]\\w*)?|\\w+(?:AndSet|AndGet|AndUpdate)|lazySet|merge|push|fill|transfer|(?:array)?copy");
+    private static final Pattern LOOKUP = Pattern.compile("get|getOrDefault|(?:remove|retain|contains)\\w*");
     private static final Set<String> REORDERING = Set.of("sort", "reverse", "shuffle", "swap", "rotate");
     private static final Set<String> VIEWS =
             Set.of("iterator", "listIterator", "subList", "reversed", "values", "keySet", "entrySet");
@@ -121,6 +124,32 @@ public final class Containers {
 
     public static boolean mutates(String method) {
         return MUTATOR.matcher(method).matches();
+    }
+
+    /** Whether an argument of the method may afterwards be in its receiver or, if it is static, in another argument. */
+    public static boolean keepsArgument(String method) {
+        return KEEPER.matcher(method).matches();
+    }
+
+    /** Whether a lambda that is passed to the method may be an element, rather than a callback. */
+    public static boolean takesElement(String method) {
+        return stores(method)
+                || Callbacks.wraps(method)
+                || method.matches("entry|singleton.*|orElse|getOrDefault|<init>");
+    }
+
+    /** Whether the method copies the contents of its receiver into an argument. */
+    public static boolean fillsArgument(String method) {
+        return method.equals("drainTo") || method.equals("toArray");
+    }
+
+    /** Whether an argument only selects elements. */
+    public static boolean looksUp(String method, int position) {
+        return position == 0 && LOOKUP.matcher(method).matches();
+    }
+
+    public static boolean isKeyed(String type) {
+        return type.endsWith("Map") || type.endsWith("Cache");
     }
 
     public static boolean reorders(String method) {

@@ -26,16 +26,22 @@ public final class Implementations {
 
     /** Returns the overrides of a method, or none if a lambda may implement it too. */
     public List<Member> of(Callee open) {
+        boolean mayBeLambda = module.type(open.owner())
+                .filter(in ->
+                        module.methods().declaration(open).flatMap(Method::body).isEmpty()
+                                && isFunction(in.type())
+                                && lambdas.computeIfAbsent(open.parameters(), this::hasLambda))
+                .isPresent();
+        return mayBeLambda ? List.of() : overrides(open);
+    }
+
+    /** Returns the overrides of a method in classes, whether or not lambdas implement it too. */
+    public List<Member> overrides(Callee open) {
         return overrides.computeIfAbsent(open, this::find);
     }
 
     private List<Member> find(Callee open) {
-        if (module.type(open.owner())
-                .filter(in ->
-                        module.methods().declaration(open).flatMap(Method::body).isPresent()
-                                || !isFunction(in.type())
-                                || !lambdas.computeIfAbsent(open.parameters(), this::hasLambda))
-                .isEmpty()) {
+        if (module.type(open.owner()).isEmpty()) {
             return List.of();
         }
         return subclasses(open.owner()).stream()
@@ -77,17 +83,22 @@ public final class Implementations {
         return named.getOrDefault(type, List.of());
     }
 
-    private Stream<Known> local(String parent) {
+    /** Returns the expressions that declare a local or anonymous class directly below a type. */
+    public Stream<NameIndex.Mention> localUses(String parent) {
         return module.mentions()
                 .localSubclasses(Names.simple(parent))
-                .flatMap(use -> use.at() instanceof Expression.New created
-                                && module.qualified(created.type(), use.member().in())
-                                        .equals(parent)
-                        ? created.body().map(body -> new Known(use.member().in().file(), body)).stream()
-                        : Stream.empty());
+                .filter(use -> use.at() instanceof Expression.New created
+                        && module.qualified(created.type(), use.member().in()).equals(parent));
     }
 
-    private static boolean isFunction(TypeDeclaration type) {
+    private Stream<Known> local(String parent) {
+        return localUses(parent)
+                .flatMap(use -> ((Expression.New) use.at())
+                        .body().map(body -> new Known(use.member().in().file(), body)).stream());
+    }
+
+    /** Whether a lambda can implement a type. */
+    public static boolean isFunction(TypeDeclaration type) {
         return type.kind() == TypeDeclaration.Kind.INTERFACE
                 && type.methods().stream()
                                 .filter(method -> method.body().isEmpty())

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -329,9 +330,18 @@ public final class Methods {
 
     /** Returns the method and its overrides, as far as they have a body in the sources. */
     public List<Member> bodies(Callee callee) {
+        return bodies(callee, module.implementations()::of);
+    }
+
+    /** The same, even if a lambda may implement it too. It shows what a call may do, and not all that it can do. */
+    public List<Member> namedBodies(Callee callee) {
+        return bodies(callee, module.implementations()::overrides);
+    }
+
+    private List<Member> bodies(Callee callee, Function<Callee, List<Member>> overrides) {
         return declaration(callee).isEmpty()
                 ? List.of()
-                : Stream.concat(signature(callee).stream(), module.implementations().of(callee).stream())
+                : Stream.concat(signature(callee).stream(), overrides.apply(callee).stream())
                         .filter(each -> each.method().body().isPresent())
                         .distinct()
                         .toList();

@@ -79,6 +79,8 @@ public final class MethodState {
     private final List<Statement> code = new ArrayList<>();
     private final List<Passed> passed = new ArrayList<>();
     private final Set<Handed> handed = new LinkedHashSet<>();
+    private final IdentityHashMap<Expression, Source> foreign = new IdentityHashMap<>(2);
+    private final Map<Span, Value> assumed = new HashMap<>();
     private final List<EvaluatedCall> evaluatedCalls = new ArrayList<>();
     private final Map<Callee, List<Value>> delegations = new HashMap<>();
     private final List<Problem> problems = new ArrayList<>();
@@ -273,6 +275,23 @@ public final class MethodState {
 
     public Set<Handed> handed() {
         return handed;
+    }
+
+    /** Returns the expressions whose epoch is foreign, and the objects that are made with an unknown one. */
+    public IdentityHashMap<Expression, Source> foreign() {
+        return foreign;
+    }
+
+    public List<Expression> foreignInOrder() {
+        return foreign.keySet().stream()
+                .sorted(Comparator.comparing(
+                        Expression::span, Comparator.comparingInt(Span::end).thenComparingInt(Span::start)))
+                .toList();
+    }
+
+    /** Returns the values that this evaluation takes for some expressions, whatever their code says. */
+    public Map<Span, Value> assumed() {
+        return assumed;
     }
 
     public List<EvaluatedCall> evaluatedCalls() {

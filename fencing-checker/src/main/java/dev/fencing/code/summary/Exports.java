@@ -155,6 +155,7 @@ final class Exports {
             Export export = method.name().equals(BodySyntax.CONSTRUCTOR)
                     ? new Export("", type.name())
                     : new Export(type.qualifiedName(), method.name());
+            mayCarry(method.result(), method.resultArguments(), in, export);
             boolean handlesStrings = isString(method.result());
             for (Parameter parameter : method.parameters()) {
                 byParameter
@@ -172,7 +173,7 @@ final class Exports {
         }
     }
 
-    /** Whoever passes an object with an epoch is checked for where it comes from. */
+    /** Whoever passes or gets an object with an epoch is checked for where it comes from. */
     private void mayCarry(String type, List<String> arguments, Known in, Export export) {
         if (EpochTypes.of(module).areInUse()
                 && Stream.concat(Stream.of(type), arguments.stream())

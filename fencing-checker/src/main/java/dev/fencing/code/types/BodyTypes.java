@@ -79,6 +79,11 @@ public final class BodyTypes {
         return syntax;
     }
 
+    /** Returns the receiver of the calls and field accesses that name none. */
+    public Expression self() {
+        return self;
+    }
+
     public Callees callees() {
         return callees;
     }

@@ -14,6 +14,7 @@ import dev.fencing.code.summary.ClaimContext;
 import dev.fencing.code.summary.WriteClassifier;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.types.Lambdas;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Bindings.Source;
@@ -51,7 +52,7 @@ public final class PresentedEpochs {
     }
 
     /** Returns the arguments that a member has passed as an epoch, or in an object whose epoch the callee presents. */
-    public List<MethodState.Passed> passedIn(MethodState body) {
+    List<MethodState.Passed> passedIn(MethodState body) {
         return Stream.concat(
                         body.passed().stream(), body.handed().stream().flatMap(each -> passed(each, body).stream()))
                 .toList();
@@ -77,7 +78,7 @@ public final class PresentedEpochs {
                 .filter(any -> mayPresent);
     }
 
-    private boolean presents(Callee callee, int position) {
+    boolean presents(Callee callee, int position) {
         return presented.get(new Argument(callee, position)).contains(true);
     }
 
@@ -88,7 +89,7 @@ public final class PresentedEpochs {
         } else if (callee.name().equals(BodySyntax.CONSTRUCTOR) && isActive(callee.owner())) {
             return true;
         }
-        List<Member> bodies = module.methods().bodies(callee);
+        List<Member> bodies = Lambdas.of(module).allBodies(callee);
         List<SqlUse> statements = declared.uses(callee);
         if (bodies.isEmpty() && statements.isEmpty()) {
             return callee.isFencedWrite();
@@ -116,12 +117,23 @@ public final class PresentedEpochs {
     }
 
     private boolean presents(MethodState body) {
-        return body.passed().stream().map(MethodState.Passed::source).anyMatch(EpochResults::isGiven)
-                || body.handed().stream()
-                        .anyMatch(each -> EpochResults.isGiven(each.source()) && presents(each.to(), each.position()))
-                || body.uses().stream()
-                        .anyMatch(use -> bound(use).map(SqlUse.Bound::source).anyMatch(EpochResults::isGiven)
-                                && isFence(use, ClaimContext.of(body, use, WriteContext.NONE)));
+        return places(body).findAny().isPresent();
+    }
+
+    /** Returns where an evaluation has presented the epoch of the foreign object that it was given. */
+    Stream<Span> places(MethodState body) {
+        Stream<Span> passed = body.passed().stream()
+                .filter(each -> EpochResults.isGiven(each.source()))
+                .map(MethodState.Passed::at);
+        Stream<Span> handed = body.handed().stream()
+                .filter(each -> EpochResults.isGiven(each.source()) && presents(each.to(), each.position()))
+                .map(MethodState.Handed::at);
+        Stream<Span> bound = body.uses().stream()
+                .flatMap(use -> bound(use)
+                        .filter(each -> EpochResults.isGiven(each.source())
+                                && isFence(use, ClaimContext.of(body, use, WriteContext.NONE))))
+                .map(SqlUse.Bound::at);
+        return Stream.concat(Stream.concat(passed, handed), bound);
     }
 
     private boolean binds(SqlUse use, Argument key) {

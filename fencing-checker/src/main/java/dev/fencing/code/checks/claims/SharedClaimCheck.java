@@ -22,9 +22,10 @@ import java.util.stream.Stream;
 /** Reports a write under a claim that is taken from a field in which the next claim replaces it. */
 public record SharedClaimCheck(MethodState body, MethodSummaries summaries) {
 
-    public void check() {
+    /** Returns whether it has reported one. */
+    public boolean check() {
         if (body.code().isEmpty() || body.calls().isEmpty()) {
-            return;
+            return false;
         }
         BodySyntax syntax = body.types().syntax();
         for (Expression read : Trees.find(body.code().get(0), Expression.class).toList()) {
@@ -38,9 +39,10 @@ public record SharedClaimCheck(MethodState body, MethodSummaries summaries) {
                                 + replacer.get().method().name()
                                 + "() replaces it. A stale worker would then write with the newest epoch.",
                         "Pass the claim or its token as an argument, or keep it in a final field of an object for each job.");
-                return;
+                return true;
             }
         }
+        return false;
     }
 
     /** Returns the field that an expression reads, directly or through a getter. */

@@ -1,0 +1,202 @@
+package dev.fencing.code.carriers;
+
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Methods;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.SourceText;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.types.BodyTypes;
+import dev.fencing.code.value.Callee;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The step from an operand of a call into the code that the call runs. */
+record CallSteps(ForeignFlow flow, Place site) {
+
+    /** Follows the object from an argument, or from the receiver. */
+    void given(int position) {
+        Expression.Call call = site.call();
+        List<Member> targets = site.frame().body().targets(call);
+        if (targets.stream().anyMatch(flow::isClaimMethod)
+                || (position == TypedBody.RECEIVER
+                        && !call.arguments().isEmpty()
+                        && !site.frame().syntax().isReference(call)
+                        && flow.holders.replacesEpoch(call.name()))) {
+            return;
+        }
+        if (call.name().equals(BodySyntax.CONSTRUCTOR) || isDelegation()) {
+            construct(targets, position);
+        } else if (targets.stream().anyMatch(each -> each.method().body().isPresent()) || !accessField(position)) {
+            dispatch(targets, position);
+        }
+    }
+
+    /** Calls a closure, or the methods of an object that are named {@code name}, with the object as an argument. */
+    void invoke(Place function, Predicate<String> name, IntPredicate positions) {
+        flow.frames.invoke(function, site);
+        Frame frame = function.frame();
+        if (function.at() instanceof Expression.Lambda lambda) {
+            pass(frame, lambda.parameters(), positions);
+        } else if (function.at() instanceof Expression.New made) {
+            made.body().or(() -> frame.syntax().localType(made.type())).stream()
+                    .flatMap(type -> type.methods().stream())
+                    .filter(method -> name.test(method.name()))
+                    .forEach(method -> pass(frame, method.parameters(), positions));
+        } else {
+            new CallSteps(flow, function.to(function.call())).asReference(positions);
+        }
+    }
+
+    void enter(Member target, int position) {
+        if (target.isCompiled() || target.method().body().isEmpty()) {
+            Callee callee = flow.callee(target);
+            if (position < callee.parameters()
+                    && flow.module.implementations().overrides(callee).isEmpty()
+                    && flow.fences.presents(callee, position)) {
+                flow.presentedIn(target);
+            }
+        } else if (position == TypedBody.RECEIVER) {
+            flow.reach(flow.frames.enter(target, site).self());
+        } else {
+            new Steps(flow)
+                    .pass(flow.frames.enter(target, site), target.method().parameters(), position);
+        }
+    }
+
+    private void pass(Frame frame, List<Parameter> parameters, IntPredicate positions) {
+        IntStream.range(0, parameters.size())
+                .filter(positions)
+                .forEach(i -> new Steps(flow).pass(frame, parameters, i));
+    }
+
+    /** The first input of {@code Type::method} is the receiver, unless the method is static. */
+    private void asReference(IntPredicate inputs) {
+        Expression.Call call = site.call();
+        List<Member> targets = site.frame().body().targets(call);
+        boolean isUnbound = site.frame().types().isStatic(call)
+                && !call.name().equals(BodySyntax.CONSTRUCTOR)
+                && targets.stream()
+                        .noneMatch(each -> SourceText.hasModifier(
+                                each.in().file(), each.method().span(), "static"));
+        int parameters = targets.stream()
+                .mapToInt(each -> each.method().parameters().size())
+                .max()
+                .orElseGet(() -> site.frame()
+                        .types()
+                        .callees()
+                        .of(call)
+                        .map(Callee::parameters)
+                        .orElse(2));
+        int shift = isUnbound ? 1 : 0;
+        IntStream.range(0, Math.max(1, parameters + shift))
+                .filter(inputs)
+                .filter(input -> flow.isFirstInput(site, input))
+                .forEach(input -> given(input - shift));
+    }
+
+    private void dispatch(List<Member> targets, int position) {
+        Expression.Call call = site.call();
+        boolean isOpen = targets.isEmpty()
+                || targets.stream().anyMatch(each -> each.method().body().isEmpty());
+        if (targets.isEmpty() && position != TypedBody.RECEIVER && Containers.keepsArgument(call.name())) {
+            new LibrarySteps(flow, site).fromArgument(position);
+            return;
+        }
+        if (isOpen && position != TypedBody.RECEIVER) {
+            Targets.Found found = new Targets(flow).of(site.receiver());
+            found.closures().forEach(each -> invoke(each, call.name()::equals, i -> i == position));
+            Stream<Member> methods = targets.isEmpty()
+                    ? found.classes().stream().flatMap(type -> flow.graph.declared(type, call.name()).stream())
+                    : targets.stream().filter(each -> found.classes().contains(each.className()));
+            methods.forEach(each -> enter(each, position));
+            if (targets.isEmpty() && !(found.isComplete() && !found.closures().isEmpty())) {
+                new LibrarySteps(flow, site).fromArgument(position);
+            }
+            return;
+        }
+        targets.forEach(each -> enter(each, position));
+        if (targets.isEmpty()) {
+            new LibrarySteps(flow, site).fromReceiver();
+        } else if (position != TypedBody.RECEIVER) {
+            new Targets(flow)
+                    .localSubclasses(targets.get(0).className())
+                    .forEach(each -> invoke(each, call.name()::equals, i -> i == position));
+        } else if (isOpen
+                && flow.holders.classesOf(site.receiver().type()).stream()
+                        .allMatch(type -> flow.graph.declared(type, call.name()).isEmpty())) {
+            // The receiver is a closure that returns the object, or a record with an implicit accessor.
+            flow.reach(site);
+        }
+    }
+
+    /** Applies a generated accessor or builder method, and returns whether the call is one. */
+    private boolean accessField(int position) {
+        Expression.Call call = site.call();
+        BodyTypes types = site.frame().types();
+        Optional<String> built = types.builtBy(site.receiver().at());
+        Optional<KnownField> field = site.field().or(() -> types.property(call, built.stream()));
+        if (field.isEmpty()) {
+            return false;
+        }
+        if (position != TypedBody.RECEIVER) {
+            flow.holders.add(field.get());
+            if (built.isPresent() || !call.name().startsWith("with")) {
+                flow.stores.inField(site.receiver(), field.get());
+            }
+        }
+        if (types.passesValue(call) || flow.holders.has(field.get())) {
+            flow.reach(site);
+        }
+        return true;
+    }
+
+    private boolean isDelegation() {
+        return site.call().name().equals("this") || site.call().name().equals("super");
+    }
+
+    private void construct(List<Member> targets, int position) {
+        if (position == TypedBody.RECEIVER) {
+            return;
+        }
+        Frame frame = site.frame();
+        String type = isDelegation() ? frame.member().className() : frame.body().owner(site.call());
+        Optional<Known> source = flow.module.type(type);
+        source.ifPresent(any -> flow.holders.add(type));
+        targets.forEach(each -> enter(each, position));
+        boolean isRecord = source.filter(in -> in.type().kind() == TypeDeclaration.Kind.RECORD)
+                .isPresent();
+        if (!isRecord && targets.stream().anyMatch(each -> !each.isCompiled())) {
+            return;
+        }
+        int count = frame.syntax().isReference(site.call())
+                ? frame.types().callees().of(site.at()).map(Callee::parameters).orElse(1)
+                : site.call().arguments().size();
+        flow.stores.component(type, count, position).ifPresent(flow.holders::add);
+        frame.syntax().localType(Trees.nameOf(site.receiver().at())).ifPresent(local -> {
+            local.fields().stream()
+                    .filter(field -> Methods.components(local, count).indexOf(field.name()) == position)
+                    .forEach(field -> new Steps(flow).define(frame, field, field.span()));
+            local.methods().stream()
+                    .filter(method -> method.name().equals(BodySyntax.CONSTRUCTOR))
+                    .forEach(method -> new Steps(flow).pass(frame, method.parameters(), position));
+        });
+        if (isDelegation()) {
+            flow.stores.into(frame.self());
+        } else if (source.isPresent()) {
+            flow.reach(site);
+        } else {
+            new LibrarySteps(flow, site).fromArgument(position);
+        }
+    }
+}

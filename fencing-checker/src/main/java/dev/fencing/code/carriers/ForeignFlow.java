@@ -1,0 +1,150 @@
+package dev.fencing.code.carriers;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.dataflow.EpochObjects;
+import dev.fencing.code.resolve.EpochTypes;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.state.Permissions;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.types.Lambdas;
+import dev.fencing.code.value.Callee;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** One search: from an expression with a foreign object to a member that presents its epoch. */
+public final class ForeignFlow {
+
+    final ProgramIndex module;
+    final CallGraph graph;
+    final Frames frames;
+    final Holders holders;
+    final Stores stores;
+    final Fences fences;
+
+    private final Place start;
+    private final Predicate<Span> judged;
+    private final Set<Place> seen = new HashSet<>();
+    private final Set<Map.Entry<Place, Integer>> inputs = new HashSet<>();
+    private final Deque<Runnable> pending = new ArrayDeque<>();
+    private Optional<Member> presenter = Optional.empty();
+
+    /**
+     * Prepares a search. It ends at the expressions of the same member for which {@code judged} holds, because they
+     * have a finding or a search of their own.
+     */
+    public ForeignFlow(ProgramIndex module, Fences fences, Mention start, Predicate<Span> judged) {
+        this.module = module;
+        this.graph = CallGraph.of(module);
+        this.frames = new Frames(graph);
+        this.holders = new Holders(module);
+        this.fences = fences;
+        this.start = frames.open(start);
+        this.judged = judged;
+        this.stores = new Stores(this);
+    }
+
+    /** Returns a member that presents the epoch. */
+    public Optional<Member> presenter() {
+        holders.addForeign(start.type());
+        // A field or call that is found late may matter at a place that was visited early.
+        for (int known = -1; presenter.isEmpty() && known < holders.size() + frames.size(); ) {
+            known = holders.size() + frames.size();
+            seen.clear();
+            inputs.clear();
+            stores.clear();
+            seen.add(start);
+            new Steps(this).from(start);
+            while (presenter.isEmpty() && !pending.isEmpty()) {
+                pending.remove().run();
+            }
+        }
+        return presenter;
+    }
+
+    /** Notes that the value of an expression may be the object, or lead to it. */
+    void reach(Place place) {
+        Budget.spend(50);
+        if ((Lambdas.isClosure(place.at()) || isCreation(place) || holders.mayHold(place.type())) && isNew(place)) {
+            later(() -> {
+                judge(place);
+                new Steps(this).from(place);
+            });
+        }
+    }
+
+    /** Queues a step, so that a long way needs no deep stack. */
+    void later(Runnable step) {
+        pending.add(step);
+    }
+
+    /** A method reference may lead back to itself, as in {@code next = next::accept}. */
+    boolean isFirstInput(Place reference, int input) {
+        return inputs.add(Map.entry(reference, input)) && !isJudged(reference);
+    }
+
+    void presentedIn(Member member) {
+        presenter = presenter.or(() -> Optional.of(member));
+    }
+
+    Callee callee(Member member) {
+        return module.methods().callee(member.in(), member.method());
+    }
+
+    /** A claim method turns the candidates that it has read into claims. Other checks judge what it returns. */
+    boolean isClaimMethod(Member member) {
+        return Permissions.of(module).rights(member).claims();
+    }
+
+    private boolean isNew(Place place) {
+        return seen.add(place) && !isClaimMethod(place.frame().member()) && !isJudged(place);
+    }
+
+    private boolean isJudged(Place place) {
+        return isAtStart(place) && judged.test(place.at().span());
+    }
+
+    private boolean isAtStart(Place place) {
+        return place.frame().member().equals(start.frame().member());
+    }
+
+    private static boolean isCreation(Place place) {
+        return place.at() instanceof Expression.Call call && call.name().equals(BodySyntax.CONSTRUCTOR);
+    }
+
+    private void judge(Place place) {
+        if (!Lambdas.isClosure(place.at()) && holders.mayBeObject(place.type())) {
+            evaluate(place);
+        }
+    }
+
+    private void evaluate(Place place) {
+        Frame frame = place.frame();
+        Fences.Use use = fences.given(frame.body(), place.at().span());
+        if (use.presented().stream().anyMatch(at -> !(isAtStart(place) && judged.test(at)))) {
+            presentedIn(frame.member());
+        }
+        for (Expression each : use.derived()) {
+            Budget.spend(5);
+            StaticType type = frame.body().type(each);
+            if (new EpochObjects(module).carries(type)) {
+                holders.addForeign(type);
+                reach(frame.at(each));
+            } else if (EpochTypes.of(module).holdsEpoch(type.name())
+                    && BodySyntax.position(frame.syntax().results(frame.member().method()), each) >= 0) {
+                // The callers believe "long epoch() { return job.epoch(); }".
+                frames.callers(frame).stream().filter(this::isNew).forEach(this::evaluate);
+            }
+        }
+    }
+}

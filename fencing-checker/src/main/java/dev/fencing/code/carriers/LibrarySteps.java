@@ -1,0 +1,110 @@
+package dev.fencing.code.carriers;
+
+import dev.fencing.code.calls.FrameworkCalls;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.types.Lambdas;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The step through a call without source. Unless the tables say otherwise, a library may return what it is given, and
+ * pass it to each callback of the call.
+ */
+record LibrarySteps(ForeignFlow flow, Place site) {
+
+    void fromReceiver() {
+        Expression.Call call = site.call();
+        if (!site.receiver().type().isContainer()) {
+            runTasks(site.receiver());
+        }
+        boolean isMapped = passToCallbacks() && Callbacks.flow(call.name()) == Callbacks.Flow.MAP;
+        if (Containers.fillsArgument(call.name())) {
+            site.arguments().forEach(flow.stores::into);
+        }
+        if (!isMapped) {
+            returnIt();
+        }
+    }
+
+    void fromArgument(int position) {
+        Expression.Call call = site.call();
+        if (position >= call.arguments().size() && !site.frame().syntax().isReference(call)) {
+            return;
+        }
+        Place argument =
+                site.to(call.arguments().get(Math.min(position, call.arguments().size() - 1)));
+        boolean isStatic = site.frame().types().isStatic(call);
+        boolean isContainer = site.receiver().type().isContainer();
+        if (ThreadTransactions.publishesEvent(call.name())) {
+            FrameworkCalls.of(flow.graph).receivers(site.frame().body(), call).forEach(new Steps(flow)::deliver);
+        } else if (isContainer && !isStatic && Containers.looksUp(call.name(), position)) {
+            return;
+        } else if (Containers.keepsArgument(call.name())) {
+            // Collections.addAll(list, job)
+            Stream<Place> changed = isStatic && call.receiver().isPresent()
+                    ? site.arguments()
+                            .filter(each ->
+                                    !each.equals(argument) && each.type().isContainer())
+                    : Stream.of(site.receiver());
+            changed.forEach(flow.stores::into);
+        }
+        if (isDatabaseOrLog()) {
+            return;
+        }
+        if (!Containers.isSynchronous(site.receiver().type().name())) {
+            runTasks(argument);
+        }
+        if (!Lambdas.isClosure(argument.at())) {
+            passToCallbacks();
+        }
+        returnIt();
+    }
+
+    /** The value analysis knows which rows a query returns, whatever its row mapper is. */
+    private boolean isDatabaseOrLog() {
+        return site.frame().body().operations(site.call()).stream()
+                .anyMatch(each -> each instanceof Operation.Runs || each instanceof Operation.Logs);
+    }
+
+    private void returnIt() {
+        Callbacks.Flow kind = Callbacks.flow(site.call().name());
+        if (kind != Callbacks.Flow.CONSUME && kind != Callbacks.Flow.MEASURE) {
+            flow.reach(site);
+        }
+    }
+
+    /** Returns whether the call has a known callback. */
+    private boolean passToCallbacks() {
+        CallSteps steps = new CallSteps(flow, site);
+        boolean known = false;
+        for (Place argument : site.arguments().toList()) {
+            Targets.Found found = new Targets(flow).of(argument);
+            found.closures().forEach(each -> steps.invoke(each, any -> true, any -> true));
+            List<Member> methods = found.classes().stream()
+                    .flatMap(new Targets(flow)::calledByLibrary)
+                    .toList();
+            methods.forEach(each ->
+                    IntStream.range(0, each.method().parameters().size()).forEach(i -> steps.enter(each, i)));
+            known |= !found.closures().isEmpty() || !methods.isEmpty();
+        }
+        return known;
+    }
+
+    /** {@code pool.submit(task)} and {@code task.start()} */
+    private void runTasks(Place object) {
+        StaticType type = object.type();
+        Stream.of(type, type.content())
+                .flatMap(each -> flow.holders.classesOf(each).stream())
+                .flatMap(new Targets(flow)::calledByLibrary)
+                .toList()
+                .forEach(each -> new CallSteps(flow, site).enter(each, TypedBody.RECEIVER));
+    }
+}

@@ -1,0 +1,156 @@
+package dev.fencing.code.carriers;
+
+import dev.fencing.code.dataflow.EpochObjects;
+import dev.fencing.code.resolve.Methods;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.SourceText;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.tree.TypeDeclaration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Follows the object into one that already exists, and so to the other references to that one. Where the search finds
+ * no {@code new} for it, as for an injected bean, the field counts for all instances of its class.
+ */
+final class Stores {
+
+    private final ForeignFlow flow;
+    private final Set<List<?>> seen = new HashSet<>();
+
+    Stores(ForeignFlow flow) {
+        this.flow = flow;
+    }
+
+    void clear() {
+        seen.clear();
+    }
+
+    void into(Place container) {
+        change(container, Optional.empty());
+    }
+
+    void inField(Place object, KnownField field) {
+        flow.holders.add(field);
+        if (SourceText.hasModifier(field.in().file(), field.field().span(), "static")) {
+            everywhere(field);
+        } else {
+            change(object, Optional.of(field));
+        }
+    }
+
+    void everywhere(KnownField field) {
+        if (seen.add(List.of(field.qualifiedName()))) {
+            new Definitions(flow).reads(field).forEach(flow::reach);
+        }
+    }
+
+    /** Accounts for a wrapper that may arrive anywhere, as an exception does. */
+    void inEveryInstance(StaticType type) {
+        new EpochObjects(flow.module)
+                .fields(type.name())
+                .filter(flow.holders::has)
+                .forEach(this::everywhere);
+    }
+
+    /** Returns the field that a generated constructor with so many parameters assigns from one of them. */
+    Optional<KnownField> component(String type, int count, int position) {
+        return flow.module
+                .signature(type)
+                .flatMap(in -> Methods.components(in.type(), count).stream()
+                        .skip(position)
+                        .findFirst())
+                .flatMap(name -> flow.module.fieldSignature(type, name));
+    }
+
+    /** {@code inner} is the field of the changed object that leads on, unless that object is a library's. */
+    private void change(Place object, Optional<KnownField> inner) {
+        if (seen.add(List.of(object, inner.map(KnownField::qualifiedName)))) {
+            flow.later(() -> apply(object, inner));
+        }
+    }
+
+    private void apply(Place object, Optional<KnownField> inner) {
+        Frame frame = object.frame();
+        Optional<KnownField> field = object.field();
+        if (Trees.isItself(object.at())) {
+            ofSelf(frame, inner);
+        } else if (object.at() instanceof Expression.New || object.at() instanceof Expression.Array) {
+            flow.reach(object);
+        } else if (field.isPresent()
+                && !(object.at() instanceof Expression.Call call
+                        && frame.types().passesValue(call))) {
+            ofField(object, field.get(), inner);
+        } else {
+            frame.syntax().variable(object.at()).stream()
+                    .flatMap(variable -> frame.syntax().uses(variable.declaration()).stream())
+                    .forEach(use -> flow.reach(frame.at(use)));
+            List<Place> earlier = field.isPresent() ? List.of(object.receiver()) : new Definitions(flow).of(object);
+            earlier.forEach(each -> change(each, inner));
+            if (earlier.isEmpty() && frame.types().builtBy(object.at()).isEmpty()) {
+                inner.ifPresent(this::everywhere);
+            }
+        }
+    }
+
+    private void ofSelf(Frame frame, Optional<KnownField> inner) {
+        if (frame.isOpen()) {
+            inner.ifPresent(this::everywhere);
+            return;
+        }
+        flow.reach(frame.self());
+        for (Place site : flow.frames.callers(frame)) {
+            if (site.call().name().equals(BodySyntax.CONSTRUCTOR)) {
+                flow.reach(site);
+            } else if (site.call().name().equals(frame.member().method().name())
+                    || site.call().receiver().isEmpty()) {
+                change(site.receiver(), inner);
+            } else {
+                // A library has called the method.
+                inner.ifPresent(this::everywhere);
+            }
+        }
+    }
+
+    private void ofField(Place access, KnownField field, Optional<KnownField> inner) {
+        List<Place> values = new Definitions(flow).of(field);
+        boolean isOwned = !values.isEmpty() && values.stream().allMatch(each -> each.at() instanceof Expression.New);
+        if (inner.isPresent() && !isOwned) {
+            everywhere(inner.get());
+            return;
+        }
+        inField(access.receiver(), field);
+        if (!isOwned) {
+            values.forEach(this::into);
+            sameBean(field).forEach(this::everywhere);
+        }
+    }
+
+    /** A queue that is injected into one bean may be injected into others. */
+    private Stream<KnownField> sameBean(KnownField field) {
+        StaticType type = flow.holders.typeOf(field);
+        if (!type.isContainer() || !isInjected(field)) {
+            return Stream.empty();
+        }
+        return flow.module
+                .allTypes()
+                .flatMap(in -> in.type().fields().stream().map(each -> new KnownField(in, each)))
+                .filter(each -> !each.field().arguments().isEmpty()
+                        && flow.holders.typeOf(each).equals(type)
+                        && isInjected(each));
+    }
+
+    private boolean isInjected(KnownField field) {
+        return new Definitions(flow)
+                        .of(field).stream()
+                                .allMatch(value -> value.at() instanceof Expression.Name
+                                        && new Definitions(flow).of(value).isEmpty())
+                && field.in().type().kind() == TypeDeclaration.Kind.CLASS;
+    }
+}

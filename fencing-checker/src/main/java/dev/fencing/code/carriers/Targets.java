@@ -1,0 +1,165 @@
+package dev.fencing.code.carriers;
+
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.PlatformClasses;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.SourceText;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Lambdas;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds the closures and classes whose code may run when a method of an interface is called on a value. */
+record Targets(ForeignFlow flow) {
+
+    /**
+     * The code behind a value.
+     *
+     * @param classes with their supertypes
+     * @param isComplete whether each definition of the value was found, so that its type did not have to decide
+     */
+    record Found(Set<Place> closures, Set<String> classes, boolean isComplete) {}
+
+    Found of(Place value) {
+        Set<Place> closures = new LinkedHashSet<>();
+        Set<String> classes = new LinkedHashSet<>();
+        StaticType type = value.type();
+        if (!Lambdas.isClosure(value.at())
+                && (Containers.isValue(type.name())
+                        || (Containers.isSynchronous(type.name()) && !(value.at() instanceof Expression.Call)))) {
+            return new Found(closures, classes, false);
+        }
+        boolean isComplete = true;
+        Set<Place> seen = new HashSet<>(Set.of(value));
+        for (Deque<Place> pending = new ArrayDeque<>(seen); !pending.isEmpty(); ) {
+            Place next = pending.remove();
+            if (Lambdas.isClosure(next.at()) || isLocalClass(next)) {
+                closures.add(next);
+            }
+            if (next.at() instanceof Expression.New && !next.type().isContainer()) {
+                classes.addAll(flow.module.withSupertypes(next.frame().body().owner(next.call())));
+            } else if (!Lambdas.isClosure(next.at())
+                    && !Containers.isValue(next.type().name())) {
+                List<Place> earlier = new Definitions(flow).of(next);
+                isComplete &= !earlier.isEmpty() || isEmpty(next);
+                Stream.concat(earlier.stream(), contents(next))
+                        .filter(seen::add)
+                        .forEach(pending::add);
+            }
+        }
+        isComplete &= !closures.isEmpty() || !classes.isEmpty();
+        if (!isComplete && type.isKnown() && !type.isAny()) {
+            classes.addAll(flow.module.withSupertypes(type.name()));
+            flow.module
+                    .implementations()
+                    .named(type.name())
+                    .forEach(each -> classes.addAll(
+                            flow.module.withSupertypes(each.type().qualifiedName())));
+            Lambdas.of(flow.module).escaping(type.name()).stream()
+                    .map(flow.frames::open)
+                    .forEach(closures::add);
+            localSubclasses(type.name()).forEach(closures::add);
+        }
+        return new Found(closures, classes, isComplete);
+    }
+
+    Stream<Place> localSubclasses(String type) {
+        return flow.module.implementations().localUses(type).map(flow.frames::open);
+    }
+
+    /** Returns the methods of a class that may override those of a library, such as {@code run}. */
+    Stream<Member> calledByLibrary(String type) {
+        List<String> hierarchy = flow.module.withSupertypes(type);
+        if (libraryTypes(type).findAny().isEmpty()) {
+            return Stream.empty();
+        }
+        return hierarchy.stream()
+                .flatMap(each -> flow.module.type(each).stream())
+                .flatMap(in -> in.type().methods().stream().map(method -> new Member(in, method)))
+                .filter(member -> member.method().body().isPresent()
+                        && libraryTypes(type).anyMatch(library -> mayOverride(member, library)));
+    }
+
+    /** Returns the expressions that may stand for the result of such a method: {@code new Finder()} for a supplier. */
+    Stream<Place> callsThroughLibrary(Member member) {
+        List<String> overridden = libraryTypes(member.className())
+                .filter(each -> mayOverride(member, each))
+                .toList();
+        if (overridden.isEmpty()) {
+            return Stream.empty();
+        }
+        flow.holders.add(member.className());
+        Stream<Place> made = flow.module
+                .mentions()
+                .find(member.in().type().name())
+                .filter(use -> use.at() instanceof Expression.New)
+                .map(flow.frames::open)
+                .filter(each -> each.type().name().equals(member.className()));
+        Stream<Place> called = flow.module
+                .mentions()
+                .find(member.method().name())
+                .filter(use -> use.at() instanceof Expression.Call)
+                .map(flow.frames::open)
+                .filter(each -> overridden.contains(each.receiver().type().name())
+                        && of(each.receiver()).classes().contains(member.className()));
+        return Stream.concat(made, called);
+    }
+
+    private Stream<String> libraryTypes(String type) {
+        return flow.module.withSupertypes(type).stream()
+                .filter(each -> flow.module.type(each).isEmpty() && !each.equals(Names.OBJECT));
+    }
+
+    private boolean mayOverride(Member member, String library) {
+        Method method = member.method();
+        boolean isProtected = SourceText.hasModifier(member.in().file(), method.span(), "protected");
+        return !method.isPrivate()
+                && !method.name().equals(BodySyntax.CONSTRUCTOR)
+                && PlatformClasses.instanceMethods(library)
+                        .map(names -> isProtected || names.contains(method.name()))
+                        .orElse(true);
+    }
+
+    private static boolean isLocalClass(Place place) {
+        return place.at() instanceof Expression.New made
+                && place.frame().syntax().localType(made.type()).isPresent();
+    }
+
+    private static boolean isEmpty(Place end) {
+        return end.at() instanceof Expression.New
+                || end.at() instanceof Expression.Array
+                || end.at() instanceof Expression.Value;
+    }
+
+    /** Returns what is put into a container, or composed with a function. */
+    private Stream<Place> contents(Place value) {
+        if (value.at() instanceof Expression.Array array) {
+            return array.elements().stream().map(value::to);
+        } else if (value.at() instanceof Expression.New
+                || Containers.composesFunctions(Trees.methodOf(value.at()))
+                || Containers.hasFallback(Trees.methodOf(value.at()))) {
+            return value.arguments();
+        } else if (!value.type().isContainer()) {
+            return Stream.empty();
+        }
+        BodySyntax syntax = value.frame().syntax();
+        return Stream.concat(
+                        syntax.variable(value.at()).stream()
+                                .flatMap(each -> syntax.uses(each.declaration()).stream())
+                                .map(value::to),
+                        value.field().stream().flatMap(new Definitions(flow)::reads))
+                .flatMap(use -> use.frame().syntax().parent(use.at()).map(use::to).stream())
+                .filter(call -> Containers.keepsArgument(Trees.methodOf(call.at())))
+                .flatMap(Place::arguments);
+    }
+}

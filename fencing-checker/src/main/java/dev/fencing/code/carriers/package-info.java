@@ -1,0 +1,12 @@
+/**
+ * Follows an object whose epoch is known not to come from a claim through its <em>carriers</em>: the variables, fields,
+ * containers, closures and events that take it to other code.
+ *
+ * <p>The value analysis believes a marked epoch in an object whose origin it cannot see. That is safe only because each
+ * foreign object is followed from where it is made. This package finds the expressions that may hold it, and the value
+ * analysis then says whether the epoch of such an expression is presented.
+ */
+@NullMarked
+package dev.fencing.code.carriers;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,141 @@
+package dev.fencing.code.checks.claims;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.carriers.Fences;
+import dev.fencing.code.carriers.ForeignFlow;
+import dev.fencing.code.dataflow.EpochObjects;
+import dev.fencing.code.dataflow.EpochResults;
+import dev.fencing.code.resolve.EpochTypes;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.types.Lambdas;
+import dev.fencing.code.value.Callee;
+import dev.fencing.rule.Bindings.Source;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Reports a foreign object that carriers take to where its epoch is presented. The finding is where it enters them. */
+public final class CarriedEpochs implements Fences {
+
+    private record Assumption(TypedBody body, Span foreign) {}
+
+    private final ProgramIndex module;
+    private final PresentedEpochs presented;
+    private final Map<Assumption, Use> uses = new HashMap<>();
+
+    private CarriedEpochs(ProgramIndex module, PresentedEpochs presented) {
+        this.module = module;
+        this.presented = presented;
+    }
+
+    public static CarriedEpochs of(ProgramIndex module, PresentedEpochs presented) {
+        return module.shared(CarriedEpochs.class, "", () -> new CarriedEpochs(module, presented));
+    }
+
+    /** Returns the epochs that a member passes to a fence, directly or through carriers. */
+    public List<MethodState.Passed> passedIn(Member member, MethodState body) {
+        List<MethodState.Passed> direct = presented.passedIn(body);
+        if (!EpochTypes.of(module).areInUse() || body.place().claims()) {
+            return direct;
+        }
+        List<MethodState.Passed> all = new ArrayList<>(direct);
+        List<Span> reported = direct.stream()
+                .filter(each -> each.source() instanceof Source.Other)
+                .map(MethodState.Passed::at)
+                .toList();
+        all.addAll(search(member, body, reported));
+        inHelpers(member, body, reported, all);
+        return all;
+    }
+
+    /** A private helper may make the object from a number that only its caller knows. */
+    private void inHelpers(Member caller, MethodState body, List<Span> reported, List<MethodState.Passed> found) {
+        for (Expression call : body.callsInOrder()) {
+            MethodState helper = body.inlined().get(call);
+            Optional<Member> member = Optional.ofNullable(helper)
+                    .flatMap(each -> each.place().member())
+                    .filter(each -> each.method().isPrivate());
+            if (helper == null
+                    || member.isEmpty()
+                    || new EpochObjects(module).carries(body.types().type(call))) {
+                continue;
+            }
+            helper.handed().stream()
+                    .filter(each -> each.to().name().equals(BodySyntax.CONSTRUCTOR)
+                            && caller.method().span().contains(each.at())
+                            && !reported.contains(each.at()))
+                    .findFirst()
+                    .ifPresent(number -> search(member.get(), helper, reported).stream()
+                            .limit(1)
+                            .forEach(each -> found.add(new MethodState.Passed(each.to(), number.at(), each.source()))));
+            inHelpers(caller, helper, reported, found);
+        }
+    }
+
+    private List<MethodState.Passed> search(Member member, MethodState body, List<Span> reported) {
+        List<MethodState.Passed> found = new ArrayList<>();
+        List<Expression> foreign = body.foreignInOrder().stream()
+                .filter(each -> !Lambdas.isClosure(each)
+                        && new EpochObjects(module).carries(body.types().type(each)))
+                .toList();
+        Set<Span> starts = foreign.stream()
+                .filter(each -> body.foreign().get(each) instanceof Source.Other)
+                .map(Expression::span)
+                .collect(Collectors.toSet());
+        Predicate<Span> isReported = each -> reported.stream().anyMatch(at -> at.contains(each));
+        for (Expression start : foreign) {
+            if (isReported.test(start.span()) || reported.stream().anyMatch(start.span()::contains)) {
+                continue;
+            }
+            ForeignFlow flow =
+                    new ForeignFlow(module, this, new Mention(member, start), isReported.or(starts::contains));
+            Source origin = Objects.requireNonNull(body.foreign().get(start));
+            Budget.separately(() -> flow.presenter().map(to -> new MethodState.Passed(name(to), start.span(), origin)))
+                    .orElse(Optional.of(new MethodState.Passed(name(member), start.span(), new Source.Unknown())))
+                    .ifPresent(found::add);
+        }
+        return found;
+    }
+
+    @Override
+    public Use given(TypedBody body, Span expression) {
+        return uses.computeIfAbsent(
+                new Assumption(body, expression),
+                key -> Budget.separately(() -> evaluate(key)).orElse(new Use(List.of(expression), List.of())));
+    }
+
+    @Override
+    public boolean presents(Callee callee, int position) {
+        return presented.presents(callee, position);
+    }
+
+    private Use evaluate(Assumption key) {
+        MethodState body = new EpochResults(module).evaluate(key.body().member(), key.foreign());
+        return new Use(
+                presented.places(body).toList(),
+                body.foreignInOrder().stream()
+                        .filter(each -> EpochResults.isGiven(
+                                Objects.requireNonNull(body.foreign().get(each))))
+                        .toList());
+    }
+
+    private static String name(Member member) {
+        String type = member.in().type().name();
+        return member.method().name().equals(BodySyntax.CONSTRUCTOR)
+                ? type
+                : type + "." + member.method().name();
+    }
+}

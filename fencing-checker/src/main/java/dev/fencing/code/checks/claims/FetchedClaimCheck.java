@@ -1,0 +1,159 @@
+package dev.fencing.code.checks.claims;
+
+import dev.fencing.code.carriers.Fences;
+import dev.fencing.code.cfg.Taint;
+import dev.fencing.code.checks.file.DeclaredSql;
+import dev.fencing.code.library.Libraries;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.resolve.EpochTypes;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.state.CallSite;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.Rule;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Reports a write of an earlier value under a claim that is fetched from a bean's map or holder. That claim may be this
+ * process's newer one. Renewing it, or beginning its work, is harmless.
+ */
+public final class FetchedClaimCheck {
+
+    private final ProgramIndex module;
+    private final DeclaredSql declared;
+    private final MethodSummaries summaries;
+    private final Optional<FetchedClaims> fetched;
+    private final Predicate<Callee> writesData;
+
+    private FetchedClaimCheck(DeclaredSql declared, MethodSummaries summaries, Fences fences) {
+        this.module = declared.module();
+        this.declared = declared;
+        this.summaries = summaries;
+        this.writesData = summaries.reaching(this::writesItself);
+        this.fetched =
+                EpochTypes.of(module).areInUse() ? Optional.of(new FetchedClaims(module, fences)) : Optional.empty();
+    }
+
+    public static FetchedClaimCheck of(DeclaredSql declared, MethodSummaries summaries, Fences fences) {
+        return declared.module()
+                .shared(FetchedClaimCheck.class, "", () -> new FetchedClaimCheck(declared, summaries, fences));
+    }
+
+    public void check(Member member, MethodState body) {
+        if (body.code().isEmpty() || body.place().claims()) {
+            return;
+        }
+        fetched.flatMap(all -> all.in(member).stream()
+                        .filter(each -> coversEarlierValue(all, each, member, body))
+                        .findFirst())
+                .ifPresent(fetch -> body.report(
+                        Rule.EpochNotFromClaim,
+                        fetch.at(),
+                        "The claim in '" + fetch.field()
+                                + "' may be a later one of this process, but the write uses a value from before it was fetched. A stale worker would then write with the newest epoch.",
+                        "Pass the claim as an argument, or fetch it once, before the work begins."));
+    }
+
+    private boolean coversEarlierValue(FetchedClaims all, FetchedClaims.Fetch fetch, Member member, MethodState body) {
+        Taint taint = FetchedClaims.taint(member, fetch);
+        List<Span> presented = all.presentedIn(member).toList();
+        if (!fetch.isPresented() && presented.stream().noneMatch(taint::reaches)) {
+            return false;
+        }
+        // A callee that fetches the claim for its own write is judged by itself.
+        if (fetch.isPresented()
+                && body.types().syntax().calls().stream()
+                        .anyMatch(each -> each.span().equals(fetch.at()) && writes(body, each))) {
+            return false;
+        }
+        // Beside a claim of the method's own, the fetched one answers only for the writes that it is passed to.
+        boolean isOnlyClaim = presented.stream().allMatch(taint::reaches);
+        return body.types().syntax().calls().stream()
+                .filter(call -> !fetch.at().contains(call.span()))
+                .filter(call -> isOnlyClaim
+                        || presented.stream().anyMatch(each -> call.span().contains(each) && taint.reaches(each)))
+                .filter(call -> writes(body, call))
+                .anyMatch(call -> values(body, call).anyMatch(each -> isEarlier(body, each, fetch.at(), taint)));
+    }
+
+    /** Returns the parts of what a call passes or binds. */
+    private Stream<Expression> values(MethodState body, Expression.Call call) {
+        BodySyntax syntax = body.types().syntax();
+        List<Span> bound = body.executedBy(call).stream()
+                .flatMap(each -> each.use().allBound(module.sql()))
+                .map(SqlUse.Bound::at)
+                .toList();
+        return Stream.concat(
+                        call.arguments().stream(),
+                        syntax.expressions().stream().filter(each -> bound.contains(each.span())))
+                .flatMap(syntax::ingredients);
+    }
+
+    /** The key, a constant and a connection say nothing about the job's data. */
+    private static boolean isEarlier(MethodState body, Expression value, Span fetch, Taint taint) {
+        BodySyntax syntax = body.types().syntax();
+        if (fetch.contains(value.span())
+                || taint.reaches(value.span())
+                || Libraries.ALL.accessesDatabase(body.types().type(value).name())) {
+            return false;
+        }
+        if (value instanceof Expression.Call call) {
+            return call.span().end() <= fetch.start()
+                    && (body.callees().hasSource(call) || !body.executedBy(call).isEmpty())
+                    && !isKey(syntax, call, fetch);
+        }
+        return syntax.variable(value)
+                .filter(variable -> variable.span().end() <= fetch.start())
+                .filter(variable -> !syntax.sources().ends(value).stream()
+                        .allMatch(end -> end instanceof Expression.Text || end instanceof Expression.Value))
+                .filter(variable -> syntax.uses(variable.declaration()).stream()
+                        .noneMatch(use -> isKey(syntax, use, fetch)
+                                && syntax.consumer(use).isPresent()))
+                .filter(variable -> !isKey(syntax, value, fetch))
+                .isPresent();
+    }
+
+    private static boolean isKey(BodySyntax syntax, Expression value, Span fetch) {
+        return syntax.calls().stream()
+                .filter(call -> call.span().equals(fetch))
+                .flatMap(syntax::ingredients)
+                .anyMatch(each -> each.span().equals(value.span()));
+    }
+
+    private boolean writes(MethodState body, Expression.Call call) {
+        return body.executedBy(call).stream().anyMatch(each -> summaries.sql().areFenced(each.use()))
+                || Optional.ofNullable(body.calls().get(call))
+                        .filter(this::writesEntity)
+                        .isPresent()
+                || body.callees().of(call).filter(writesData).isPresent();
+    }
+
+    private boolean writesItself(Callee callee) {
+        return callee.isFencedWrite()
+                || declared.uses(callee).stream().anyMatch(summaries.sql()::areFenced)
+                || summaries.body(callee).stream()
+                        .anyMatch(body -> body.uses().stream().anyMatch(summaries.sql()::areFenced)
+                                || body.calls().values().stream().anyMatch(this::writesEntity))
+                || module.implementations().overrides(callee).stream()
+                        .anyMatch(each -> writesData.test(module.methods().callee(each.in(), each.method())));
+    }
+
+    private boolean writesEntity(CallSite site) {
+        return site.is(Operation.WritesEntity.class)
+                || site.is(Operation.WritesOwn.class)
+                || site.callee()
+                        .filter(callee -> callee.isVoid()
+                                && Entities.of(module).of(callee.owner()).isPresent())
+                        .isPresent();
+    }
+}

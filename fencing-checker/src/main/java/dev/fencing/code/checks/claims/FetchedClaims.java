@@ -1,0 +1,124 @@
+package dev.fencing.code.checks.claims;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.carriers.Fences;
+import dev.fencing.code.cfg.Taint;
+import dev.fencing.code.dataflow.EpochFields;
+import dev.fencing.code.dataflow.EpochObjects;
+import dev.fencing.code.dataflow.SharedClaims;
+import dev.fencing.code.resolve.EpochTypes;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.types.BodyTypes;
+import dev.fencing.code.types.Usages;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds the expressions that take a claim from a bean's map or holder, in which a later claim can replace it. */
+final class FetchedClaims {
+
+    /**
+     * One such expression, or a call of a method that has one.
+     *
+     * @param isPresented whether the callee presents the claim, instead of returning it
+     */
+    record Fetch(Span at, String field, boolean isPresented) {}
+
+    private record Found(Member member, Fetch fetch) {}
+
+    private final ProgramIndex module;
+    private final Fences fences;
+    private final Map<Member, Set<Fetch>> fetches = new HashMap<>();
+    private final Deque<Found> pending = new ArrayDeque<>();
+
+    FetchedClaims(ProgramIndex module, Fences fences) {
+        this.module = module;
+        this.fences = fences;
+        SharedClaims shared = new SharedClaims(module);
+        module.allTypes()
+                .flatMap(in -> in.type().fields().stream().map(field -> new KnownField(in, field)))
+                .filter(field ->
+                        shared.isRegistry(field) || shared.replacedIn(field).isPresent())
+                .forEach(field -> new Usages(module)
+                        .reads(field)
+                        .forEach(use -> add(use, field.field().name(), false)));
+        while (!pending.isEmpty()) {
+            passToCallers(pending.remove());
+        }
+    }
+
+    Set<Fetch> in(Member member) {
+        return fetches.getOrDefault(member, Set.of());
+    }
+
+    /** Returns the expressions of a member that are computed from a fetched claim. */
+    static Taint taint(Member member, Fetch fetch) {
+        return new Taint(member.method().body().orElseThrow(), Set.of(), Set.of(fetch.at()));
+    }
+
+    /** Returns the expressions of a member whose epoch it presents. */
+    Stream<Span> presentedIn(Member member) {
+        TypedBody body = CallGraph.of(module).body(member);
+        return body.syntax().expressions().stream()
+                .filter(each -> body.syntax().parent(each).isPresent() && isClaim(body, each))
+                .map(Expression::span)
+                .filter(each -> !fences.given(body, each).presented().isEmpty());
+    }
+
+    private boolean isClaim(TypedBody body, Expression value) {
+        return EpochFields.of(module).leadsToClaim(body.type(value).content().name())
+                || EpochTypes.of(module).isRow(body.type(value).content().name())
+                || body.syntax().consumer(value).stream()
+                        .anyMatch(call -> body.types().callees().of(call).stream()
+                                .anyMatch(callee ->
+                                        callee.epochs().contains(BodySyntax.position(call.arguments(), value))));
+    }
+
+    private void add(Mention use, String field, boolean isPresented) {
+        BodySyntax syntax = BodyTypes.in(module, use.member()).syntax();
+        // The key belongs to the fetch.
+        Expression whole = syntax.parent(use.at())
+                .filter(any -> !(use.at() instanceof Expression.Call call
+                                && !call.arguments().isEmpty())
+                        && syntax.consumer(use.at()).isEmpty())
+                .orElse(use.at());
+        Fetch fetch = new Fetch(whole.span(), field, isPresented);
+        if (use.member().method().body().isPresent()
+                && fetches.computeIfAbsent(use.member(), any -> new LinkedHashSet<>())
+                        .add(fetch)) {
+            pending.add(new Found(use.member(), fetch));
+        }
+    }
+
+    private void passToCallers(Found found) {
+        Member member = found.member();
+        TypedBody body = CallGraph.of(module).body(member);
+        Taint taint = taint(member, found.fetch());
+        boolean presents = found.fetch().isPresented() || presentedIn(member).anyMatch(taint::reaches);
+        boolean returns = !found.fetch().isPresented()
+                && body.syntax().results(member.method()).stream()
+                        .anyMatch(each -> taint.reaches(each.span())
+                                && (new EpochObjects(module).carries(body.type(each))
+                                        || EpochTypes.of(module)
+                                                .holdsEpoch(body.type(each).name())));
+        if (presents || returns) {
+            CallGraph.of(module)
+                    .callers(member)
+                    .forEach(site -> add(
+                            new Mention(site.caller(), site.call()),
+                            found.fetch().field(),
+                            !returns));
+        }
+    }
+}
