@@ -35,6 +35,7 @@ record NameEvaluator(MethodState body, ExpressionEvaluator evaluator) {
                         .field(name)
                         .flatMap(field -> evaluator
                                 .origins()
+                                .fields()
                                 .ofField(field, target.orElseGet(Value::unknown), ownerOf(name, field)))
                 : Optional.empty();
         if (ofOrigin.filter(value -> !value.isClaim() || !(target.orElse(value) instanceof Value.Bean))

@@ -1,0 +1,88 @@
+package dev.fencing.code.dataflow;
+
+import dev.fencing.code.resolve.EpochTypes;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.BodyTypes;
+import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.Entries;
+import dev.fencing.code.value.Value;
+import java.util.List;
+import java.util.Optional;
+
+/** Gives a field or getter the origin of the object that it is read from. */
+record FieldOrigins(MethodState body, EpochTypes types, EpochObjects objects) {
+
+    /** Returns the value of a field of an object, if its origin decides that. */
+    Optional<Value> ofField(KnownField field, Value object, String type) {
+        if (!types.areInUse()) {
+            return Optional.empty();
+        }
+        boolean isEpoch = objects.epochFields(type).contains(field.field().name());
+        if (object instanceof Value.Bean bean) {
+            return bean.entries()
+                    .get(field.field().name())
+                    .filter(stored -> isEpoch && !(Entries.isUntracked(stored) && !objects.isUnmarkedRow(type)))
+                    .map(stored -> new Value.Plain(
+                            body.place().claims()
+                                    ? stored.source()
+                                    : EpochObjects.asForeign(stored.source(), type)
+                                            .orElse(stored.source())));
+        } else if (object.isForeign()
+                && (isEpoch
+                        || objects.carries(body.module().qualified(field.field().type(), field.in())))) {
+            return Optional.of(object);
+        } else if (isEpoch && objects.isUnmarkedRow(type)) {
+            return Optional.of(object.isClaim() ? Value.claim() : Value.unknown());
+        }
+        // A claim method may read its epoch back. ClaimResultCheck decides whether it does so in time.
+        return !isEpoch
+                        && body.place().claims()
+                        && types.isEpochColumn(field.field())
+                        && types.holdsEpoch(
+                                body.module().qualified(field.field().type(), field.in()))
+                ? Optional.of(Value.unknown())
+                : Optional.empty();
+    }
+
+    Optional<Value> ofGetter(Expression.Call call, Value object, Value result) {
+        if (!call.arguments().isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<Callee> callee = body.callees().of(call);
+        String type = body.callees().receiverType(call);
+        return fieldOf(callee, type, call.name())
+                .flatMap(field -> ofField(field, object, type))
+                .or(() -> Optional.of(object)
+                        .filter(each -> each.isForeign()
+                                && result.isClaim()
+                                && callee.filter(Callee::claims).isEmpty()
+                                && !body.types().of(call).filter(Names::isToken).isPresent()
+                                && callee.filter(known -> types.mayClaim(known.name()))
+                                        .isEmpty()))
+                .or(() -> callee.filter(EpochFields.of(body.module())::returnsEpoch)
+                        .map(any -> Value.claim()));
+    }
+
+    Optional<Value> ofAccessor(Callee callee, Value object) {
+        return fieldOf(Optional.of(callee), callee.owner(), callee.name())
+                .filter(any -> callee.parameters() == 0)
+                .flatMap(field -> ofField(field, object, callee.owner()));
+    }
+
+    /** Returns the field that a declared or generated getter returns. */
+    private Optional<KnownField> fieldOf(Optional<Callee> getter, String type, String name) {
+        List<Member> bodies = getter.map(body.module().methods()::bodies).orElse(List.of());
+        if (bodies.isEmpty()) {
+            return body.module().fieldSignature(type, Names.property(name));
+        }
+        return bodies.size() > 1
+                ? Optional.empty()
+                : Trees.onlyResult(bodies.get(0).method())
+                        .flatMap(BodyTypes.in(body.module(), bodies.get(0))::ownField);
+    }
+}

@@ -1,0 +1,55 @@
+package dev.fencing.code.dataflow;
+
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.Value;
+import dev.fencing.rule.Bindings.Source;
+import java.util.List;
+import java.util.Optional;
+
+/** Records the arguments that are wrong if the callee presents their epoch. */
+record HandedArguments(MethodState body, ExpressionEvaluator evaluator, EpochObjects objects) {
+
+    void hand(
+            Expression.Call call,
+            Callee callee,
+            Optional<Value> object,
+            List<Expression> written,
+            List<Value> arguments) {
+        // A private helper that has been evaluated with these arguments has shown what it does with them.
+        if (callee.claims()
+                || body.place().claims()
+                || (body.inlined().containsKey(call)
+                        && body.module()
+                                .methods()
+                                .declaration(callee)
+                                .filter(Method::isPrivate)
+                                .isPresent())) {
+            return;
+        }
+        object.filter(each -> each.isForeign() && objects.carries(callee.owner()))
+                .ifPresent(each -> body.handed()
+                        .add(new MethodState.Handed(
+                                callee, EpochResults.RECEIVER, body.seen(call.span()), each.origin(""))));
+        for (int i = 0; i < arguments.size(); i++) {
+            Value value = arguments.get(i);
+            boolean isLost = objects.isUnmarkedRow(
+                            body.types().type(written.get(i)).content().name())
+                    && !EpochResults.isClaimed(value)
+                    && !value.isNull()
+                    && !(value instanceof Value.Bean bean && bean.entries().hasClaim());
+            Optional<Source> source = objects.foreign(value)
+                    .or(() -> Optional.<Source>of(new Source.Unknown()).filter(any -> isLost));
+            if (source.isPresent() && objects.carries(callee, i)) {
+                body.handed()
+                        .add(new MethodState.Handed(
+                                callee,
+                                i,
+                                evaluator.bound(value, written.get(i).span()).at(),
+                                source.get()));
+            }
+        }
+    }
+}

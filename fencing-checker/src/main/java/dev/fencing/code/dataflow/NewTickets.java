@@ -1,0 +1,67 @@
+package dev.fencing.code.dataflow;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.code.resolve.EpochTypes;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.types.FreshValues;
+import java.util.IdentityHashMap;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Recognises the calls that make the ticket of a claim. Such a value matches no row but the one that is claimed with
+ * it.
+ */
+final class NewTickets {
+
+    private final ProgramIndex module;
+    private final EpochTypes types;
+    private final IdentityHashMap<BodySyntax, Set<Span>> passedToClaims = new IdentityHashMap<>();
+    private final IdentityHashMap<Expression, Boolean> fresh = new IdentityHashMap<>();
+
+    private NewTickets(ProgramIndex module) {
+        this.module = module;
+        this.types = EpochTypes.of(module);
+    }
+
+    static NewTickets of(ProgramIndex module) {
+        return module.shared(NewTickets.class, "", () -> new NewTickets(module));
+    }
+
+    boolean isOne(MethodState body, Expression.Call call) {
+        return call.arguments().isEmpty()
+                && body.place()
+                        .member()
+                        .filter(member -> types.mayClaim(member.method().name()))
+                        .filter(any -> body.place().claims()
+                                || passedToClaims(body.types().syntax()).contains(call.span()))
+                        .filter(any ->
+                                body.types().of(call).map(types::isTicket).orElse(true))
+                        .filter(member -> isFresh(new Mention(member, call)))
+                        .isPresent();
+    }
+
+    private boolean isFresh(Mention value) {
+        return fresh.computeIfAbsent(
+                value.at(),
+                any -> Budget.separately(
+                                () -> new FreshValues(module).repeated(value).isEmpty())
+                        .orElse(false));
+    }
+
+    private Set<Span> passedToClaims(BodySyntax syntax) {
+        return passedToClaims.computeIfAbsent(
+                syntax,
+                any -> syntax.calls().stream()
+                        .filter(call -> types.mayClaim(call.name()))
+                        .flatMap(call -> call.arguments().stream())
+                        .flatMap(syntax::ingredients)
+                        .map(Expression::span)
+                        .collect(Collectors.toSet()));
+    }
+}

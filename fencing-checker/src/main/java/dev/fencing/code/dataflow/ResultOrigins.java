@@ -1,0 +1,172 @@
+package dev.fencing.code.dataflow;
+
+import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.resolve.EpochTypes;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.Value;
+import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Origins;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Finds the origin of what a call returns, from the summary of its callee or from what libraries do. */
+final class ResultOrigins {
+
+    private final MethodState body;
+    private final ExpressionEvaluator evaluator;
+    private final EpochTypes types;
+    private final EpochObjects objects;
+    private final EpochResults results;
+
+    ResultOrigins(MethodState body, ExpressionEvaluator evaluator) {
+        this.body = body;
+        this.evaluator = evaluator;
+        this.types = EpochTypes.of(body.module());
+        this.objects = new EpochObjects(body.module());
+        this.results = new EpochResults(body.module());
+    }
+
+    /** Whether a constructor gives its object another epoch than the claim's. */
+    boolean makesForeign(Callee constructor, List<Value> arguments) {
+        return !foreignEpochs(constructor, arguments).isEmpty()
+                || results.isForeign(constructor, foreignPositions(constructor, Optional.empty(), arguments));
+    }
+
+    Optional<Value> ofCallee(
+            Expression.Call call, Callee callee, Optional<Value> object, List<Value> arguments, Value result) {
+        if (callee.claims()) {
+            boolean givesEpoch = objects.isUnmarkedRow(callee.result())
+                    || types.isTicket(callee.result())
+                    || (Names.unboxed(callee.result()).equals("int") && !results.isCount(callee));
+            return givesEpoch ? Optional.of(Value.claim()) : Optional.of(result);
+        }
+        Set<Integer> foreign = foreignPositions(callee, object, arguments);
+        StaticType type = resultType(call, callee);
+        boolean mayBeEpoch = types.holdsEpoch(type.content().name())
+                && (!foreign.isEmpty()
+                        || types.mayClaim(callee.name())
+                        || IntStream.range(0, arguments.size()).anyMatch(i -> objects.carries(callee, i)));
+        if (body.module().methods().namedBodies(callee).isEmpty()) {
+            return new Finders(body).isQuery(call, callee) && objects.carries(type)
+                    ? foreign(call, type)
+                    : Optional.empty();
+        } else if (!(mayBeEpoch || objects.carries(type))
+                || (result instanceof Value.Bean
+                        && body.inlined().containsKey(call)
+                        && foreignEpochs(callee, arguments).isEmpty())) {
+            return Optional.empty();
+        } else if (results.isForeign(callee, foreign) && !givesClaim(callee, arguments)) {
+            return givenBy(foreign, object, arguments).or(() -> foreign(call, type));
+        }
+        return results.isClaim(callee, foreign)
+                        && (mayBeEpoch || objects.isUnmarkedRow(type.content().name()))
+                        && callee.epochs().isEmpty()
+                        && arguments.stream()
+                                .noneMatch(each -> each.origin("") instanceof Source.Unknown
+                                        && objects.isUnmarkedRow(type.content().name()))
+                ? Optional.of(Value.claim())
+                : Optional.empty();
+    }
+
+    /** Follows a foreign object through a library's containers and callbacks, and finds those that a library reads. */
+    Optional<Value> withoutBody(Expression.Call call, Optional<Value> receiver, List<Value> arguments) {
+        StaticType type = body.types().type(call);
+        StaticType content = type.content();
+        if (body.place().claims()
+                || (content.isKnown()
+                        && !content.isAny()
+                        && !content.isVariable()
+                        && !objects.carries(type)
+                        && !(type.isContainer() && types.holdsEpoch(content.name())))) {
+            return Optional.empty();
+        }
+        Callbacks.Flow flow = Callbacks.flow(call.name());
+        boolean keeps = flow == Callbacks.Flow.KEEP || flow == Callbacks.Flow.FILTER || flow == Callbacks.Flow.PEEK;
+        List<Expression> callbacks =
+                call.arguments().stream().filter(Finders::isCallback).toList();
+        Stream<Value> parts = Stream.of();
+        if (!body.callees().hasSource(call)) {
+            parts = Stream.concat(
+                    receiver
+                            .filter(any -> callbacks.isEmpty() || keeps)
+                            .filter(each -> !(each instanceof Value.Bean))
+                            .stream(),
+                    arguments.stream().filter(any -> flow == Callbacks.Flow.KEEP));
+        }
+        if (flow != Callbacks.Flow.FILTER && flow != Callbacks.Flow.PEEK) {
+            parts = Stream.concat(parts, callbacks.stream().map(evaluator.origins()::valueOf));
+        }
+        Finders finders = new Finders(body);
+        return finders.replacedEpoch(call, arguments)
+                .or(firstForeign(parts))
+                .or(() ->
+                        finders.readsRows(call, evaluator.origins()::valueOf) ? foreign(call, type) : Optional.empty());
+    }
+
+    /** The summary knows nothing of a number that is passed for a parameter without an annotation. */
+    private boolean givesClaim(Callee callee, List<Value> arguments) {
+        return IntStream.range(
+                        0, Math.min(arguments.size(), callee.parameterTypes().size()))
+                .anyMatch(i -> !callee.epochs().contains(i)
+                        && types.holdsEpoch(callee.parameterTypes().get(i))
+                        && arguments.get(i).isClaim());
+    }
+
+    private Optional<Value> givenBy(Set<Integer> positions, Optional<Value> object, List<Value> arguments) {
+        return positions.stream()
+                .flatMap(index -> index == EpochResults.RECEIVER ? object.stream() : Stream.of(arguments.get(index)))
+                .flatMap(each -> objects.foreign(each).stream())
+                .findFirst()
+                .map(Value.Plain::new);
+    }
+
+    private Supplier<Optional<Value>> firstForeign(Stream<Value> values) {
+        return () -> values.flatMap(each -> objects.foreign(each).stream())
+                .findFirst()
+                .map(Value.Plain::new);
+    }
+
+    private Optional<Value> foreign(Expression.Call call, StaticType type) {
+        StaticType content = type.arguments().stream()
+                .filter(objects::carries)
+                .findFirst()
+                .orElse(type)
+                .content();
+        String name = content.isKnown() ? Names.simple(content.name()) : "row";
+        return Optional.<Value>of(new Value.Plain(Origins.foreign(name, evaluator.written(call.span()))))
+                .filter(any -> !body.place().claims());
+    }
+
+    private StaticType resultType(Expression.Call call, Callee callee) {
+        StaticType type = body.types().type(call);
+        return type.isKnown() ? type : StaticType.of(callee.result());
+    }
+
+    private Set<Integer> foreignPositions(Callee callee, Optional<Value> object, List<Value> arguments) {
+        Set<Integer> positions = new TreeSet<>(foreignEpochs(callee, arguments));
+        IntStream.range(0, arguments.size())
+                .filter(i -> objects.foreign(arguments.get(i)).isPresent() && objects.carries(callee, i))
+                .forEach(positions::add);
+        object.flatMap(objects::foreign)
+                .filter(any -> objects.carries(callee.owner()))
+                .ifPresent(any -> positions.add(EpochResults.RECEIVER));
+        return positions;
+    }
+
+    private static List<Integer> foreignEpochs(Callee callee, List<Value> arguments) {
+        return callee.epochs().stream()
+                .filter(index -> index < arguments.size()
+                        && EpochObjects.asForeign(arguments.get(index).origin(""), "")
+                                .isPresent())
+                .toList();
+    }
+}
