@@ -35,7 +35,7 @@ public final class LockProofs implements Locks {
     /** The methods whose values are being traced. A cycle of calls proves nothing. */
     private final Set<Member> active = new HashSet<>();
 
-    private final Map<List<Object>, Optional<BoundValue.Selected>> arguments = new HashMap<>();
+    private final Map<List<Object>, Optional<BoundValue>> arguments = new HashMap<>();
 
     public LockProofs(TransactionModel model) {
         this.model = model;
@@ -72,10 +72,10 @@ public final class LockProofs implements Locks {
     }
 
     @Override
-    public Optional<BoundValue.Selected> passedTo(Member member, int position) {
+    public Optional<BoundValue> passedTo(Member member, int position) {
         List<Object> key = List.of(member, position);
         if (!arguments.containsKey(key)) {
-            List<Optional<BoundValue.Selected>> all = Links.of(model.graph()).to(member).stream()
+            List<Optional<BoundValue>> all = Links.of(model.graph()).to(member).stream()
                     .map(link -> link.call().arguments().size()
                                             == member.method().parameters().size()
                                     && !model.graph()
@@ -83,10 +83,11 @@ public final class LockProofs implements Locks {
                                             .syntax()
                                             .isReference(link.call())
                             ? traced(link.caller(), values -> argument(values, link.call(), position))
-                            : Optional.<BoundValue.Selected>empty())
+                            : Optional.<BoundValue>empty())
                     .toList();
             boolean agree = all.stream()
-                            .map(each -> each.map(column -> List.of(column.queryText(), column.column())))
+                            .map(each -> each.flatMap(value -> value.selected()
+                                    .map(column -> List.of(column.queryText(), column.column(), value.increment()))))
                             .distinct()
                             .count()
                     == 1;
@@ -97,11 +98,10 @@ public final class LockProofs implements Locks {
         return arguments.getOrDefault(key, Optional.empty());
     }
 
-    private static Optional<BoundValue.Selected> argument(LockedValues values, Expression.Call call, int position) {
+    private static Optional<BoundValue> argument(LockedValues values, Expression.Call call, int position) {
         return values.argumentAt(call.arguments().get(position).span())
                 .map(argument -> values.of(argument, List.of(call)))
-                .filter(value -> !value.incremented())
-                .flatMap(BoundValue::selected);
+                .filter(value -> value.selected().isPresent());
     }
 
     @Override
@@ -109,12 +109,11 @@ public final class LockProofs implements Locks {
         return model.sql()
                 .parameter(method, name, ordinal)
                 .flatMap(position -> passedTo(method, position)
-                        .map(BoundValue.named(
-                                method.method().parameters().get(position).name())::with));
+                        .map(value -> LockedValues.asParameter(
+                                method.method().parameters().get(position).name(), value)));
     }
 
-    private Optional<BoundValue.Selected> traced(
-            Member member, Function<LockedValues, Optional<BoundValue.Selected>> trace) {
+    private <T> Optional<T> traced(Member member, Function<LockedValues, Optional<T>> trace) {
         if (!active.add(member)) {
             return Optional.empty();
         }

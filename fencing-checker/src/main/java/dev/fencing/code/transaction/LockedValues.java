@@ -101,13 +101,22 @@ public final class LockedValues {
                 increment > 0 ? ((Expression.Concatenation) source).parts().get(0) : value;
         Optional<ResultColumns.Column> column = columns.of(value);
         // An increment that was added elsewhere, as in a row mapper, is part of the value that the identity names.
-        long total = column.map(ResultColumns.Column::increment).orElse(increment);
+        Optional<BoundValue> passed = passed(base);
+        long total = column.map(ResultColumns.Column::increment)
+                .orElse(increment + passed.map(BoundValue::increment).orElse(0L));
         return new BoundValue(
                 variables.identity(base, file) + (total == increment ? "" : "-" + (total - increment)),
                 total,
-                column.flatMap(each -> selected(each, writes)).or(() -> passed(base)),
+                column.flatMap(each -> selected(each, writes)).or(() -> passed.flatMap(BoundValue::selected)),
                 evaluated.constant(source),
                 kind(source));
+    }
+
+    /** Describes a locked column as the callee sees it to which it is passed. */
+    public static BoundValue asParameter(String name, BoundValue passed) {
+        return BoundValue.named(passed.incremented() ? name + "-" + passed.increment() : name)
+                .plus(passed.increment())
+                .with(passed.selected().orElseThrow());
     }
 
     /** Returns the column that a value was read from, whether or not its row is locked. */
@@ -141,7 +150,7 @@ public final class LockedValues {
                 : choices.stream().flatMap(this::contents);
     }
 
-    private Optional<BoundValue.Selected> passed(Expression value) {
+    private Optional<BoundValue> passed(Expression value) {
         Expression source = variables.source(value);
         return variables
                 .variable(source)

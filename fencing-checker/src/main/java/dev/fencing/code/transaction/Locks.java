@@ -29,8 +29,11 @@ public interface Locks {
         return Optional.empty();
     }
 
-    /** Returns the column that every caller passes for a parameter, while it holds the lock of that row. */
-    default Optional<BoundValue.Selected> passedTo(Member member, int position) {
+    /**
+     * Returns the column, with any increment, that every caller passes for a parameter while it holds the lock of that
+     * row.
+     */
+    default Optional<BoundValue> passedTo(Member member, int position) {
         return Optional.empty();
     }
 

@@ -6,6 +6,7 @@ import dev.fencing.proof.claim.ClaimSetting;
 import dev.fencing.proof.claim.ClaimVerdict;
 import dev.fencing.proof.claim.EpochQuery;
 import dev.fencing.proof.claim.Grant;
+import dev.fencing.proof.claim.RowKeys;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.context.ConfiguredTables;
@@ -15,6 +16,7 @@ import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.Declarations;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
@@ -34,15 +36,18 @@ public record ClaimStatements(Declarations declarations) {
      * @param stored the bound value for each column that the statement sets with {@code column = ?}
      * @param tickets the values that it stores as a ticket
      */
-    public record Claim(Grant grant, Map<String, BoundValue> stored, List<BoundValue> tickets) {}
+    public record Claim(
+            Grant grant, Map<String, BoundValue> stored, List<BoundValue> tickets, RowKeys keys, boolean returnsRows) {}
 
     /**
      * A query that reads the epoch from a claim table.
      *
      * @param required the bound value for each column that the condition tests with {@code column = ?}
      * @param givenEpoch whether its condition includes {@code epoch = ?}, so that it cannot return any other epoch
+     * @param isSingle whether it returns at most one row
      */
-    public record Read(EpochQuery query, Map<String, BoundValue> required, boolean givenEpoch) {}
+    public record Read(
+            EpochQuery query, Map<String, BoundValue> required, boolean givenEpoch, RowKeys keys, boolean isSingle) {}
 
     public List<Claim> claimsIn(ParsedSql written, WriteContext context) {
         ParsedSql text = ConfiguredTables.resolve(written, context.configuredTables(), declarations);
@@ -61,7 +66,13 @@ public record ClaimStatements(Declarations declarations) {
                                 values(grant.stored(), setting),
                                 grant.tickets().stream()
                                         .flatMap(each -> setting.bound().apply(each).stream())
-                                        .toList())));
+                                        .toList(),
+                                RowKeys.of(
+                                        write,
+                                        text.tokens(),
+                                        declarations.claim(known.table()).orElseThrow()),
+                                StatementRole.of(text, declarations, false).returnsRows()
+                                        || text.tokens().is(0, "SELECT"))));
             }
         }
         return claims;
@@ -94,7 +105,24 @@ public record ClaimStatements(Declarations declarations) {
                         .map(found -> new Read(
                                 found,
                                 values(found.equalities(), setting),
-                                found.equalities().containsKey(table.epochColumn()))))
+                                found.equalities().containsKey(table.epochColumn()),
+                                RowKeys.of(query, table),
+                                RowKeys.of(query, table).selectsOneRow() || isLimitedToOne(query))))
+                .toList();
+    }
+
+    private static boolean isLimitedToOne(Tokens query) {
+        int limit = TokenCursor.of(query).find(0, query.size(), "LIMIT", "FIRST", "TOP");
+        return limit >= 0
+                && limit + 1 < query.size()
+                && query.part(limit + 1, limit + 2).asWritten().equals("1");
+    }
+
+    /** Returns how a query selects the rows of each claim table that it locks. */
+    public List<RowKeys> locksIn(ParsedSql text) {
+        return declarations.claims().stream()
+                .filter(table -> text.writes().isEmpty() && RowKeys.areLocked(text.tokens(), table))
+                .map(table -> RowKeys.of(text.tokens(), table))
                 .toList();
     }
 

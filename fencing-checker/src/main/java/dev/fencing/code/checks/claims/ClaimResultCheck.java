@@ -18,10 +18,13 @@ import dev.fencing.proof.claim.EpochQuery;
 import dev.fencing.rule.Rule;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Checks that a claim method returns the epoch that its own statement stored. It must test the update count, read the
@@ -32,6 +35,7 @@ final class ClaimResultCheck {
     private final MethodState body;
     private final Method method;
     private final MethodSummaries summaries;
+    private final ClaimSteps steps;
     private final LockedValues values;
     private final List<ClaimSteps.Claim> claims;
     private final List<ClaimSteps.Read> reads;
@@ -41,14 +45,17 @@ final class ClaimResultCheck {
         this.method = body.place().method().orElseThrow();
         this.summaries = summaries;
         this.values = values;
-        this.claims = steps.claims(body, values);
-        this.reads = claims.isEmpty() ? List.of() : steps.reads(body, values);
+        this.claims = steps.claims(body);
+        this.steps = steps;
+        this.reads = claims.isEmpty() ? List.of() : steps.reads(body);
     }
 
     void check() {
         if (claims.isEmpty()) {
             return;
         }
+        int earlier = body.problems().size();
+        List<ClaimPath> results = new WonClaims(body, steps, summaries, Set.of()).results(ClaimPath.START);
         boolean known = new ClaimedEpochs(body, values, claims, reads).check()
                 || claims.stream().anyMatch(this::returnsRows);
         List<ClaimSteps.Claim> unverified = new ArrayList<>(claims);
@@ -74,6 +81,38 @@ final class ClaimResultCheck {
                 .filter(claim ->
                         !claim.grant().certain() && checked.add(claim.call().span()))
                 .forEach(this::checkCount);
+        if (body.problems().size() == earlier) {
+            checkWon(results);
+        }
+    }
+
+    private void checkWon(List<ClaimPath> results) {
+        Comparator<Span> order = Comparator.comparingInt(Span::start);
+        Optional<Span> query = results.stream()
+                .flatMap(path ->
+                        path.value() instanceof ClaimValue.OtherRows rows ? Stream.of(rows.query()) : Stream.empty())
+                .min(order);
+        if (query.isPresent()) {
+            body.report(
+                    Rule.UnfencedClaim,
+                    query.get(),
+                    "This query may return a row that the claim did not change, so two workers can get the same epoch.",
+                    "Let the claim return its rows, as with RETURNING. Or store a new UUID.randomUUID() in the claim, and select by it."
+                            + " Or claim one row by its key, and read it by the same key if the update count is 1.");
+            return;
+        }
+        results.stream()
+                .filter(path -> path.value().isUnproved())
+                .map(path -> path.claim().orElseGet(() -> claims.get(0).call().span()))
+                .max(order)
+                .ifPresent(
+                        claim -> body.report(
+                                Rule.FencedResultIgnored,
+                                claim,
+                                method.name()
+                                        + " may return the epoch of a row that this claim has not changed, so two workers can get the same epoch.",
+                                "Return or collect each job directly after its own claim, as in: if (rows == 1) return job;"
+                                        + " On every other path, such as after the last retry or a duplicate key, throw or return no job."));
     }
 
     private void checkReadBack(List<ClaimSteps.Claim> before, ClaimSteps.Read read) {

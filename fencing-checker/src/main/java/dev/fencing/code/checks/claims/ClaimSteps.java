@@ -2,10 +2,12 @@ package dev.fencing.code.checks.claims;
 
 import dev.fencing.budget.Budget;
 import dev.fencing.code.checks.file.DeclaredSql;
+import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mybatis.MapperScripts;
 import dev.fencing.code.models.orm.EntityQueries;
+import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.summary.ClaimContext;
@@ -20,20 +22,24 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.proof.claim.EpochQuery;
 import dev.fencing.proof.claim.Grant;
+import dev.fencing.proof.claim.RowKeys;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.check.ClaimStatements;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.sql.BoundValue;
+import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.text.Expansion;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -47,20 +53,42 @@ final class ClaimSteps {
      * @param uses the statements that the call executes itself
      * @param tickets the identities of the unique values that the claim stores
      */
-    record Claim(Expression.Call call, Grant grant, List<SqlUse> uses, Set<String> tickets) {}
+    record Claim(
+            Expression.Call call,
+            Grant grant,
+            List<SqlUse> uses,
+            Set<String> tickets,
+            RowKeys keys,
+            boolean returnsRows) {}
 
     /**
      * A call that reads the epoch, itself or in its callee.
      *
      * @param tickets the identities of the unique values by which it selects the row
      */
-    record Read(Expression.Call call, EpochQuery query, boolean givenEpoch, Set<String> tickets) {}
+    record Read(
+            Expression.Call call,
+            EpochQuery query,
+            boolean givenEpoch,
+            Set<String> tickets,
+            RowKeys keys,
+            boolean isSingle) {}
+
+    /** A call that locks rows of a claim table, itself or in its callee. */
+    record Lock(Expression.Call call, RowKeys keys) {}
+
+    private record Steps(List<Claim> claims, List<Read> reads, List<Lock> locks) {
+        Steps() {
+            this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        }
+    }
 
     private final DeclaredSql declared;
     private final SqlParser parser;
     private final Declarations declarations;
     private final EntityQueries queries;
     private final MethodSummaries summaries;
+    private final IdentityHashMap<MethodState, Steps> known = new IdentityHashMap<>();
 
     ClaimSteps(DeclaredSql declared, Declarations declarations, EntityQueries queries, MethodSummaries summaries) {
         this.declared = declared;
@@ -70,73 +98,148 @@ final class ClaimSteps {
         this.summaries = summaries;
     }
 
-    List<Claim> claims(MethodState body, LockedValues values) {
-        List<Claim> claims = new ArrayList<>();
-        for (Expression.Call call : calls(body)) {
-            List<SqlUse> uses = new ClaimValues(body).executedBy(call);
-            for (ClaimStatements.Claim claim : direct(body, call, ClaimStatements::claimsIn)) {
-                claims.add(new Claim(call, claim.grant(), uses, tickets(claim.stored().values().stream())));
-            }
-            for (ClaimStatements.Claim claim : inCallee(body, call, ClaimStatements::claimsIn)) {
-                claims.add(new Claim(
-                        call,
-                        atCallSite(claim.grant(), body, call, values),
-                        List.of(),
-                        tickets(arguments(call, values))));
-            }
-        }
-        return claims;
+    List<Claim> claims(MethodState body) {
+        return of(body).claims();
     }
 
-    List<Read> reads(MethodState body, LockedValues values) {
-        List<Read> reads = new ArrayList<>();
-        for (Expression.Call call : calls(body)) {
-            int before = reads.size();
-            for (ClaimStatements.Read read : direct(body, call, ClaimStatements::readsIn)) {
-                reads.add(new Read(call, read.query(), read.givenEpoch(), tickets(read.required().values().stream())));
-            }
-            for (ClaimStatements.Read read : inCallee(body, call, ClaimStatements::readsIn)) {
-                reads.add(new Read(call, read.query(), read.givenEpoch(), tickets(arguments(call, values))));
-            }
-            if (reads.size() == before && loadsEntity(body, call)) {
-                reads.add(new Read(
-                        call,
-                        new EpochQuery(EpochQuery.Kind.ROW, Set.of(), Map.of()),
-                        false,
-                        tickets(arguments(call, values))));
-            }
+    List<Read> reads(MethodState body) {
+        return of(body).reads();
+    }
+
+    List<Lock> locks(MethodState body) {
+        return of(body).locks();
+    }
+
+    private Steps of(MethodState body) {
+        // A recursive call finds no steps.
+        Steps earlier = known.putIfAbsent(body, new Steps());
+        if (earlier != null) {
+            return earlier;
         }
-        return reads;
+        Steps found = new Steps();
+        try {
+            new ClaimValues(body)
+                    .traced()
+                    .filter(any -> !declarations.claims().isEmpty())
+                    .ifPresent(values -> {
+                        for (Expression code : body.callsInOrder()) {
+                            if (!(code instanceof Expression.New)) {
+                                addSteps(body, code, values, found);
+                            }
+                        }
+                    });
+        } finally {
+            known.remove(body);
+        }
+        known.put(body, found);
+        return found;
+    }
+
+    private void addSteps(MethodState body, Expression code, LockedValues values, Steps found) {
+        Expression.Call call = body.types().syntax().asCall(code);
+        KeyNames names = new KeyNames(body);
+        List<SqlUse> uses = new ClaimValues(body).executedBy(code);
+        int reads = found.reads().size();
+        for (SqlUse use : uses) {
+            WriteContext context = ClaimContext.of(body, use, WriteContext.NONE);
+            addStatement(
+                    call,
+                    use,
+                    uses,
+                    context,
+                    keys -> names.withList(call, new BoundKeys(declared, use).in(body, values, keys)),
+                    found);
+        }
+        callee(body, code).filter(any -> body.executedBy(code).isEmpty()).ifPresent(callee -> {
+            for (Steps inner : inCallee(body, call, callee)) {
+                for (Claim claim : inner.claims()) {
+                    found.claims()
+                            .add(new Claim(
+                                    call,
+                                    atCallSite(claim.grant(), body, call, values),
+                                    List.of(),
+                                    tickets(arguments(call, values)),
+                                    names.at(call, claim.keys()),
+                                    claim.returnsRows()));
+                }
+                for (Read read : mayReturnEpoch(callee) ? inner.reads() : List.<Read>of()) {
+                    found.reads()
+                            .add(new Read(
+                                    call,
+                                    read.query(),
+                                    read.givenEpoch(),
+                                    tickets(arguments(call, values)),
+                                    names.at(call, read.keys()),
+                                    read.isSingle()));
+                }
+                inner.locks().forEach(lock -> found.locks().add(new Lock(call, names.at(call, lock.keys()))));
+            }
+        });
+        if (found.reads().size() == reads) {
+            loadedTable(body, call)
+                    .map(table -> BoundKeys.ofFinder(body, call, table))
+                    .ifPresent(keys -> found.reads()
+                            .add(new Read(
+                                    call,
+                                    new EpochQuery(EpochQuery.Kind.ROW, Set.of(), Map.of()),
+                                    BoundKeys.criteria(call)
+                                            .contains(keys.table().epochColumn()),
+                                    tickets(arguments(call, values)),
+                                    keys,
+                                    keys.selectsOneRow())));
+        }
+    }
+
+    private boolean mayReturnEpoch(Callee callee) {
+        return !Containers.isValue(callee.result())
+                || EpochTypes.of(declared.module()).holdsEpoch(callee.result());
+    }
+
+    private List<Steps> inCallee(MethodState body, Expression.Call call, Callee callee) {
+        Steps annotated = new Steps();
+        for (SqlUse use : declared.uses(callee)) {
+            WriteContext context =
+                    WriteContext.NONE.with(List.of(), (name, ordinal) -> parameter(body, callee, use, name, ordinal));
+            addStatement(
+                    call, use, List.of(), context, keys -> new BoundKeys(declared, use).in(callee, keys), annotated);
+        }
+        return Stream.concat(
+                        Stream.of(annotated), summaries.bodies(callee).stream().map(this::of))
+                .toList();
+    }
+
+    private void addStatement(
+            Expression.Call call,
+            SqlUse use,
+            List<SqlUse> uses,
+            WriteContext context,
+            UnaryOperator<RowKeys> bound,
+            Steps found) {
+        in(use, context, ClaimStatements::claimsIn)
+                .forEach(claim -> found.claims()
+                        .add(new Claim(
+                                call,
+                                claim.grant(),
+                                uses,
+                                tickets(claim.stored().values().stream()),
+                                bound.apply(claim.keys()),
+                                claim.returnsRows())));
+        in(use, context, ClaimStatements::readsIn)
+                .forEach(read -> found.reads()
+                        .add(new Read(
+                                call,
+                                read.query(),
+                                read.givenEpoch(),
+                                tickets(read.required().values().stream()),
+                                bound.apply(read.keys()),
+                                read.isSingle())));
+        in(use, context, (statements, text, any) -> statements.locksIn(text))
+                .forEach(keys -> found.locks().add(new Lock(call, bound.apply(keys))));
     }
 
     /** One of the searches of {@link ClaimStatements}. */
     interface Search<T> {
         List<T> in(ClaimStatements statements, ParsedSql text, WriteContext context);
-    }
-
-    private <T> List<T> direct(MethodState body, Expression call, Search<T> search) {
-        return new ClaimValues(body)
-                .executedBy(call).stream()
-                        .flatMap(use -> in(use, ClaimContext.of(body, use, WriteContext.NONE), search))
-                        .toList();
-    }
-
-    /** A callee of a callee is checked where it is called, if it claims. */
-    private <T> List<T> inCallee(MethodState body, Expression call, Search<T> search) {
-        Optional<Callee> callee =
-                callee(body, call).filter(any -> body.executedBy(call).isEmpty());
-        Stream<T> annotated = callee.stream()
-                .flatMap(each -> declared.uses(each).stream())
-                .flatMap(use -> in(
-                        use,
-                        WriteContext.NONE.with(
-                                List.of(),
-                                (name, ordinal) -> parameter(body, callee.orElseThrow(), use, name, ordinal)),
-                        search));
-        Stream<T> executed = callee.stream()
-                .flatMap(each -> summaries.bodies(each).stream())
-                .flatMap(inner -> calls(inner).stream().flatMap(each -> direct(inner, each, search).stream()));
-        return Stream.concat(annotated, executed).toList();
     }
 
     <T> Stream<T> in(SqlUse use, WriteContext context, Search<T> search) {
@@ -169,12 +272,15 @@ final class ClaimSteps {
     private static Grant atCallSite(Grant grant, MethodState body, Expression.Call call, LockedValues values) {
         List<Parameter> parameters = parameters(body, callee(body, call).orElseThrow());
         List<BoundValue> arguments = arguments(call, values).toList();
-        Function<BoundValue, Stream<BoundValue>> inCallee =
+        Function<BoundValue, Stream<BoundValue>> passed =
                 value -> IntStream.range(0, Math.min(parameters.size(), arguments.size()))
                         .filter(i -> arguments.get(i).identity().equals(value.identity())
                                 && arguments.get(i).increment() <= value.increment())
                         .mapToObj(i -> BoundValue.named(parameters.get(i).name())
                                 .plus(value.increment() - arguments.get(i).increment()));
+        // The callee knows a locked column by its query, whether or not it is passed.
+        Function<BoundValue, Stream<BoundValue>> inCallee = value -> Stream.concat(
+                passed.apply(value), value.selected().map(any -> LockedValues.asParameter("@caller", value)).stream());
         return new Grant(
                 grant.certain(),
                 value -> inCallee.apply(value).anyMatch(grant.isNewEpoch()),
@@ -182,19 +288,30 @@ final class ClaimSteps {
                 Map.of());
     }
 
-    private boolean loadsEntity(MethodState body, Expression.Call call) {
+    private Optional<ClaimTable> loadedTable(MethodState body, Expression.Call call) {
         boolean loads = call.name().matches("(find|get|read|query)([A-Z].*)?")
-                && !call.arguments().isEmpty();
-        return loads
-                && Entities.of(body.module())
+                && !call.arguments().isEmpty()
+                && call.receiver()
+                        .filter(each -> body.types().type(each).isContainer())
+                        .isEmpty();
+        return !loads
+                ? Optional.empty()
+                : Entities.of(body.module())
                         .of(body.types().type(call).content().name())
                         .stream()
                         .flatMap(entity -> entity.rows().stream())
-                        .anyMatch(table -> declarations.claim(table).isPresent());
+                        .flatMap(table -> declarations.claim(table).stream())
+                        .findFirst();
     }
 
+    /** The call may stand for a method reference. */
     static Optional<Callee> callee(MethodState body, Expression call) {
-        return Optional.ofNullable(body.calls().get(call)).flatMap(CallSite::callee);
+        return Optional.ofNullable(body.calls().get(call))
+                .or(() -> body.calls().keySet().stream()
+                        .filter(each -> each.span().equals(call.span()))
+                        .findFirst()
+                        .map(body.calls()::get))
+                .flatMap(CallSite::callee);
     }
 
     private static List<Parameter> parameters(MethodState body, Callee callee) {
@@ -213,13 +330,5 @@ final class ClaimSteps {
         return values.filter(value -> value.kind() == BoundValue.Kind.UNIQUE)
                 .map(BoundValue::identity)
                 .collect(Collectors.toSet());
-    }
-
-    /** Returns the calls in the order of their execution, apart from loops. */
-    private static List<Expression.Call> calls(MethodState body) {
-        return body.callsInOrder().stream()
-                .filter(Expression.Call.class::isInstance)
-                .map(Expression.Call.class::cast)
-                .toList();
     }
 }

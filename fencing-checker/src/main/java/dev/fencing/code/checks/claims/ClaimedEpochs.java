@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -28,14 +29,7 @@ record ClaimedEpochs(
 
     /** Returns whether one of them is proved to be the epoch that the claim stores. */
     boolean check() {
-        Method method = body.place().method().orElseThrow();
-        boolean givesEpoch =
-                body.module().methods().callee(body.place().in(), method).givesEpoch();
-        List<Expression> results = givesEpoch || Set.of("int", "Integer").contains(method.result())
-                ? body.types().syntax().results(method).stream()
-                        .flatMap(each -> alternatives(each, new HashSet<>()))
-                        .toList()
-                : List.of();
+        List<Expression> results = results();
         Map<MethodState.Passed, Expression> arguments = new LinkedHashMap<>();
         body.passed()
                 .forEach(passed -> values.argumentAt(passed.at())
@@ -44,7 +38,7 @@ record ClaimedEpochs(
         boolean proved =
                 Stream.concat(results.stream(), arguments.values().stream()).anyMatch(this::isNew);
         results.forEach(this::report);
-        if (givesEpoch) {
+        if (givesEpoch()) {
             results.forEach(this::reportConstant);
         }
         arguments.forEach((passed, argument) -> {
@@ -55,6 +49,34 @@ record ClaimedEpochs(
             }
         });
         return proved;
+    }
+
+    /** Returns the expressions whose value is the stored epoch, provided that the claim has changed its row. */
+    Set<Span> computed() {
+        Stream<Expression> sums =
+                body.types().syntax().expressions().stream().filter(Expression.Concatenation.class::isInstance);
+        Stream<Expression> passed = body.passed().stream().flatMap(each -> values.argumentAt(each.at()).stream());
+        return Stream.of(results().stream(), sums, passed)
+                .flatMap(each -> each)
+                .filter(this::isNew)
+                .map(Expression::span)
+                .collect(Collectors.toSet());
+    }
+
+    private boolean givesEpoch() {
+        return body.module()
+                .methods()
+                .callee(body.place().in(), body.place().method().orElseThrow())
+                .givesEpoch();
+    }
+
+    private List<Expression> results() {
+        Method method = body.place().method().orElseThrow();
+        return givesEpoch() || Set.of("int", "Integer").contains(method.result())
+                ? body.types().syntax().results(method).stream()
+                        .flatMap(each -> alternatives(each, new HashSet<>()))
+                        .toList()
+                : List.of();
     }
 
     /** Before the claim has run, its epoch may only be stored in an object. */
