@@ -1,5 +1,6 @@
 package dev.fencing.code.commit;
 
+import dev.fencing.code.execution.Passage;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.library.Transactions;
@@ -20,9 +21,9 @@ record Boundaries(Interpreter run) {
         List<State.Result> run(Frame frame, Tracked self, State state);
     }
 
-    /** Calls a method. {@code proxied} holds each possible answer to whether the call passes its bean's proxy. */
+    /** Calls a method. If the call may or may not pass its bean's proxy, both ways are followed. */
     List<State.Result> enter(
-            Frame frame, Member method, Span at, Set<Boolean> proxied, Tracked self, State state, Code code) {
+            Frame frame, Member method, Span at, Passage proxied, Tracked self, State state, Code code) {
         ProxyAdvice advice = run.model.advice(method);
         if (advice.isJdbiTransaction()) {
             return ofLibrary(
@@ -35,7 +36,7 @@ record Boundaries(Interpreter run) {
                     (inner, handle, start) -> code.run(inner, self.with(handle.handle()), start));
         }
         List<State.Result> results = new ArrayList<>();
-        if (proxied.contains(false)) {
+        if (proxied.mayBypass()) {
             results.addAll(code.run(
                     advice.transaction().isPresent()
                             ? frame.with(frame.scope().doubting(Gap.bypassedProxy(method)))
@@ -43,11 +44,11 @@ record Boundaries(Interpreter run) {
                     self,
                     state));
         }
-        if (proxied.contains(true) && advice.isAsynchronous()) {
+        if (proxied.mayPass() && advice.isAsynchronous()) {
             results.add(run.detached(
                             frame, at, state, false, (inner, start) -> advised(inner, method, at, self, start, code))
                     .giving(Tracked.UNKNOWN));
-        } else if (proxied.contains(true)) {
+        } else if (proxied.mayPass()) {
             results.addAll(intercepted(
                     frame,
                     state,
@@ -59,6 +60,7 @@ record Boundaries(Interpreter run) {
 
     private List<State.Result> advised(Frame frame, Member method, Span at, Tracked self, State state, Code code) {
         ProxyAdvice advice = run.model.advice(method);
+        advice.doubt().filter(any -> run.model.has(method, Effect.CHECKS)).ifPresent(run.goal::flaw);
         Code intercepted = (outer, object, entry) ->
                 intercepted(outer, entry, advice.isInterceptedInside(), (inner, start) -> code.run(inner, self, start));
         if (advice.transaction().isEmpty()) {
@@ -169,16 +171,15 @@ record Boundaries(Interpreter run) {
                 joins
                         ? scope
                         : scope.on(connection, propagation == Propagation.NESTED ? ConnectionId.UNKNOWN : connection));
-        Gap returns = !joins && entry.on(scope.thread()).isPresent() ? Gap.separate(name) : Gap.returns(name);
+        boolean isSeparate = !joins && entry.on(scope.thread()).isPresent();
         return around(
                 inner,
                 entry.with(connection, Optional.of(Transaction.begin(false))),
                 Tracked.on(connection),
                 code,
                 (state, thrown) -> {
-                    if (!joins
+                    if (isSeparate
                             && thrown.isEmpty()
-                            && entry.on(scope.thread()).isPresent()
                             && state.on(connection)
                                     .filter(each -> !each.held().isEmpty()
                                             && each.writes().isEmpty())
@@ -190,8 +191,10 @@ record Boundaries(Interpreter run) {
                             : run.commit(
                                     state,
                                     connection,
-                                    thrown.map(each -> Gap.commitsOn(name, each))
-                                            .orElse(returns));
+                                    () -> thrown.map(each -> Gap.commitsOn(name, each, state.position()))
+                                            .orElseGet(() -> isSeparate
+                                                    ? Gap.separate(name)
+                                                    : Gap.returns(name, state.position())));
                 });
     }
 
@@ -223,7 +226,11 @@ record Boundaries(Interpreter run) {
                         thrown.isPresent() && rollsBack
                                 ? state.with(connection, Optional.empty())
                                 : run.commit(
-                                        state, connection, thrown.isPresent() ? Gap.nested(name) : Gap.returns(name)),
+                                        state,
+                                        connection,
+                                        () -> thrown.isPresent()
+                                                ? Gap.nested(name)
+                                                : Gap.returns(name, state.position())),
                         outer));
     }
 

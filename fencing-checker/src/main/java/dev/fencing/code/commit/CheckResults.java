@@ -42,6 +42,7 @@ record CheckResults(TransactionModel model) {
                 state,
                 switch (rows) {
                     case ALL -> Constant.rows(found);
+                    case CURSOR -> found ? Constant.NOT_NULL : Constant.EMPTY_CURSOR;
                     case ONE_OR_NULL -> found ? Constant.UNKNOWN : Constant.NULL;
                     case ONE, UNKNOWN -> Constant.UNKNOWN;
                 });

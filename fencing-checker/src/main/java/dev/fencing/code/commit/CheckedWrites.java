@@ -1,8 +1,8 @@
 package dev.fencing.code.commit;
 
 import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.Passage;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.Write;
@@ -10,7 +10,6 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.View;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
@@ -19,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,8 +41,8 @@ public final class CheckedWrites implements Paths.ClaimChecks {
     private final boolean isNeeded;
     private final Function<Member, List<Write>> writes;
     private final Predicate<Member> reachesWrite;
-    private final Map<Member, Proof> proofs = new HashMap<>();
-    private final Map<Member, Map<Span, Boolean>> mixing = new HashMap<>();
+    private final Map<Member, WriteProof> proofs = new HashMap<>();
+    private final Map<Member, CallOperands> operands = new HashMap<>();
     private final Map<List<Object>, Reach.Check> verdicts = new HashMap<>();
 
     /** {@code writes} gives the writes of each member itself. */
@@ -72,7 +70,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
                 || member.isCompiled()
                 || member.method().body().isEmpty()) {
             return reach.check();
-        } else if (reach.check() == Reach.Check.PROVED && !mixing(member).getOrDefault(code.span(), true)) {
+        } else if (reach.check() == Reach.Check.PROVED && !operands(member).mayMix(code)) {
             return Reach.Check.PROVED;
         }
         boolean mayProve =
@@ -95,7 +93,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
                 || Links.of(model.graph()).from(member).stream()
                         .map(Links.Link::callee)
                         .anyMatch(callee -> model.advice(callee).transaction().isPresent()
-                                && proxied(callee).size() > 1);
+                                && model.passage(callee) == Passage.UNKNOWN);
     }
 
     @Override
@@ -107,10 +105,10 @@ public final class CheckedWrites implements Paths.ClaimChecks {
     public boolean isAtFault(Member caller, Expression call, Member callee) {
         if (model.has(callee, Effect.CHECKS)) {
             // A method that is right behind its proxy has been called wrongly.
-            Proof proof = new Proof();
+            WriteProof proof = new WriteProof(model, writes, reachesWrite);
             return !model.advice(callee).isPresent()
-                    || proxied(callee).equals(Set.of(true))
-                    || !Interpreter.run(model, proof, callee, Set.of(true))
+                    || model.passage(callee) == Passage.ALWAYS
+                    || !Interpreter.run(model, proof, callee, Passage.ALWAYS)
                     || !proof.faults.isEmpty();
         }
         TypedBody body = model.graph().body(caller);
@@ -149,7 +147,10 @@ public final class CheckedWrites implements Paths.ClaimChecks {
                 || member.method().body().isEmpty()) {
             return Gap.NO_CHECK;
         }
-        Proof proof = proof(member);
+        WriteProof proof = proof(member);
+        if (!proof.isComplete) {
+            return Gap.TOO_LONG;
+        }
         Gap fault = unproved(member, code, table).stream()
                 .flatMap(site -> Optional.ofNullable(proof.faults.get(site)).stream())
                 .findFirst()
@@ -184,12 +185,12 @@ public final class CheckedWrites implements Paths.ClaimChecks {
     }
 
     private boolean mayMismatch(Member member) {
-        return model.has(member, Effect.CHECKS_IN_WRITE) && mixing(member).containsValue(true);
+        return model.has(member, Effect.CHECKS_IN_WRITE) && operands(member).mayMixAnywhere();
     }
 
     /** Returns the writes below an expression that may commit unchecked, or that the interpreter has not met. */
     private List<Site> unproved(Member member, Expression code, FencedTable table) {
-        Proof proof = proof(member);
+        WriteProof proof = proof(member);
         Span root = proof.siteOf(model.graph().body(member), code);
         List<Site> expected = new ArrayList<>(
                 proof.sites(root, member, write -> write.at().span().equals(code.span())));
@@ -212,164 +213,36 @@ public final class CheckedWrites implements Paths.ClaimChecks {
                         .toList();
     }
 
-    private Proof proof(Member member) {
+    private WriteProof proof(Member member) {
         return proofs.computeIfAbsent(member, key -> {
-            Proof proof = new Proof();
-            proof.isComplete = Interpreter.run(model, proof, member, proxied(member));
+            WriteProof proof = new WriteProof(model, writes, reachesWrite);
+            proof.isComplete = Interpreter.run(model, proof, member, model.passage(member));
             return proof;
         });
     }
 
-    /** Returns each answer that the callers of a method give to whether they pass its proxy. */
-    private Set<Boolean> proxied(Member member) {
-        Set<Boolean> proxied = new HashSet<>();
-        List<Links.Link> links = Links.of(model.graph()).to(member);
-        for (Links.Link link : links) {
-            proxied.addAll(
-                    model.graph().body(link.caller()).targets(link.call()).contains(member)
-                            ? model.passesProxy(link.caller(), link.call(), member)
-                            : model.passesProxy(member));
+    /** Returns what a method does with the operands of its calls. In a cycle of calls, that is what is known so far. */
+    private CallOperands operands(Member member) {
+        CallOperands known = operands.get(member);
+        if (known == null) {
+            known = new CallOperands(model, this::pairings);
+            operands.put(member, known);
+            known.run(member);
         }
-        if (links.isEmpty() || EntryPoints.of(model.graph()).of(member).isPresent()) {
-            proxied.addAll(model.passesProxy(member));
-        }
-        return proxied;
+        return known;
     }
 
-    /** Returns, for each call of a method, whether its operands come from more than one claim. */
-    private Map<Span, Boolean> mixing(Member member) {
-        return mixing.computeIfAbsent(member, key -> {
-            Map<Span, Boolean> found = new HashMap<>();
-            Goal goal = new Goal() {
-                @Override
-                public boolean followsDatabase() {
-                    return false;
-                }
-
-                @Override
-                public void called(Expression.Call call, Set<ClaimId> claims) {
-                    found.merge(call.span(), claims.size() > 1, Boolean::logicalOr);
-                }
-            };
-            return Interpreter.run(model, goal, member, Set.of(false))
-                    ? found
-                    : Map.of(member.method().span(), true);
-        });
-    }
-
-    /** What one run has found out about the writes. */
-    private final class Proof implements Goal {
-
-        private final Set<Site> met = new HashSet<>();
-        private final Map<Site, Gap> faults = new HashMap<>();
-        private final Set<Gap> flaws = new LinkedHashSet<>();
-        private final Set<Span> abandoned = new HashSet<>();
-        private final Set<Mismatch> mismatches = new LinkedHashSet<>();
-        private boolean isComplete;
-
-        @Override
-        public Set<Site> sitesAt(Span root, TypedBody body, Optional<Expression> code) {
-            return Set.copyOf(sites(
-                    root,
-                    body.member(),
-                    write -> code.isEmpty()
-                            || siteOf(body, write.at()).equals(code.get().span())));
+    /** Returns what the proofs in and below a method leave for its callers to show. */
+    private Set<ClaimKeys.Pairing> pairings(Member member) {
+        if (member.isCompiled()
+                || member.method().body().isEmpty()
+                || !reachesWrite.test(member)
+                || !model.has(member, Effect.CHECKS)) {
+            return Set.of();
         }
-
-        /** A write may stand at the SQL that a call is given. */
-        Span siteOf(TypedBody body, Expression write) {
-            boolean isCall = write instanceof Expression.Call
-                    || write instanceof Expression.Reference
-                    || Trees.changedBy(write).isPresent();
-            return isCall
-                    ? write.span()
-                    : body.syntax().consumer(write).map(Expression::span).orElse(write.span());
-        }
-
-        List<Site> sites(Span root, Member member, Predicate<Write> wanted) {
-            return (reachesWrite.test(member) ? writes.apply(member) : List.<Write>of())
-                    .stream()
-                            .filter(write -> !write.reach().table().hasEpochColumn() && wanted.test(write))
-                            .map(write -> new Site(
-                                    root,
-                                    member,
-                                    write.at().span(),
-                                    write.reach().table().name().toString(),
-                                    write.reach().managed() && write.sql().isEmpty()))
-                            .toList();
-        }
-
-        @Override
-        public boolean isReachedFrom(Member member) {
-            return reachesWrite.test(member) || model.has(member, Effect.CHECKS_IN_WRITE);
-        }
-
-        @Override
-        public State execute(Execution execution, State before) {
-            Frame frame = execution.frame();
-            if (execution.claims().size() > 1) {
-                execution
-                        .roles()
-                        .forEach(role -> role.checkedTable()
-                                .ifPresent(table -> mismatches.add(
-                                        new Mismatch(execution.root(), frame.member(), execution.at(), table))));
-            }
-            State state = before;
-            for (Site site : execution.sites()) {
-                met.add(site);
-                if (state.on(execution.connection()).isPresent()) {
-                    state = state.update(execution.connection(), each -> each.write(site, claims(execution, before)));
-                } else {
-                    boolean isElsewhere =
-                            !execution.connection().equals(frame.scope().thread())
-                                    || frame.scope().doubt().isEmpty();
-                    fail(
-                            site,
-                            isElsewhere
-                                            && state.transactions().keySet().stream()
-                                                    .anyMatch(each -> !each.equals(ConnectionId.CALLER))
-                                    ? Gap.OTHER_CONNECTION
-                                    : frame.scope().doubt().orElse(Gap.NO_TRANSACTION));
-                }
-            }
-            return state;
-        }
-
-        /** A write that takes no value from a claim belongs to that of its loop, or else to any that the code has. */
-        private Set<ClaimId> claims(Execution execution, State state) {
-            if (!execution.claims().isEmpty()) {
-                return execution.claims();
-            }
-            Set<ClaimId> all = execution
-                    .frame()
-                    .scope()
-                    .element()
-                    .map(Set::of)
-                    .orElseGet(() -> Stream.concat(
-                                    Stream.of(execution.frame().call().self()),
-                                    state.values().entrySet().stream()
-                                            .filter(each ->
-                                                    !each.getKey().name().isEmpty())
-                                            .map(Map.Entry::getValue))
-                            .flatMap(value -> value.claims().stream())
-                            .filter(claim -> !claim.equals(ClaimId.EARLIER))
-                            .collect(Collectors.toSet()));
-            return all.isEmpty() ? Set.of(ClaimId.EARLIER) : all;
-        }
-
-        @Override
-        public void fail(Site site, Gap fault) {
-            faults.putIfAbsent(site, fault);
-        }
-
-        @Override
-        public void giveUp(Span root) {
-            abandoned.add(root);
-        }
-
-        @Override
-        public void flaw(Gap fault) {
-            flaws.add(fault);
-        }
+        CallOperands calls = operands(member);
+        return addsTransaction(member) || calls.mayMixAnywhere()
+                ? ClaimId.union(calls.pairings(), proof(member).pairings)
+                : calls.pairings();
     }
 }

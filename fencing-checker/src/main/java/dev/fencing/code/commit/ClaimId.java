@@ -14,6 +14,17 @@ record ClaimId(int origin, boolean many) {
     /** Any claim that can no longer be named, such as that of a loop's previous iteration. */
     static final ClaimId EARLIER = new ClaimId(-1, true);
 
+    /** The lock by which {@link Interpreter#detached} notices that code may have ended its caller's transaction. */
+    static final ClaimId OF_CALLER = new ClaimId(-2, false);
+
+    /** The lock that {@link LockProofs} follows. */
+    static final ClaimId LOCK = new ClaimId(-3, false);
+
+    /** Stands for all rows that share one ticket; see {@link ClaimKeys}. */
+    static ClaimId ofBatch(int number) {
+        return new ClaimId(-4 - number, false);
+    }
+
     /** Returns some claims as they are called once their place has given a new one. */
     static Set<ClaimId> retire(Set<ClaimId> claims, ClaimId renewed) {
         return claims.contains(renewed)

@@ -76,6 +76,10 @@ final class ClaimTypes {
                 .isPresent();
     }
 
+    static boolean isOptional(String type) {
+        return Names.simple(type).startsWith("Optional");
+    }
+
     private static Count plus(Count one, Count other) {
         return one == Count.NONE ? other : other == Count.NONE ? one : Count.MANY;
     }

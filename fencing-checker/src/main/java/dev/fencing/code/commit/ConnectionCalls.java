@@ -2,7 +2,6 @@ package dev.fencing.code.commit;
 
 import dev.fencing.code.library.SpringTransactions;
 import dev.fencing.code.library.StatementApis;
-import dev.fencing.code.scope.LocalVariable;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,32 +17,48 @@ record ConnectionCalls(Interpreter run) {
         if (StatementApis.returnsThreadConnection(owner, call.name())) {
             boolean joins = call.call().arguments().stream()
                     .allMatch(pool -> run.model.wiring().isOwnPool(frame.member(), pool));
+            ConnectionId lent = joins ? lent(call, frame.scope().thread(), state) : ConnectionId.UNKNOWN;
+            run.failures.ofLibrary(call, state, state);
             return Optional.of(
-                    List.of(state.giving(Tracked.on(joins ? frame.scope().thread() : ConnectionId.UNKNOWN))));
+                    List.of((lent.keepsSession() ? forget(state, lent, frame) : state).giving(Tracked.on(lent))));
         } else if (SpringTransactions.returnsStatus(owner, call.name())) {
             return Optional.of(
                     List.of(state.giving(Tracked.on(frame.scope().aspect().or(ConnectionId.UNKNOWN)))));
         } else if (StatementApis.releasesThreadConnection(owner, call.name())) {
-            return Optional.of(List.of(state.giving(Tracked.UNKNOWN)));
+            ConnectionId released = call.arguments().isEmpty()
+                    ? ConnectionId.UNKNOWN
+                    : call.arguments().get(0).connection();
+            State after = released.keepsSession()
+                    ? closed(state, released, Gap.mayCommit("releasing the connection in " + frame.name()))
+                    : state;
+            return Optional.of(List.of(after.giving(Tracked.UNKNOWN)));
         } else if (call.name().equals("setRollbackOnly")) {
             return Optional.of(List.of(
                     state.update(connection, Transaction::markedForRollback).giving(Tracked.UNKNOWN)));
         } else if (connection.isNone() && StatementApis.opensConnection(owner, call.name())) {
-            run.libraries.mayThrow(call, state, state);
+            run.failures.ofLibrary(call, state, state);
             ConnectionId opened =
                     ConnectionId.ofSession(run.place(frame, call.call().span()));
             return Optional.of(List.of(forget(state, opened, frame).giving(Tracked.on(opened))));
         } else if (run.model.sql().controls(frame.body(), call.call())
                 || (call.name().equals("close") && StatementApis.keepsConnection(owner))) {
             State after = control(call, run.escape(frame, call.arguments(), state));
-            run.libraries.mayThrow(call, after, after);
+            run.failures.ofLibrary(call, after, after);
             return Optional.of(List.of(after.giving(call.name().equals("begin") ? call.receiver() : Tracked.UNKNOWN)));
         }
         return Optional.empty();
     }
 
+    /** Outside its own transactions, Spring takes a new connection for each call, which no template shares. */
+    ConnectionId lent(SourceCalls.Invocation call, ConnectionId connection, State state) {
+        return connection.equals(call.frame().scope().thread())
+                        && state.on(connection).isEmpty()
+                ? ConnectionId.ofSession(run.place(call.frame(), call.call().span()))
+                : connection;
+    }
+
     /** Makes room for a new connection, from the place that has opened one before. */
-    private State forget(State state, ConnectionId connection, Frame frame) {
+    State forget(State state, ConnectionId connection, Frame frame) {
         return run.commit(state, connection, Gap.mayCommit("a connection that " + frame.name() + " leaves open"))
                 .disconnect(connection);
     }
@@ -87,13 +102,11 @@ record ConnectionCalls(Interpreter run) {
     }
 
     /** Closes a resource. Some pools and drivers commit what is left on a connection. */
-    State close(Frame frame, LocalVariable resource, State state) {
-        String type = frame.body().types().type(resource).name();
-        ConnectionId connection = state.get(frame.slot(resource)).connection();
+    State close(Frame frame, String type, ConnectionId connection, State state) {
         if (StatementApis.keepsConnection(type)) {
             return closed(state, connection, Gap.mayCommit("closing the connection in " + frame.name()));
         }
-        return run.model.graph().declared(type, "close").stream().anyMatch(each -> run.model.has(each, Effect.DATABASE))
+        return run.model.closers(type).stream().anyMatch(each -> run.model.has(each, Effect.DATABASE))
                 ? run.mayCommit(state, Gap.UNFOLLOWED)
                 : state;
     }

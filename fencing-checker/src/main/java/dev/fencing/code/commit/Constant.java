@@ -17,7 +17,8 @@ record Constant(Kind kind, long number, String name) {
         ENUM,
         NOT_NULL,
         ROWS,
-        NO_ROWS
+        NO_ROWS,
+        EMPTY_CURSOR
     }
 
     static final Constant UNKNOWN = new Constant(Kind.UNKNOWN);
@@ -30,6 +31,9 @@ record Constant(Kind kind, long number, String name) {
     static final Constant ROWS = new Constant(Kind.ROWS);
 
     static final Constant NO_ROWS = new Constant(Kind.NO_ROWS);
+
+    /** A result set without rows. Unlike an empty list, it does not throw when it is asked for its first row. */
+    static final Constant EMPTY_CURSOR = new Constant(Kind.EMPTY_CURSOR);
 
     private Constant(Kind kind) {
         this(kind, 0, "");

@@ -9,7 +9,6 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.rule.check.StatementRole;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,10 +33,14 @@ record DatabaseCalls(Interpreter run) {
                 .reduce(ClaimId.union(handle.prepared(), own), ClaimId::union);
         return (Containers.isValue(type.name()) && !type.guessed()) || QueryResults.readsColumn(call.name())
                 ? Tracked.Handle.NONE
-                : new Tracked.Handle(
-                        call.frame().body().targets(call.call()).isEmpty() ? handle.connection() : ConnectionId.NONE,
-                        handle.context(),
-                        prepared);
+                : new Tracked.Handle(connectionOfResult(call, type, handle.connection()), handle.context(), prepared);
+    }
+
+    private static ConnectionId connectionOfResult(SourceCalls.Invocation call, StaticType type, ConnectionId given) {
+        if (given.isNone() || !call.frame().body().targets(call.call()).isEmpty()) {
+            return ConnectionId.NONE;
+        }
+        return !wraps(call) && StatementApis.leadsToPool(call.name(), type.name()) ? ConnectionId.UNKNOWN : given;
     }
 
     private static boolean wraps(SourceCalls.Invocation call) {
@@ -113,7 +116,7 @@ record DatabaseCalls(Interpreter run) {
                     (state, found) -> CheckResults.ofLibrary(call, sql.get(0), found, state));
         }
         // The template executes the statement that the callback prepares.
-        Tracked given = Tracked.on(connection);
+        Tracked given = Tracked.on(run.connections.lent(call, connection, entry));
         return run
                 .closure(
                         frame,
@@ -122,7 +125,9 @@ record DatabaseCalls(Interpreter run) {
                         run.escape(
                                 frame,
                                 call.arguments().subList(1, call.arguments().size()),
-                                entry))
+                                given.connection().equals(connection)
+                                        ? entry
+                                        : run.connections.forget(entry, given.connection(), frame)))
                 .stream()
                 .flatMap(each -> {
                     List<Tracked> operands = Stream.concat(
@@ -176,6 +181,10 @@ record DatabaseCalls(Interpreter run) {
     }
 
     private static ConnectionId connection(SourceCalls.Invocation call, boolean joinsThread) {
+        if (StatementApis.runsLater(call.name())
+                && call.frame().body().targets(call.call()).isEmpty()) {
+            return ConnectionId.UNKNOWN;
+        }
         return call.receiver()
                 .connection()
                 .or(joinsThread ? call.frame().scope().thread() : ConnectionId.UNKNOWN);
@@ -209,59 +218,17 @@ record DatabaseCalls(Interpreter run) {
                 roles);
         State state = commits.apply(run.goal.execute(execution, commits.apply(entry)));
         // After a deadlock, MySQL has rolled back and released the locks, and takes further statements.
-        run.libraries.mayThrow(call, state, state.updateAll(Transaction::restarted));
-        Optional<ClaimId> claim = checked(call, connection, sql, state);
+        run.failures.ofLibrary(call, state, state.updateAll(Transaction::restarted));
+        Set<ClaimId> claims = new CheckedClaims(run).of(call, connection, sql, state);
         StaticType type = frame.body().type(call.call());
         Tracked result = Containers.isValue(type.name()) ? value.with(Tracked.Handle.NONE) : value;
-        if (claim.isEmpty()) {
+        if (claims.isEmpty()) {
             return List.of(state.giving(result));
         }
         return Stream.concat(
-                        answer.apply(state.update(connection, each -> each.check(claim.get())), true).stream(),
+                        answer.apply(state.update(connection, each -> each.check(claims)), true).stream(),
                         answer.apply(state, false).stream())
                 .map(each -> each.with(result.is(each.value().constant())))
                 .toList();
-    }
-
-    /** Returns the claim that every possible text of a statement checks. */
-    private Optional<ClaimId> checked(
-            SourceCalls.Invocation call, ConnectionId connection, List<ExecutedSql.Sql> sql, State state) {
-        Set<Optional<ClaimId>> claims = new HashSet<>();
-        for (ExecutedSql.Sql each : sql) {
-            Optional<String> flaw = each.role().flaw();
-            Optional<ClaimId> claim = Optional.empty();
-            if (each.role().check().isPresent()) {
-                StatementRole.Check check = each.role().check().get();
-                Tracked epoch = each.bound().of(check.epoch(), call, state);
-                Optional<ClaimId> own = epoch.claim().filter(any -> epoch.exact() && epoch.epoch());
-                boolean isOwnKey = check.key().stream()
-                        .map(key -> each.bound().of(key, call, state))
-                        .allMatch(key -> key.exact()
-                                && !key.constant().isNumber()
-                                && epoch.claims().containsAll(key.claims()));
-                boolean mayBeCached = each.isMapperQuery()
-                        && state.on(connection).filter(Transaction::failed).isPresent();
-                flaw = own.isEmpty()
-                        ? Optional.of("is not known to compare the epoch of one claim")
-                        : !isOwnKey
-                                ? Optional.of("is not known to take its key and its epoch from the same claim")
-                                : mayBeCached
-                                        ? Optional.of(
-                                                "may be answered from the session's cache, after a failed statement")
-                                        : Optional.empty();
-                claim = flaw.isEmpty() ? own : Optional.empty();
-            }
-            flaw.ifPresent(why -> run.goal.flaw(Gap.flawedCheck(call.frame().member(), why)));
-            claims.add(claim);
-        }
-        boolean agree = sql.stream()
-                        .map(each -> List.of(
-                                each.role().returnsRows(),
-                                each.role().check().map(StatementRole.Check::counts),
-                                each.outcome()))
-                        .distinct()
-                        .count()
-                == 1;
-        return claims.size() == 1 && agree ? claims.iterator().next() : Optional.empty();
     }
 }

@@ -16,6 +16,7 @@ import dev.fencing.code.models.mybatis.MapperInterfaces;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
@@ -56,19 +57,25 @@ final class ExecutedSql {
     record Sql(StatementRole role, Operation.Outcome outcome, Operands bound, boolean isMapperQuery) {
 
         Sql(StatementRole role) {
-            this(role, Operation.Outcome.NOTHING, (parameter, call, state) -> Tracked.UNKNOWN, false);
+            this(role, Operation.Outcome.NOTHING, (parameter, call, state) -> Optional.empty(), false);
         }
     }
 
+    /** An operand, and the properties that the library reads from it, as for {@code #{job.id}}. */
+    record Bound(Tracked value, List<Identity.Step> properties) {}
+
     /** Looks up the value of a bind parameter. */
     interface Operands {
-        Tracked of(StatementRole.Bind parameter, SourceCalls.Invocation call, State state);
+        Optional<Bound> of(StatementRole.Bind parameter, SourceCalls.Invocation call, State state);
     }
+
+    private record Operand(Expression argument, SqlUse.Bound bound) {}
 
     private record Text(ParsedSql text, SqlUse use) {}
 
     /** The statements of one method, by the call that executes them. */
-    private record Body(Map<Span, List<Sql>> executed, Map<Span, List<StatementRole>> uses, Set<Span> logs) {}
+    private record Body(
+            Map<Span, List<Sql>> executed, Map<Span, List<StatementRole>> uses, Set<Span> logs, Set<Span> bound) {}
 
     private final CallGraph graph;
     private final ProgramIndex module;
@@ -114,6 +121,11 @@ final class ExecutedSql {
                 && StatementApis.controls(module.withSupertypes(body.owner(call)), call.name());
     }
 
+    /** Whether an operand may be bound to a claim check, which a later statement may execute. */
+    boolean isBound(Member member, Span operand) {
+        return body(member).bound().contains(operand);
+    }
+
     boolean logs(TypedBody body, Expression.Call call) {
         return body.operations(call).contains(new Operation.Logs())
                 || body(body.member()).logs().contains(call.span());
@@ -151,11 +163,12 @@ final class ExecutedSql {
 
     private Body body(Member member) {
         return bodies.computeIfAbsent(
-                member, key -> Budget.separately(() -> read(member)).orElse(new Body(Map.of(), Map.of(), Set.of())));
+                member,
+                key -> Budget.separately(() -> read(member)).orElse(new Body(Map.of(), Map.of(), Set.of(), Set.of())));
     }
 
     private Body read(Member member) {
-        Body found = new Body(new HashMap<>(), new LinkedHashMap<>(), new HashSet<>());
+        Body found = new Body(new HashMap<>(), new LinkedHashMap<>(), new HashSet<>(), new HashSet<>());
         summaries.body(module.methods().callee(member.in(), member.method())).ifPresent(body -> {
             ClaimValues values = new ClaimValues(body);
             for (Expression call : body.callsInOrder()) {
@@ -167,11 +180,7 @@ final class ExecutedSql {
                             .texts(each.use())
                             .forEach(text -> found.executed()
                                     .computeIfAbsent(call.span(), key -> new ArrayList<>())
-                                    .add(new Sql(
-                                            role(text, each.use(), isLocked),
-                                            each.outcome(),
-                                            inBody(values, each.use(), text),
-                                            false)));
+                                    .add(inBody(values, each, text, isLocked, found.bound())));
                 }
                 Optional.ofNullable(body.calls().get(call))
                         .filter(CallSite::logs)
@@ -192,17 +201,67 @@ final class ExecutedSql {
         return found;
     }
 
-    private static Operands inBody(ClaimValues values, SqlUse use, ParsedSql text) {
-        return (parameter, call, state) -> use.bound(parameter.name(), parameter.ordinal(), Placeholders.in(text))
-                .filter(SqlUse.Bound::exact)
-                .flatMap(bound -> values.traced()
-                        .flatMap(traced -> traced.argumentAt(bound.at()))
-                        .map(argument -> marked(state.get(call.frame().slot(argument.span())), bound)))
-                .orElse(Tracked.UNKNOWN);
+    private Sql inBody(
+            ClaimValues values, MethodState.Execution execution, ParsedSql text, boolean isLocked, Set<Span> operands) {
+        StatementRole role = role(text, execution.use(), isLocked);
+        Map<StatementRole.Bind, Operand> all = new HashMap<>();
+        for (StatementRole.Bind parameter : role.binds()) {
+            execution
+                    .use()
+                    .bound(parameter.name(), parameter.ordinal(), Placeholders.in(text))
+                    .ifPresent(bound -> values.traced()
+                            .flatMap(traced -> traced.argumentAt(bound.at()))
+                            .ifPresent(argument -> {
+                                all.put(parameter, new Operand(argument, bound));
+                                operands.add(argument.span());
+                            }));
+        }
+        return new Sql(
+                role,
+                execution.outcome(),
+                (parameter, call, state) -> Optional.ofNullable(all.get(parameter))
+                        .filter(each -> each.bound().exact() || isOnlySource(call, execution.use(), each.argument()))
+                        .map(each -> bound(
+                                state.get(call.frame().slot(each.argument().span())),
+                                call.frame().body().type(each.argument()).name(),
+                                parameter,
+                                each.bound())),
+                false);
     }
 
-    private static Tracked marked(Tracked value, SqlUse.Bound bound) {
-        return value.asEpoch(value.epoch() || bound.source() instanceof Bindings.Source.Claim);
+    /** Whether one expression builds and executes a statement, and binds nothing but the properties of one object. */
+    private boolean isOnlySource(SourceCalls.Invocation call, SqlUse use, Expression object) {
+        TypedBody body = call.frame().body();
+        Span whole = call.call().span();
+        return graph.isApplication(body.type(object).name())
+                && whole.contains(object.span())
+                && whole.contains(use.at())
+                && Trees.find(call.call(), Expression.Conditional.class)
+                        .noneMatch(each -> each.span().contains(object.span()))
+                && Trees.chain(call.call()).stream()
+                                .filter(step ->
+                                        body.operations(step).stream().anyMatch(Operation.Binds.class::isInstance))
+                                .count()
+                        < 2;
+    }
+
+    private Bound bound(Tracked value, String type, StatementRole.Bind parameter, SqlUse.Bound bound) {
+        List<Identity.Step> properties = new ArrayList<>();
+        String owner = type;
+        // The name may begin with that of the operand itself.
+        for (String name : parameter.name().split("[.()]", -1)) {
+            Optional<KnownField> field = module.field(owner, Names.property(name));
+            if (field.isPresent()) {
+                properties.add(Identity.Step.of(field.get()));
+                owner = module.qualified(field.get().field().type(), field.get().in());
+            }
+        }
+        if (properties.isEmpty()
+                && graph.isApplication(type)
+                && !parameter.name().isEmpty()) {
+            properties.add(new Identity.Step(type, Names.simple(parameter.name()), false));
+        }
+        return new Bound(value.asEpoch(value.epoch() || bound.source() instanceof Bindings.Source.Claim), properties);
     }
 
     private StatementRole role(ParsedSql text, SqlUse use, boolean isLocked) {
@@ -281,9 +340,7 @@ final class ExecutedSql {
                             Operation.Outcome.COUNT,
                             (parameter, call, state) -> each.use()
                                     .bound(parameter.name(), parameter.ordinal(), Placeholders.in(each.text()))
-                                    .flatMap(bound ->
-                                            argument(method, bound.at(), call).map(value -> marked(value, bound)))
-                                    .orElse(Tracked.UNKNOWN),
+                                    .flatMap(bound -> argument(method, parameter, bound, call)),
                             role.isQuery() && isMapped(method));
                 })
                 .toList();
@@ -338,14 +395,21 @@ final class ExecutedSql {
                 .flatMap(body -> new ClaimValues(body).traced());
     }
 
-    private static Optional<Tracked> argument(Member method, Span parameter, SourceCalls.Invocation call) {
+    private Optional<Bound> argument(
+            Member method, StatementRole.Bind bind, SqlUse.Bound bound, SourceCalls.Invocation call) {
+        Span parameter = bound.at();
         List<Span> all =
                 method.method().parameters().stream().map(Parameter::span).toList();
         int position = all.indexOf(parameter);
         return position >= 0
                         && position == all.lastIndexOf(parameter)
                         && position < call.arguments().size()
-                ? Optional.of(call.arguments().get(position))
+                ? Optional.of(bound(
+                        call.arguments().get(position),
+                        module.qualified(
+                                method.method().parameters().get(position).type(), method.in()),
+                        bind,
+                        bound))
                 : Optional.empty();
     }
 

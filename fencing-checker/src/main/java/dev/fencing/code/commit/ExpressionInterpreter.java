@@ -3,6 +3,7 @@ package dev.fencing.code.commit;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.StatementApis;
+import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.LocalVariable;
@@ -22,10 +23,11 @@ import java.util.stream.Stream;
 record ExpressionInterpreter(Interpreter run) {
 
     List<State.Result> evaluate(Frame frame, Expression code, State state) {
-        Budget.spend(500);
+        Budget.spend(100);
         List<State.Result> results = value(frame, code, state);
         // A closure is followed only into a call or a variable. From anywhere else, any code may run it.
         return State.Result.merge(results.stream()
+                .map(each -> each.with(run.keys.ofValue(each.value())))
                 .map(each -> each.value().closure().isEmpty() || isFollowed(frame, code)
                         ? each
                         : run.escape(frame, List.of(each.value()), each.state())
@@ -33,7 +35,24 @@ record ExpressionInterpreter(Interpreter run) {
                 .toList());
     }
 
-    private static boolean isFollowed(Frame frame, Expression closure) {
+    private boolean isFollowed(Frame frame, Expression closure) {
+        return isPassedOrKept(frame, closure) && !mayWrapItsCode(frame, closure);
+    }
+
+    /** A class of the application can implement a library's callback around the method that the closure supplies. */
+    private boolean mayWrapItsCode(Frame frame, Expression closure) {
+        ProgramIndex module = run.model.module();
+        String type = closure instanceof Expression.New made
+                ? module.qualified(made.type(), frame.member().in())
+                : frame.body().type(closure).name();
+        return module.withSupertypes(type).stream()
+                .flatMap(each -> module.type(each).stream())
+                .anyMatch(in -> !in.type().supertypes().isEmpty()
+                        && in.type().methods().stream()
+                                .anyMatch(each -> each.body().isPresent() && !each.isPrivate()));
+    }
+
+    private boolean isPassedOrKept(Frame frame, Expression closure) {
         Object user = frame.syntax().container(closure).orElse(null);
         return user instanceof Expression.Call
                 || (user instanceof Expression.Cast cast && isFollowed(frame, cast))
@@ -60,11 +79,17 @@ record ExpressionInterpreter(Interpreter run) {
 
     private List<State.Result> value(Frame frame, Expression code, State state) {
         if (code instanceof Expression.Value literal) {
-            return List.of(state.giving(Tracked.of(KnownValues.of(literal))));
+            return List.of(state.giving(
+                    Tracked.of(KnownValues.of(literal)).named(Optional.of(Identity.fixed(literal.asWritten())))));
         } else if (code instanceof Expression.Text || code instanceof Expression.ClassLiteral) {
-            return List.of(state.giving(Tracked.INPUT));
+            return List.of(state.giving(Tracked.INPUT.named(
+                    Optional.of(Identity.fixed(frame.member().in().file().written(code.span()))))));
         } else if (code instanceof Expression.Name || code instanceof Expression.Select) {
-            return name(frame, code, state);
+            return name(frame, code, state).stream()
+                    .map(each -> run.model.buffers().isRead(frame.body(), code)
+                            ? each.with(each.value().ofEarlierJob())
+                            : each)
+                    .toList();
         } else if (code instanceof Expression.Call call) {
             return run.calls.call(frame, call, state);
         } else if (code instanceof Expression.New created) {
@@ -116,8 +141,15 @@ record ExpressionInterpreter(Interpreter run) {
                     : state;
             return bound.giving(value.is(KnownValues.apply(operation.operator(), parts)));
         }
-        boolean isPart = code instanceof Expression.Element && parts.get(0).exact();
-        return run.typed(frame, code.span(), frame.body().type(code), state.giving(value.asExact(isPart)));
+        State.Result result = code instanceof Expression.Element element
+                ? run.identities.element(
+                        frame,
+                        code.span(),
+                        frame.body().type(element.array()).name(),
+                        parts.get(0),
+                        state.giving(value.asExact(parts.get(0).exact())))
+                : state.giving(value);
+        return run.typed(frame, code.span(), frame.body().type(code), result);
     }
 
     private State.Result assign(Frame frame, Expression change, Tracked old, State.Result result) {
@@ -126,7 +158,7 @@ record ExpressionInterpreter(Interpreter run) {
         Optional<LocalVariable> local =
                 frame.syntax().variable(target).filter(each -> !(each.declaration() instanceof Field));
         if (local.isPresent()) {
-            return result.state().with(frame.slot(local.get()), value).giving(value);
+            return run.assign(frame, local.get(), change.span(), result).giving(value);
         }
         // Whoever reads the field may execute the statement.
         value.handle().prepared().forEach(site -> run.goal.fail(site, Gap.UNFOLLOWED));
@@ -168,10 +200,36 @@ record ExpressionInterpreter(Interpreter run) {
                     frame,
                     each.span(),
                     frame.body().types().type(variable),
-                    state.giving(matched.value().is(Constant.UNKNOWN)));
-            state = typed.state().with(frame.slot(variable), typed.value());
+                    state.giving(matched.value()
+                            .is(Constant.UNKNOWN)
+                            .named(matched.value()
+                                    .identity()
+                                    .map(whole ->
+                                            each.equals(pattern) ? whole : component(frame, pattern, each, whole)))));
+            state = run.assign(frame, variable, each.span(), typed);
         }
         return state;
+    }
+
+    /** Names a variable of a record pattern after the field in its position. */
+    private Identity component(Frame frame, Expression pattern, Expression.TypePattern part, Identity whole) {
+        Optional<KnownField> field = Optional.empty();
+        if (pattern instanceof Expression.TypePattern outer
+                && outer.components().contains(part)) {
+            field =
+                    run
+                            .model
+                            .keyFields()
+                            .fields(run.model
+                                    .module()
+                                    .qualified(
+                                            outer.type().name(), frame.member().in()))
+                            .stream()
+                            .skip(outer.components().indexOf(part))
+                            .findFirst();
+        }
+        return run.identities.then(
+                whole, field.map(Identity.Step::of).orElse(new Identity.Step("", part.name(), false)));
     }
 
     private List<State.Result> name(Frame frame, Expression name, State state) {
@@ -185,10 +243,17 @@ record ExpressionInterpreter(Interpreter run) {
         Optional<KnownField> field = types.field(name);
         Constant constant = KnownValues.of(name, field);
         if (constant.isKnown() || types.named(name).isPresent()) {
-            return List.of(state.giving(Tracked.of(constant)));
+            return List.of(
+                    state.giving(Tracked.of(constant).named(field.map(each -> Identity.fixed(each.qualifiedName())))));
         } else if (name instanceof Expression.Select select && !Trees.isThis(select.target())) {
             return evaluate(frame, select.target(), state).stream()
-                    .map(owner -> part(frame, name, owner))
+                    .map(owner -> part(
+                            frame,
+                            name,
+                            types.named(select.target()).isPresent()
+                                            && run.model.types().of(types.type(name)) == ClaimTypes.Count.NONE
+                                    ? owner.with(Tracked.INPUT.named(Optional.of(Identity.SETTINGS)))
+                                    : owner))
                     .toList();
         }
         StaticType type = types.type(name);
@@ -206,7 +271,10 @@ record ExpressionInterpreter(Interpreter run) {
                         || type.isContainer()
                         || Containers.isValue(type.name())
                         || run.model.isEntity(type.name());
-        State.Result result = part(frame, name, state.giving(isOfSelf ? self : Tracked.INPUT));
+        Tracked owner = isOfSelf ? self : Tracked.INPUT;
+        boolean isSetting = !holdsClaim && owner.claims().isEmpty();
+        State.Result result =
+                part(frame, name, state.giving(isSetting ? owner.named(Optional.of(Identity.SETTINGS)) : owner));
         Set<ClaimId> stored = holdsClaim
                 ? Set.of()
                 : frame.variable(name).map(state::get).map(Tracked::claims).orElse(Set.of());
@@ -219,6 +287,7 @@ record ExpressionInterpreter(Interpreter run) {
         Tracked whole = owner.value();
         Tracked value = Tracked.from(List.of(whole))
                 .asExact(whole.exact())
+                .named(run.identities.part(frame, access, whole))
                 .asEpoch(whole.exact() && run.model.types().readsEpoch(frame.body(), access))
                 .with(new Tracked.Handle(ConnectionId.NONE, whole.handle().context(), Set.of()));
         return run.typed(frame, access.span(), frame.body().type(access), owner.with(value));
@@ -230,15 +299,21 @@ record ExpressionInterpreter(Interpreter run) {
             String name =
                     run.model.module().qualified(created.type(), frame.member().in());
             return run.calls.call(frame, frame.syntax().asCall(created), state).stream()
-                    .map(each ->
-                            each.with(each.value().is(Constant.NOT_NULL).holding(new Thrown(name, true, false, false))))
+                    .map(each -> each.with(each.value()
+                            .is(Constant.NOT_NULL)
+                            .holding(new Thrown(name, true, Thrown.Source.ANY, false))))
                     .toList();
         }
         boolean isFunction = type.get().methods().size() == 1
                 && type.get().fields().isEmpty()
                 && created.arguments().isEmpty();
         return operands(frame, created.arguments(), state).stream()
-                .map(each -> closure(frame, created, Optional.empty(), each))
+                .map(each -> {
+                    if (!isFunction) {
+                        run.failures.ofUnknownCode(frame, each);
+                    }
+                    return closure(frame, created, Optional.empty(), each);
+                })
                 .map(each -> isFunction
                         ? each
                         : run.escape(frame, List.of(each.value()), each.state())
@@ -287,7 +362,7 @@ record ExpressionInterpreter(Interpreter run) {
                             new Thrown(
                                     thrown.type(),
                                     thrown.exact(),
-                                    thrown.foreign(),
+                                    thrown.source(),
                                     thrown.unchecked() || frame.checked().isEmpty()));
         } else {
             frame.exits().raise(exception.state(), Thrown.ANY_UNCHECKED);

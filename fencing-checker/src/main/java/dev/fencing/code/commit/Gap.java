@@ -1,16 +1,20 @@
 package dev.fencing.code.commit;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.paths.CodeSummaries;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
+import java.util.Locale;
+import java.util.Optional;
 
 /**
  * The step that is missing from the proof of a write.
  *
  * @param problem a clause that follows "but"
+ * @param exit the {@code return}, {@code throw} or call after which the transaction commits
  */
-public record Gap(String problem, String fix) {
+public record Gap(String problem, String fix, Optional<Position> exit) {
 
     private static final String CHECK =
             "Update the job's row, or select it FOR UPDATE, by its key and the claim's epoch, in the transaction of the write.";
@@ -29,7 +33,7 @@ public record Gap(String problem, String fix) {
 
     static final Gap OTHER_JOB = new Gap(
             "the claim check that has succeeded is not known to be that of the write's own job",
-            "Put the job in one variable, and take the key, the epoch and the written values from it. In a batch, check each job in the iteration that writes for it.");
+            "Put the job in one variable, and take the key, the epoch and the written values from it. In a batch, check each job in the iteration that writes for it. Collect its values in local variables, because the fields of a bean outlive the job.");
 
     static final Gap LOCK_LOST = new Gap(
             "the transaction goes on after a failed statement, a commit or a savepoint, which may have released the lock of the claim check",
@@ -43,10 +47,32 @@ public record Gap(String problem, String fix) {
             "the way from the claim check to the write could not be followed",
             "Check the claim and write in one short method, without recursion, and execute the statement where it is built.");
 
+    static final Gap TOO_LONG = new Gap(
+            "the proof of its transaction has exceeded the limit of "
+                    + String.format(Locale.ROOT, "%,d", Budget.MAX_STEPS) + " steps",
+            "Move the claim check and the writes into a shorter method, with a transaction of its own.");
+
+    Gap(String problem, String fix) {
+        this(problem, fix, Optional.empty());
+    }
+
     static Gap bypassedProxy(Member method) {
         return new Gap(
                 "the call of " + name(method) + " may not pass a proxy, so its @Transactional begins no transaction",
-                "Call it from another bean, on an object that Spring injects, or use a TransactionTemplate. It must not be private or final.");
+                "Call it from another bean, on an object that Spring injects, or use a TransactionTemplate. It must not be private or final. An object that is made with new, or that is passed on as this, has no proxy.");
+    }
+
+    static Gap ignoredAnnotation(Member method) {
+        return new Gap(
+                "Spring may ignore the @Transactional of " + name(method),
+                "Use Spring's own annotation, on a public method. Spring 6 ignores that of javax, and Spring 5 that of Jakarta.");
+    }
+
+    static Gap advised(Member advice, Member method) {
+        return new Gap(
+                "the advice in " + name(advice) + " may skip " + name(method)
+                        + ", or replace its result or its exception",
+                "Let the advice return the result of proceed() and rethrow its exceptions, or narrow its pointcut. Or check the claim first, in the method that writes.");
     }
 
     static Gap unknownBoundary(String boundary) {
@@ -59,10 +85,19 @@ public record Gap(String problem, String fix) {
         return new Gap("the claim check in " + name(method) + " " + why, CHECK + " Throw if that finds no row.");
     }
 
-    static Gap returns(String code) {
+    static Gap otherKey(Member method) {
         return new Gap(
-                code + " commits when it returns, also on a path without a successful claim check",
-                "Check the claim before the write, and leave if that finds no row. If the check comes last, throw an unchecked exception or call setRollbackOnly().");
+                "the claim check in " + name(method)
+                        + " is not known to take its key and its epoch from the same claim",
+                "Let the claim return one object with the key and the epoch. Pass that object on, and bind both from it.");
+    }
+
+    static Gap returns(String code, Optional<Position> exit) {
+        return new Gap(
+                code + " commits when it returns" + where(" at ", exit)
+                        + ", also on a path without a successful claim check",
+                "Check the claim before the write, and leave if that finds no row. If the check comes last, throw an unchecked exception or call setRollbackOnly().",
+                exit);
     }
 
     static Gap separate(String code) {
@@ -83,12 +118,13 @@ public record Gap(String problem, String fix) {
                 "Check the claim before the write, and leave if that finds no row.");
     }
 
-    static Gap commitsOn(String code, Thrown thrown) {
+    static Gap commitsOn(String code, Thrown thrown, Optional<Position> exit) {
         String type = Names.simple(thrown.type());
         return new Gap(
                 code + " may commit on " + (thrown.type().equals(Thrown.EXCEPTION) ? "a checked exception" : type)
-                        + ", before a claim check has succeeded",
-                "Check the claim before the write. Or roll back on every exception: use rollbackFor = Exception.class, and no noRollbackFor.");
+                        + where(" from ", exit) + ", before a claim check has succeeded",
+                "Check the claim before the write. Or roll back on every exception: use rollbackFor = Exception.class, and no noRollbackFor.",
+                exit);
     }
 
     static Gap mayCommit(String code) {
@@ -99,5 +135,9 @@ public record Gap(String problem, String fix) {
 
     static String name(Member member) {
         return KotlinLibrary.sourceName(CodeSummaries.fullName(member));
+    }
+
+    private static String where(String preposition, Optional<Position> exit) {
+        return exit.map(each -> preposition + each.describe()).orElse("");
     }
 }

@@ -40,7 +40,10 @@ interface Goal {
     default void flaw(Gap fault) {}
 
     /** Notes the operands of a call in the first method. */
-    default void called(Expression.Call call, Set<ClaimId> claims) {}
+    default void called(SourceCalls.Invocation call, ClaimKeys keys) {}
+
+    /** Notes what a claim check relies on, and only the callers of the first method can show. */
+    default void assume(ClaimKeys.Pairing pairing) {}
 
     /** Whether the callees that use the database are followed, and not only those that give claims. */
     default boolean followsDatabase() {

@@ -2,9 +2,11 @@ package dev.fencing.code.commit;
 
 import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.Passage;
 import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
@@ -19,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -35,9 +38,6 @@ final class Interpreter {
 
     private static final int MAX_DEPTH = 40;
 
-    /** The lock by which {@link #detached} notices that code may have ended its caller's transaction. */
-    private static final ClaimId PROBE = new ClaimId(-2, false);
-
     final TransactionModel model;
     final Goal goal;
     final Member first;
@@ -47,6 +47,9 @@ final class Interpreter {
     final LibraryCalls libraries = new LibraryCalls(this);
     final DatabaseCalls database = new DatabaseCalls(this);
     final ConnectionCalls connections = new ConnectionCalls(this);
+    final Failures failures = new Failures(this);
+    final Identities identities = new Identities(this);
+    final ClaimKeys keys = new ClaimKeys(this);
     final Boundaries boundaries = new Boundaries(this);
 
     private final Map<List<Object>, Integer> places = new HashMap<>();
@@ -59,11 +62,18 @@ final class Interpreter {
     }
 
     /** Runs a method with unknown arguments, and returns whether that finished within its budget. */
-    static boolean run(TransactionModel model, Goal goal, Member member, Set<Boolean> proxied) {
-        return new Budget().attempt(() -> new Interpreter(model, goal, member).run(proxied));
+    static boolean run(TransactionModel model, Goal goal, Member member, Passage proxied) {
+        return new Budget().attempt(() -> {
+            Interpreter interpreter = new Interpreter(model, goal, member);
+            int batches;
+            do {
+                batches = interpreter.keys.knownBatches();
+                interpreter.run(proxied);
+            } while (interpreter.keys.knownBatches() > batches);
+        });
     }
 
-    private void run(Set<Boolean> proxied) {
+    private void run(Passage proxied) {
         TypedBody body = model.graph().body(first);
         Frame frame = new Frame(
                 new Frame.Call(body, 0, Tracked.INPUT, Optional.empty(), Set.of(), List.of()),
@@ -73,21 +83,14 @@ final class Interpreter {
                 new Exits());
         Span whole = first.method().span();
         boolean isClaim = model.types().of(StaticType.of(first.className())) == ClaimTypes.Count.ONE;
-        Tracked self = isClaim ? Tracked.INPUT.with(Set.of(new ClaimId(0, false))) : Tracked.INPUT;
-        Set<Integer> epochs = model.callee(first).epochs();
+        Tracked self = isClaim
+                ? keys.parameter(
+                        TypedBody.RECEIVER, place(frame, whole), Tracked.INPUT.with(Set.of(new ClaimId(0, false))))
+                : Tracked.INPUT;
         List<Tracked> arguments = new ArrayList<>();
         for (Parameter parameter : first.method().parameters()) {
-            StaticType type = body.types().type(body.syntax().declaredBy(parameter));
-            int place = place(frame, parameter.span());
-            arguments.add(
-                    epochs.contains(arguments.size())
-                            ? Tracked.INPUT
-                                    .with(Set.of(new ClaimId(place, type.isContainer())))
-                                    .asEpoch(true)
-                            : StatementApis.keepsConnection(type.name())
-                                    ? Tracked.on(ConnectionId.ofSession(place))
-                                    : typed(frame, parameter.span(), type, State.START.giving(Tracked.INPUT))
-                                            .value());
+            arguments.add(keys.parameter(
+                    arguments.size(), place(frame, parameter.span()), input(frame, parameter, arguments.size())));
         }
         List<State.Result> ends = boundaries.enter(
                 frame,
@@ -105,6 +108,20 @@ final class Interpreter {
                         ends.stream().map(State.Result::state),
                         frame.exits().all().stream().map(Exits.Exit::state))
                 .forEach(state -> mayCommit(state, Gap.mayCommit("the caller of " + frame.name())));
+    }
+
+    private Tracked input(Frame frame, Parameter parameter, int position) {
+        StaticType type = frame.body().types().type(frame.syntax().declaredBy(parameter));
+        int place = place(frame, parameter.span());
+        if (model.callee(first).epochs().contains(position)) {
+            return Tracked.INPUT
+                    .with(Set.of(new ClaimId(place, type.isContainer())))
+                    .asEpoch(true);
+        }
+        return StatementApis.keepsConnection(type.name())
+                ? Tracked.on(ConnectionId.ofSession(place))
+                : typed(frame, parameter.span(), type, State.START.giving(Tracked.INPUT))
+                        .value();
     }
 
     /** Numbers a place in the code, separately for each chain of calls that leads there. */
@@ -177,12 +194,20 @@ final class Interpreter {
                 state = escape(frame, parameter.many() ? rest : List.of(value), state);
                 value = value.closure().isPresent() ? value.holding(null) : value;
             }
-            state = state.with(frame.slot(frame.syntax().declaredBy(parameter)), value);
+            state = assign(frame, frame.syntax().declaredBy(parameter), parameter.span(), state.giving(value));
         }
         List<State.Result> results = new ArrayList<>();
-        statements.run(frame, code, List.of(state)).forEach(each -> results.add(each.giving(Tracked.UNKNOWN)));
+        Span end = new Span(code.span().end() - 1, code.span().end());
+        statements
+                .run(frame, code, List.of(state))
+                .forEach(each -> results.add(each.at(frame, end).giving(Tracked.UNKNOWN)));
         results.addAll(frame.exits().take(Exits.Kind.RETURN, List.of("")));
         return State.Result.merge(results);
+    }
+
+    State assign(Frame frame, LocalVariable variable, Span at, State.Result value) {
+        State.Result named = identities.named(frame, at, value);
+        return named.state().with(frame.slot(variable), named.value());
     }
 
     /** Runs the closures among some values as code whose time and thread are unknown. */
@@ -209,8 +234,9 @@ final class Interpreter {
                 .nested();
         State start = new State(
                 state.values(),
-                Map.of(ConnectionId.CALLER, Transaction.begin(false).check(PROBE)),
-                state.marks());
+                Map.of(ConnectionId.CALLER, Transaction.begin(false).check(Set.of(ClaimId.OF_CALLER))),
+                state.marks(),
+                state.position());
         List<State> ends = new ArrayList<>();
         code.apply(inner, start).forEach(each -> ends.add(each.state()));
         Predicate<State> isDisturbed = end ->
@@ -244,10 +270,14 @@ final class Interpreter {
 
     /** Ends the transaction of a connection with a commit. */
     State commit(State state, ConnectionId connection, Gap fault) {
+        return commit(state, connection, () -> fault);
+    }
+
+    State commit(State state, ConnectionId connection, Supplier<Gap> fault) {
         state.on(connection)
                 .filter(each -> !each.rollbackOnly())
                 .ifPresent(each ->
-                        each.unchecked().forEach(write -> goal.fail(write.site(), fault(each, write, fault))));
+                        each.unchecked().forEach(write -> goal.fail(write.site(), fault(each, write, fault.get()))));
         return state.with(connection, Optional.empty());
     }
 
@@ -272,7 +302,9 @@ final class Interpreter {
 
     State.Result fresh(Frame frame, Span at, boolean many, State.Result result) {
         ClaimId claim = new ClaimId(place(frame, at), many);
-        return result.state().retire(claim).giving(result.value().with(Set.of(claim)));
+        keys.taken(claim, result.value().claims());
+        return identities.named(
+                frame, at, result.state().retire(claim).giving(result.value().with(Set.of(claim))));
     }
 
     /** Repeats some code any number of times, and returns the states before each further round. */

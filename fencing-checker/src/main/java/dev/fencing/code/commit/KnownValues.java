@@ -7,6 +7,7 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Computes with the constants by which code learns whether a check has found its row. */
@@ -122,6 +123,11 @@ final class KnownValues {
     }
 
     private static Optional<Tracked> ofRows(String method, Tracked rows, Tracked argument) {
+        if (rows.constant().equals(Constant.EMPTY_CURSOR)) {
+            return Set.of("next", "first", "last", "isBeforeFirst").contains(method)
+                    ? Optional.of(Tracked.UNKNOWN.is(Constant.FALSE))
+                    : Optional.empty();
+        }
         boolean none = rows.constant().equals(Constant.NO_ROWS);
         if (!none && !rows.constant().equals(Constant.ROWS)) {
             return Optional.empty();
@@ -131,7 +137,7 @@ final class KnownValues {
                     case "isEmpty" -> Tracked.UNKNOWN.is(Constant.of(none));
                     case "isPresent", "isNotEmpty" -> Tracked.UNKNOWN.is(Constant.of(!none));
                     case "size" -> Tracked.UNKNOWN.is(none ? Constant.of(0) : Constant.UNKNOWN);
-                    case "next", "hasNext" -> Tracked.UNKNOWN.is(none ? Constant.FALSE : Constant.UNKNOWN);
+                    case "hasNext" -> Tracked.UNKNOWN.is(none ? Constant.FALSE : Constant.UNKNOWN);
                     case "orElse" -> none && argument.closure().isEmpty() ? argument : null;
                     default -> none && StatementApis.keepsNoRows(method) ? rows : null;
                 });

@@ -3,6 +3,7 @@ package dev.fencing.code.commit;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.Passage;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.transaction.LockedValues;
@@ -27,7 +28,6 @@ public final class LockProofs implements Locks {
 
     private static final String FIRST = "first";
     private static final String SECOND = "second";
-    private static final ClaimId LOCK = new ClaimId(-3, false);
 
     private final TransactionModel model;
     private final Map<List<Object>, Boolean> answers = new HashMap<>();
@@ -130,7 +130,7 @@ public final class LockProofs implements Locks {
         boolean hasProof = false;
         for (Deque<Member> pending = new ArrayDeque<>(chain); !pending.isEmpty(); ) {
             Member next = pending.pop();
-            Predicate<Set<Boolean>> holds = proxied -> {
+            Predicate<Passage> holds = proxied -> {
                 Proof proof = new Proof(member, first, second, onlySession, chain);
                 return !next.isCompiled()
                         && Interpreter.run(model, proof, next, proxied)
@@ -142,21 +142,20 @@ public final class LockProofs implements Locks {
                     .filter(link -> !link.caller().equals(next))
                     .toList();
             boolean mayBegin = model.mayBegin(next);
-            if ((mayBegin || next.equals(member)) && holds.test(Set.of(true, false))) {
+            if ((mayBegin || next.equals(member)) && holds.test(Passage.UNKNOWN)) {
                 hasProof = true;
                 continue;
             }
-            boolean holdsBehindProxy =
-                    model.advice(next).transaction().isPresent() && holds.test(model.passesProxy(next));
             boolean isEntry =
                     links.isEmpty() || EntryPoints.of(model.graph()).of(next).isPresent();
+            boolean holdsBehindProxy = model.advice(next).transaction().isPresent()
+                    && holds.test(isEntry ? model.proxies().ofEntry(next) : Passage.ALWAYS);
             if (!holdsBehindProxy && (isEntry || (mayBegin && !next.equals(member)))) {
                 return false;
             }
             links.stream()
-                    .filter(link -> !holdsBehindProxy
-                            || model.passesProxy(link.caller(), link.call(), next)
-                                    .contains(false))
+                    .filter(link ->
+                            !holdsBehindProxy || model.proxies().ofLink(link).mayBypass())
                     .map(Links.Link::caller)
                     .filter(chain::add)
                     .forEach(pending::add);
@@ -211,7 +210,7 @@ public final class LockProofs implements Locks {
                 if (site.subject().equals(SECOND)) {
                     // A pool may hand out another session after a commit, but a connection keeps its own.
                     boolean isHeld = state.on(connection)
-                                    .filter(each -> each.held().contains(LOCK))
+                                    .filter(each -> each.held().contains(ClaimId.LOCK))
                                     .isPresent()
                             || (onlySession && connection.keepsSession());
                     isMet = true;
@@ -219,7 +218,8 @@ public final class LockProofs implements Locks {
                             .anyMatch(mark -> mark instanceof Mark.Locked locked
                                     && !(isHeld && locked.connection().equals(connection)));
                 } else if (isOwn || execution.roles().stream().anyMatch(StatementRole::locksClaims)) {
-                    state = state.marked(new Mark.Locked(connection)).update(connection, each -> each.check(LOCK));
+                    state = state.marked(new Mark.Locked(connection))
+                            .update(connection, each -> each.check(Set.of(ClaimId.LOCK)));
                     hasLocked = true;
                 }
             }

@@ -1,20 +1,31 @@
 package dev.fencing.code.commit;
 
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.DeclaredTransactions;
 import dev.fencing.code.execution.Placements;
+import dev.fencing.code.execution.Proxies;
+import dev.fencing.code.execution.SpringPresence;
 import dev.fencing.code.library.BackgroundWork;
+import dev.fencing.code.library.Pointcuts;
 import dev.fencing.code.library.SpringTransactions;
+import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.library.Transactions;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,13 +35,15 @@ import java.util.stream.Stream;
  *
  * @param isInterceptedOutside whether other advice may run around the transaction
  * @param isInterceptedInside whether an aspect of the application may run inside it
+ * @param doubt why the method may behave otherwise than its code and annotations say
  */
 record ProxyAdvice(
         Optional<Rules> transaction,
         boolean isJdbiTransaction,
         boolean isAsynchronous,
         boolean isInterceptedOutside,
-        boolean isInterceptedInside) {
+        boolean isInterceptedInside,
+        Optional<Gap> doubt) {
 
     /**
      * The settings of {@code @Transactional}.
@@ -44,6 +57,11 @@ record ProxyAdvice(
             List<String> rollbackFor,
             List<String> rollbackForNames,
             List<String> commitFor) {
+
+        /** Returns rules under which no exception is known to roll back. */
+        static Rules unreliable(ProgramIndex module, Propagation propagation) {
+            return new Rules(module, propagation, Optional.of(""), List.of(), List.of(), List.of(Thrown.THROWABLE));
+        }
 
         /**
          * Whether an exception is certain to roll back. Spring takes the nearest rule, and any that commits may be it.
@@ -59,30 +77,50 @@ record ProxyAdvice(
         }
     }
 
-    static ProxyAdvice of(CallGraph graph, Member method, boolean hasAspects) {
+    static ProxyAdvice of(CallGraph graph, Member method, Aspects aspects) {
         ProgramIndex module = graph.module();
         List<String> own = Stream.concat(Stream.of(method), graph.overridden(method))
-                .flatMap(each -> each.method().annotations().stream()
-                        .map(annotation -> module.qualified(annotation.type(), each.in())))
+                .flatMap(each -> typesOf(graph, each.in(), each.method().annotations()))
+                .toList();
+        // Advice on a class applies to the methods of its subclasses, and to those that it inherits.
+        List<String> classes = Stream.concat(Stream.of(method.className()), graph.subtypes(method.className()))
+                .flatMap(each -> module.withSupertypes(each).stream())
+                .distinct()
                 .toList();
         List<String> all = Stream.concat(
                         own.stream(),
-                        method.in().type().annotations().stream()
-                                .map(each -> module.qualified(each.type(), method.in())))
+                        classes.stream()
+                                .filter(graph::isApplication)
+                                .flatMap(each -> module.signature(each).stream())
+                                .flatMap(in -> typesOf(graph, in, in.type().annotations())))
                 .toList();
-        boolean hasOwnAdvice = hasAspects
-                && all.stream().anyMatch(type -> graph.isApplication(type) && !SpringTransactions.isPassive(type));
+        List<String> names = all.stream().map(Names::simple).toList();
+        boolean mayBeBean = Components.of(graph).contains(method.className())
+                || !aspects.exist()
+                || !Proxies.of(graph).isCreatedByHand(method.className());
+        List<Aspects.Advice> advice =
+                mayBeBean ? aspects.around(new Pointcuts.Target(method.method().name(), classes, names)) : List.of();
+        // An annotation of the application asks an aspect for something, which may be another pool or transaction.
+        boolean hasOwnAdvice = !advice.isEmpty()
+                || (aspects.exist()
+                        && all.stream()
+                                .anyMatch(type -> graph.isApplication(type) && !SpringTransactions.isPassive(type)));
         boolean hasBody = method.method().body().isPresent();
+        List<String> declared = all.stream()
+                .filter(each -> Names.simple(each).equals(Transactions.ANNOTATION))
+                .toList();
+        Optional<Rules> rules = isComposed(graph, method)
+                ? Optional.of(Rules.unreliable(module, Propagation.UNKNOWN))
+                : new DeclaredTransactions(graph).written(method).map(each -> rules(module, method, each));
+        boolean mayBeIgnored = rules.isPresent() && !declared.isEmpty() && !isRead(graph, method, declared.get(0));
         return new ProxyAdvice(
-                isComposed(graph, method)
-                        ? Optional.of(new Rules(
+                mayBeIgnored
+                        ? rules.map(each -> Rules.unreliable(
                                 module,
-                                Propagation.UNKNOWN,
-                                Optional.empty(),
-                                List.of(),
-                                List.of(),
-                                List.of(Thrown.THROWABLE)))
-                        : new DeclaredTransactions(graph).written(method).map(each -> rules(module, method, each)),
+                                declared.size() == 1
+                                        ? each.propagation().withoutOwnTransaction()
+                                        : Propagation.UNKNOWN))
+                        : rules,
                 hasBody
                         && own.stream().anyMatch(SpringTransactions::isJdbiTransaction)
                         && graph.subtypes(method.className())
@@ -91,14 +129,64 @@ record ProxyAdvice(
                                         .isPresent()),
                 Placements.of(graph).of(method).stream()
                                 .anyMatch(place -> Placements.of(graph).leavesThread(method, place))
-                        || all.stream().map(Names::simple).anyMatch(BackgroundWork::isAsynchronous),
+                        || names.stream().anyMatch(BackgroundWork::isAsynchronous)
+                        || advice.stream().anyMatch(Aspects.Advice::detaches),
                 hasOwnAdvice
-                        || all.stream().map(Names::simple).anyMatch(SpringTransactions::intercepts)
+                        || names.stream().anyMatch(SpringTransactions::intercepts)
                         || (hasBody
                                 && own.stream()
                                         .anyMatch(type ->
                                                 !graph.isApplication(type) && !SpringTransactions.isPassive(type))),
-                hasOwnAdvice);
+                hasOwnAdvice,
+                mayBeIgnored
+                        ? Optional.of(Gap.ignoredAnnotation(method))
+                        : advice.stream().findFirst().map(each -> Gap.advised(each.in(), method)));
+    }
+
+    /** Returns the types of some annotations, and of all that the application has composed them of. */
+    private static Stream<String> typesOf(CallGraph graph, Known in, List<Annotation> annotations) {
+        ProgramIndex module = graph.module();
+        Set<String> types = new LinkedHashSet<>();
+        Deque<String> pending = new ArrayDeque<>();
+        annotations.forEach(each -> pending.add(module.qualified(each.type(), in)));
+        while (!pending.isEmpty()) {
+            String type = pending.pop();
+            if (types.add(type) && graph.isApplication(type)) {
+                module.signature(type)
+                        .ifPresent(composed -> composed.type().annotations().stream()
+                                .map(each -> module.qualified(each.type(), composed))
+                                .filter(each -> !each.startsWith("java.lang."))
+                                .forEach(pending::add));
+            }
+        }
+        return types.stream();
+    }
+
+    /** Whether the container is known to act on an annotation. Spring 5 also needs the method to be public. */
+    private static boolean isRead(CallGraph graph, Member method, String annotation) {
+        ProgramIndex module = graph.module();
+        if (SpringPresence.of(graph).isAbsent(method)) {
+            return !graph.isApplication(annotation);
+        }
+        boolean isSpring5 = module.shared(
+                Boolean.class,
+                "Spring 5",
+                () -> module.outside().exists(SpringTransactions.OF_SPRING_5)
+                        || (!module.outside().exists(ThreadTransactions.STEREOTYPE)
+                                && module.files().stream()
+                                        .anyMatch(file ->
+                                                SourceText.contains(file, SpringTransactions.OLD_PERSISTENCE))));
+        boolean mayBeOfJavax = module.names(method.in().file())
+                .possible(annotation)
+                .anyMatch(SpringTransactions.JAVAX_ANNOTATION::equals);
+        return SpringTransactions.readsAnnotation(
+                        mayBeOfJavax ? SpringTransactions.JAVAX_ANNOTATION : annotation, isSpring5)
+                && (!isSpring5
+                        || method.isCompiled()
+                        || method.in().file().isKotlin()
+                        || method.in().type().kind() == TypeDeclaration.Kind.INTERFACE
+                        || SourceText.hasModifier(
+                                method.in().file(), method.method().span(), "public"));
     }
 
     /** Whether the proxy does anything that matters here. */

@@ -1,10 +1,10 @@
 package dev.fencing.code.commit;
 
+import dev.fencing.code.execution.Passage;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.PlainCalls;
 import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.LocalVariable;
@@ -57,7 +57,12 @@ record SourceCalls(Interpreter run) {
                             ? Tracked.INPUT
                             : state.get(frame.slot(call.receiver().get().span()));
             List<Tracked> arguments = ExpressionInterpreter.valuesOf(frame, call.arguments(), state);
-            results.addAll(apply(frame, call, receiver, arguments, stored(frame, call, operands, state)));
+            results.addAll(apply(
+                    frame,
+                    call,
+                    receiver,
+                    arguments,
+                    stored(frame, call, operands, state).at(frame, call.span())));
         }
         return results;
     }
@@ -116,13 +121,9 @@ record SourceCalls(Interpreter run) {
                 arguments,
                 run.goal.sitesAt(run.root(frame, call), frame.body(), Optional.of(call)));
         if (frame.call().root().isEmpty()) {
-            run.goal.called(call, Tracked.from(invocation.operands()).claims());
+            run.goal.called(invocation, run.keys);
         }
-        if (receiver.closure().isPresent()
-                && PlainCalls.runsFunction(call.name())
-                && frame.body().targets(call).stream()
-                        .noneMatch(each -> each.method().body().isPresent()
-                                && each.className().equals(invocation.owner()))) {
+        if (receiver.closure().filter(each -> runsCodeOf(each, invocation)).isPresent()) {
             return run.closure(frame, receiver.closure().get(), arguments, entry);
         }
         State state = indirect(invocation, run.escape(frame, List.of(receiver), entry));
@@ -133,10 +134,25 @@ record SourceCalls(Interpreter run) {
         }
         List<State.Result> results = new ArrayList<>();
         targets.forEach(target -> results.addAll(claimed(plain, target, target(plain, target, state))));
-        if (run.model.wiring().mayBeFunction(frame.body(), call)) {
+        if (run.model.wiring().hasUnlistedTarget(frame.body(), call)) {
             results.addAll(run.libraries.unknown(plain, state));
         }
         return results;
+    }
+
+    /** Whether a call on a closure runs its code, rather than a method that it inherits. */
+    private boolean runsCodeOf(Closure closure, Invocation call) {
+        if (closure.code() instanceof Expression.New made
+                && !made.body().orElseThrow().methods().get(0).name().equals(call.name())) {
+            return false;
+        }
+        List<String> types = run.model.module().withSupertypes(call.owner());
+        List<Member> inherited = call.frame().body().targets(call.call()).stream()
+                .filter(each -> types.contains(each.className()))
+                .toList();
+        return inherited.isEmpty()
+                ? PlainCalls.runsFunction(call.name())
+                : inherited.stream().allMatch(each -> each.method().body().isEmpty());
     }
 
     /** Listeners, and the tasks that a library is given, run at a time that is not known. */
@@ -166,7 +182,7 @@ record SourceCalls(Interpreter run) {
                         || target.method().body().isEmpty())) {
             return opaque(invocation, target, state);
         }
-        Set<Boolean> proxied = run.model.passesProxy(frame.member(), invocation.call(), target);
+        Passage proxied = run.model.passage(frame.member(), invocation.call(), target);
         return run.boundaries.enter(
                 frame,
                 target,
@@ -267,12 +283,14 @@ record SourceCalls(Interpreter run) {
             state = run.mayCommit(state, Gap.UNFOLLOWED);
         }
         if (!isGetter(invocation, target)) {
-            frame.exits().raise(state, Thrown.ANY_UNCHECKED);
-            for (String type : run.model.thrownBy(target)) {
-                frame.exits().raise(state, Thrown.anyOf(type));
-            }
+            run.failures.ofMethod(frame, target, state);
         }
         State.Result result = run.libraries.derived(invocation, state);
+        if (!target.isCompiled()
+                && !target.method().isVoid()
+                && run.model.buffers().areReadBy(target)) {
+            result = result.with(result.value().ofEarlierJob());
+        }
         return List.of(queries ? result.with(DatabaseCalls.loaded(frame, result.value())) : result);
     }
 
@@ -285,8 +303,7 @@ record SourceCalls(Interpreter run) {
         if (!run.model.claims(target) || callee.isVoid()) {
             return results;
         }
-        boolean many = count == ClaimTypes.Count.MANY
-                || (type.isContainer() && !Names.simple(type.name()).startsWith("Optional"));
+        boolean many = count == ClaimTypes.Count.MANY || (type.isContainer() && !ClaimTypes.isOptional(type.name()));
         return results.stream()
                 .map(each -> run.fresh(
                         frame,
@@ -294,6 +311,7 @@ record SourceCalls(Interpreter run) {
                         many,
                         each.with(Tracked.INPUT.asEpoch(count == ClaimTypes.Count.NONE))))
                 .map(each -> {
+                    run.keys.claimed(each.value().claims(), invocation.arguments());
                     State state = each.state();
                     for (Expression key :
                             count == ClaimTypes.Count.NONE ? invocation.call().arguments() : List.<Expression>of()) {
@@ -301,7 +319,10 @@ record SourceCalls(Interpreter run) {
                                 frame.syntax().variable(key).stream().toList()) {
                             state = state.with(
                                     frame.slot(variable),
-                                    Tracked.INPUT.with(each.value().claims()));
+                                    Tracked.INPUT
+                                            .with(each.value().claims())
+                                            .named(state.get(frame.slot(variable))
+                                                    .identity()));
                         }
                     }
                     return state.giving(each.value());

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -19,10 +20,15 @@ import java.util.function.UnaryOperator;
  *
  * @param transactions by connection; one that is missing may be in auto-commit mode
  * @param marks what a {@link Goal} remembers about a path
+ * @param position the last call or jump on one of the paths, for messages
  */
-record State(Map<Slot, Tracked> values, Map<ConnectionId, Transaction> transactions, Set<Mark> marks) {
+record State(
+        Map<Slot, Tracked> values,
+        Map<ConnectionId, Transaction> transactions,
+        Set<Mark> marks,
+        Optional<Position> position) {
 
-    static final State START = new State(Map.of(), Map.of(), Set.of());
+    static final State START = new State(Map.of(), Map.of(), Set.of(), Optional.empty());
 
     /** A variable in one call of its method, or, without a name, the last value of an operand. */
     record Slot(int call, Span at, String name) {
@@ -67,23 +73,47 @@ record State(Map<Slot, Tracked> values, Map<ConnectionId, Transaction> transacti
         return new Result(this, value);
     }
 
+    State at(Frame frame, Span code) {
+        return at(Optional.of(new Position(frame.member(), code)));
+    }
+
+    State at(Optional<Position> other) {
+        return new State(values, transactions, marks, other);
+    }
+
     Tracked get(Slot slot) {
         return values.getOrDefault(slot, Tracked.UNKNOWN);
     }
 
     State with(Slot slot, Tracked value) {
-        return changed(all -> all.put(slot, value));
+        return value.equals(values.get(slot)) ? this : changed(all -> all.put(slot, value));
     }
 
     /** Forgets the variables of a call that has ended. */
     State leave(int call) {
-        return changed(all -> all.keySet().removeIf(slot -> slot.call() == call));
+        return without(slot -> slot.call() == call);
+    }
+
+    State without(Predicate<Slot> isDead) {
+        return values.keySet().stream().noneMatch(isDead)
+                ? this
+                : changed(all -> all.keySet().removeIf(isDead));
     }
 
     /** Makes room for a new claim, from the place that has given one before. */
     State retire(ClaimId claim) {
         return changed(all -> all.replaceAll((slot, value) -> value.with(ClaimId.retire(value.claims(), claim))))
                 .updateAll(each -> each.retire(claim));
+    }
+
+    /** Takes from some values the names that no longer identify them. */
+    State unnamed(Predicate<Identity> isStale) {
+        Predicate<Tracked> isAffected =
+                value -> value.identity().filter(isStale).isPresent();
+        return values.values().stream().noneMatch(isAffected)
+                ? this
+                : changed(all -> all.replaceAll(
+                        (slot, value) -> isAffected.test(value) ? value.named(Optional.empty()) : value));
     }
 
     /** Adds to each variable the claims on which it depends in another state. */
@@ -104,7 +134,7 @@ record State(Map<Slot, Tracked> values, Map<ConnectionId, Transaction> transacti
     }
 
     State marked(Mark mark) {
-        return new State(values, transactions, ClaimId.union(marks, Set.of(mark)));
+        return new State(values, transactions, ClaimId.union(marks, Set.of(mark)), position);
     }
 
     Optional<Transaction> on(ConnectionId connection) {
@@ -116,7 +146,7 @@ record State(Map<Slot, Tracked> values, Map<ConnectionId, Transaction> transacti
         Map<ConnectionId, Transaction> all = new LinkedHashMap<>(transactions);
         all.compute(
                 connection, (key, old) -> connection.equals(ConnectionId.UNKNOWN) ? null : transaction.orElse(null));
-        return new State(values, all, marks);
+        return new State(values, all, marks, position);
     }
 
     State update(ConnectionId connection, UnaryOperator<Transaction> change) {
@@ -126,34 +156,34 @@ record State(Map<Slot, Tracked> values, Map<ConnectionId, Transaction> transacti
     State updateAll(UnaryOperator<Transaction> change) {
         Map<ConnectionId, Transaction> all = new LinkedHashMap<>(transactions);
         all.replaceAll((connection, each) -> change.apply(each));
-        return new State(values, all, marks);
+        return new State(values, all, marks, position);
     }
 
     Object key() {
-        Budget.spend(1000);
+        Budget.spend(100);
         Map<ConnectionId, Object> key = new HashMap<>();
         transactions.forEach((connection, each) -> key.put(connection, each.key()));
         return List.of(key, marks);
     }
 
     /** An operand that only one of the paths has evaluated is known on neither. */
-    private State join(State other) {
-        if (equals(other)) {
-            return this;
-        }
-        State joined = changed(all -> {
-            all.replaceAll((slot, value) -> value.join(other.get(slot)));
-            other.values.forEach((slot, value) -> all.computeIfAbsent(slot, any -> value.join(Tracked.UNKNOWN)));
-        });
+    State join(State other) {
+        State joined = values.equals(other.values)
+                ? this
+                : changed(all -> {
+                    all.replaceAll((slot, value) -> value.join(other.get(slot)));
+                    other.values.forEach(
+                            (slot, value) -> all.computeIfAbsent(slot, any -> value.join(Tracked.UNKNOWN)));
+                });
         Map<ConnectionId, Transaction> all = new LinkedHashMap<>(transactions);
         other.transactions.forEach((connection, each) -> all.merge(connection, each, Transaction::join));
-        return new State(joined.values, all, marks);
+        return new State(joined.values, all, marks, position);
     }
 
     private State changed(Consumer<Map<Slot, Tracked>> change) {
-        Budget.spend(500 + 20L * values.size());
+        Budget.spend(50 + 5L * values.size());
         Map<Slot, Tracked> all = new HashMap<>(values);
         change.accept(all);
-        return new State(all, transactions, marks);
+        return new State(all, transactions, marks, position);
     }
 }

@@ -1,5 +1,6 @@
 package dev.fencing.code.commit;
 
+import dev.fencing.code.library.PlainCalls;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
@@ -7,19 +8,32 @@ import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Runs statements. Each method takes the states before a statement, and returns those after it. */
 record StatementInterpreter(Interpreter run) {
 
+    private record Caught(int clause, Thrown thrown) {}
+
     private static final List<String> UNLABELLED = List.of("");
 
     List<State> run(Frame frame, Statement statement, List<State> states) {
-        return run(frame, statement, states, UNLABELLED);
+        // Without this, each statement would make all later states larger.
+        Predicate<State.Slot> isDead = slot -> slot.call() == frame.call().id()
+                && statement.span().contains(slot.at())
+                && (slot.name().isEmpty()
+                        ? !run.model.sql().isBound(frame.member(), slot.at())
+                        : statement instanceof Statement.Block || statement instanceof Statement.Try);
+        return run(frame, statement, states, UNLABELLED).stream()
+                .map(state -> state.without(isDead))
+                .toList();
     }
 
     private List<State> run(Frame frame, Statement statement, List<State> states, List<String> labels) {
@@ -71,7 +85,10 @@ record StatementInterpreter(Interpreter run) {
             for (State.Result each : values(frame, Optional.of(thrown.value()), states)) {
                 StaticType type = frame.body().type(thrown.value());
                 boolean isKnown = type.isKnown() && !type.isAny() && !type.guessed();
-                run.expressions.raise(frame, each, isKnown ? Optional.of(type.name()) : Optional.empty());
+                run.expressions.raise(
+                        frame,
+                        each.state().at(frame, thrown.span()).giving(each.value()),
+                        isKnown ? Optional.of(type.name()) : Optional.empty());
             }
         } else if (statement instanceof Statement.Leave leave) {
             Exits.Kind kind = leave.again() ? Exits.Kind.CONTINUE : Exits.Kind.BREAK;
@@ -81,7 +98,10 @@ record StatementInterpreter(Interpreter run) {
                     .forEach(each -> exits.add(new Exits.Exit(Exits.Kind.YIELD, "", each)));
         } else {
             values(frame, ((Statement.Return) statement).value(), states)
-                    .forEach(each -> exits.add(new Exits.Exit(Exits.Kind.RETURN, "", each)));
+                    .forEach(each -> exits.add(new Exits.Exit(
+                            Exits.Kind.RETURN,
+                            "",
+                            each.state().at(frame, statement.span()).giving(each.value()))));
         }
     }
 
@@ -89,7 +109,7 @@ record StatementInterpreter(Interpreter run) {
         LocalVariable variable = frame.syntax().declaredBy(declaration);
         State.Result typed =
                 run.typed(frame, variable.span(), frame.body().types().type(variable), value);
-        return typed.state().with(frame.slot(variable), typed.value());
+        return run.assign(frame, variable, variable.span(), typed);
     }
 
     /** Iterates over {@code else if}, because generated chains can be longer than the stack is deep. */
@@ -136,6 +156,13 @@ record StatementInterpreter(Interpreter run) {
                 return loop.conditionFirst() ? states : test.apply(states);
             });
         }
+        // An iterator may run code of the application.
+        if (loop.over()
+                .map(each -> frame.body().type(each).name())
+                .filter(type -> !type.endsWith("[]") && !PlainCalls.throwsOnlyItsOwn(type))
+                .isPresent()) {
+            ends.forEach(state -> frame.exits().raise(state, Thrown.ANY_UNCHECKED));
+        }
         ends.addAll(states(frame.exits().take(Exits.Kind.BREAK, UNLABELLED)));
         frame.exits().all().forEach(outer.exits()::add);
         return State.merge(ends);
@@ -147,7 +174,12 @@ record StatementInterpreter(Interpreter run) {
         State state = declare(
                 frame,
                 variable,
-                container.with(container.value().is(Constant.UNKNOWN).asEpoch(false)));
+                run.identities.element(
+                        frame,
+                        variable.span(),
+                        frame.body().type(loop.over().orElseThrow()).name(),
+                        container.value(),
+                        container.with(container.value().is(Constant.UNKNOWN).asEpoch(false))));
         Tracked element = state.get(frame.slot(frame.syntax().declaredBy(variable)));
         return round(
                 frame.with(frame.scope()
@@ -216,6 +248,7 @@ record StatementInterpreter(Interpreter run) {
             both(entry, ends).forEach(each -> body.exits().raise(each, Thrown.OF_LIBRARY));
         }
         Frame handlers = outer.nested();
+        Map<Caught, List<State>> entered = new LinkedHashMap<>();
         for (Exits.Exit exit : body.exits().all()) {
             boolean isCaught = false;
             for (Statement.Catch clause :
@@ -228,11 +261,14 @@ record StatementInterpreter(Interpreter run) {
                                 : new Thrown(
                                         type,
                                         false,
-                                        exit.thrown().foreign(),
+                                        exit.thrown().source(),
                                         exit.thrown().unchecked());
                         State state = exit.state()
                                 .with(outer.slot(outer.syntax().declaredBy(clause)), Tracked.UNKNOWN.holding(caught));
-                        ends.addAll(run(handlers, clause.body(), List.of(state)));
+                        entered.computeIfAbsent(
+                                        new Caught(BodySyntax.position(attempt.catches(), clause), caught),
+                                        key -> new ArrayList<>())
+                                .add(state);
                     }
                 }
             }
@@ -240,6 +276,8 @@ record StatementInterpreter(Interpreter run) {
                 handlers.exits().add(exit);
             }
         }
+        entered.forEach((caught, states) ->
+                ends.addAll(run(handlers, attempt.catches().get(caught.clause()).body(), State.merge(states))));
         return atLast(
                 outer,
                 handlers,
@@ -257,14 +295,24 @@ record StatementInterpreter(Interpreter run) {
                 : Optional.of(frame.syntax().declaredBy(resource));
         Frame inner = frame.nested();
         List<State> ends = withResources(inner, attempt, next + 1, run(frame, resource, states));
-        return atLast(
+        String type = (resource instanceof Statement.Run named
+                        ? frame.body().type(named.expression())
+                        : frame.body().types().type(variable.orElseThrow()))
+                .name();
+        UnaryOperator<State> close = state -> run.connections.close(
                 frame,
-                inner,
-                ends,
-                open -> open.stream()
-                        .map(state -> variable.map(each -> run.connections.close(frame, each, state))
-                                .orElse(state))
-                        .toList());
+                type,
+                variable.map(each -> state.get(frame.slot(each)).connection()).orElse(ConnectionId.UNKNOWN),
+                state);
+        // After an exception of the body, that of close() is suppressed.
+        Stream.concat(
+                        ends.stream(),
+                        inner.exits().all().stream()
+                                .filter(exit -> exit.kind() != Exits.Kind.THROW)
+                                .map(Exits.Exit::state))
+                .forEach(state ->
+                        run.failures.ofClosing(frame, type, close.apply(state).at(frame, resource.span())));
+        return atLast(frame, inner, ends, open -> open.stream().map(close).toList());
     }
 
     /** Runs a {@code finally} block on every way out of some code. */
@@ -272,7 +320,8 @@ record StatementInterpreter(Interpreter run) {
         inner.exits()
                 .all()
                 .forEach(exit -> last.apply(List.of(exit.state()))
-                        .forEach(state -> outer.exits().add(exit.in(state))));
+                        .forEach(state ->
+                                outer.exits().add(exit.in(state.at(exit.state().position())))));
         return State.merge(last.apply(State.merge(ends)));
     }
 

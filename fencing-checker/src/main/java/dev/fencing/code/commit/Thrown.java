@@ -1,5 +1,6 @@
 package dev.fencing.code.commit;
 
+import dev.fencing.code.library.PlainCalls;
 import dev.fencing.code.resolve.ProgramIndex;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,20 +10,29 @@ import org.jspecify.annotations.Nullable;
  * The class of an exception.
  *
  * @param exact whether it cannot be a subclass
- * @param foreign whether a library has created it, so that it is of no class of the application
  * @param unchecked whether it is known to be unchecked even if its superclasses are unknown
  */
-record Thrown(String type, boolean exact, boolean foreign, boolean unchecked) {
+record Thrown(String type, boolean exact, Source source, boolean unchecked) {
+
+    /** Who has created an exception, which limits its classes. */
+    enum Source {
+        ANY,
+        /** It is of no class of the application. */
+        LIBRARY,
+        /** It reports a failed statement, for which no library uses a class such as {@code NumberFormatException}. */
+        DATABASE
+    }
 
     static final String RUNTIME = "java.lang.RuntimeException";
     static final String THROWABLE = "java.lang.Throwable";
     static final String EXCEPTION = "java.lang.Exception";
 
-    static final Thrown OF_LIBRARY = new Thrown(RUNTIME, false, true, true);
-    static final Thrown ANY_UNCHECKED = new Thrown(RUNTIME, false, false, true);
+    static final Thrown OF_LIBRARY = new Thrown(RUNTIME, false, Source.LIBRARY, true);
+    static final Thrown OF_DATABASE = new Thrown(RUNTIME, false, Source.DATABASE, true);
+    static final Thrown ANY_UNCHECKED = new Thrown(RUNTIME, false, Source.ANY, true);
 
     static Thrown anyOf(String type) {
-        return new Thrown(type, false, false, false);
+        return new Thrown(type, false, Source.ANY, false);
     }
 
     List<String> supertypes(ProgramIndex module) {
@@ -50,7 +60,8 @@ record Thrown(String type, boolean exact, boolean foreign, boolean unchecked) {
         List<String> above = hierarchy(module, other);
         boolean mayBeAbove = !isOwn && !hierarchy(module, type).contains(THROWABLE);
         boolean mayBeBelow = !exact
-                && !(foreign && isOwn)
+                && !(source != Source.ANY && isOwn)
+                && !(source == Source.DATABASE && PlainCalls.isOfBadValue(qualified(module, other)))
                 && (above.contains(qualified(module, type)) || !above.contains(THROWABLE));
         return mayBeAbove || mayBeBelow;
     }
@@ -73,7 +84,7 @@ record Thrown(String type, boolean exact, boolean foreign, boolean unchecked) {
                 : type;
     }
 
-    private static @Nullable Class<?> inJdk(String type) {
+    static @Nullable Class<?> inJdk(String type) {
         try {
             return type.startsWith("java.") ? Class.forName(type, false, ClassLoader.getPlatformClassLoader()) : null;
         } catch (ClassNotFoundException unknown) {

@@ -22,9 +22,11 @@ record Tracked(
         boolean epoch,
         Constant constant,
         Handle handle,
-        @Nullable Object object) {
+        @Nullable Object object,
+        Optional<Identity> identity) {
 
-    static final Tracked UNKNOWN = new Tracked(Set.of(), false, false, Constant.UNKNOWN, Handle.NONE, null);
+    static final Tracked UNKNOWN =
+            new Tracked(Set.of(), false, false, Constant.UNKNOWN, Handle.NONE, null, Optional.empty());
     static final Tracked INPUT = UNKNOWN.asExact(true);
 
     /**
@@ -61,27 +63,35 @@ record Tracked(
     }
 
     Tracked is(Constant other) {
-        return new Tracked(claims, exact, epoch, other, handle, object);
+        return new Tracked(claims, exact, epoch, other, handle, object, identity);
     }
 
     Tracked with(Set<ClaimId> others) {
-        return new Tracked(others, exact, epoch, constant, handle, object);
+        return new Tracked(others, exact, epoch, constant, handle, object, identity);
     }
 
     Tracked with(Handle other) {
-        return new Tracked(claims, exact, epoch, constant, other, object);
+        return new Tracked(claims, exact, epoch, constant, other, object, identity);
     }
 
     Tracked asExact(boolean isExact) {
-        return new Tracked(claims, isExact, epoch && isExact, constant, handle, object);
+        return new Tracked(claims, isExact, epoch && isExact, constant, handle, object, identity);
     }
 
     Tracked asEpoch(boolean isEpoch) {
-        return new Tracked(claims, exact, isEpoch, constant, handle, object);
+        return new Tracked(claims, exact, isEpoch, constant, handle, object, identity);
     }
 
     Tracked holding(@Nullable Object other) {
-        return new Tracked(claims, exact, epoch, constant, handle, other);
+        return new Tracked(claims, exact, epoch, constant, handle, other, identity);
+    }
+
+    Tracked ofEarlierJob() {
+        return with(ClaimId.union(claims, Set.of(ClaimId.EARLIER)));
+    }
+
+    Tracked named(Optional<Identity> other) {
+        return new Tracked(claims, exact, epoch, constant, handle, object, other);
     }
 
     ConnectionId connection() {
@@ -122,6 +132,7 @@ record Tracked(
                 epoch && other.epoch,
                 constant.join(other.constant),
                 handle.join(other.handle),
-                Objects.equals(object, other.object) ? object : null);
+                Objects.equals(object, other.object) ? object : null,
+                identity.equals(other.identity) ? identity : Optional.empty());
     }
 }

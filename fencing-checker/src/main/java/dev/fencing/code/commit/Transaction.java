@@ -37,8 +37,8 @@ record Transaction(boolean manual, Set<ClaimId> held, Set<Pending> writes, boole
         return with(held, ClaimId.union(writes, Set.of(new Pending(site, claims, false).checked(held))).stream());
     }
 
-    Transaction check(ClaimId claim) {
-        Set<ClaimId> all = ClaimId.union(held, Set.of(claim));
+    Transaction check(Set<ClaimId> claims) {
+        Set<ClaimId> all = ClaimId.union(held, claims);
         return with(all, writes.stream().map(each -> each.checked(all)));
     }
 

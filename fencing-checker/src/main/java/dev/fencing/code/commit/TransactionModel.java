@@ -5,11 +5,11 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.dataflow.EpochResults;
-import dev.fencing.code.execution.JobMethods;
 import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.Passage;
+import dev.fencing.code.execution.Proxies;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.PlainCalls;
-import dev.fencing.code.library.SpringTransactions;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
@@ -40,13 +40,14 @@ public final class TransactionModel {
     private final CallGraph graph;
     private final ExecutedSql sql;
     private final ClaimTypes types;
+    private final KeyFields keyFields;
+    private final Buffers buffers;
     private final Fixpoint<Member, Effect> effects = new Fixpoint<>(this::effects);
     private final Map<Member, Set<Effect>> ownEffects = new HashMap<>();
     private final Map<Member, ProxyAdvice> advice = new HashMap<>();
     private final Map<Member, Boolean> inTransaction = new HashMap<>();
     private final Map<Member, Boolean> beginning = new HashMap<>();
     private @Nullable Wiring wiring;
-    private @Nullable Boolean hasAspects;
 
     /** {@code entities} declares the entities of the tables in {@code declarations}. */
     public TransactionModel(
@@ -54,6 +55,8 @@ public final class TransactionModel {
         this.graph = CallGraph.of(declaredSql.module());
         this.sql = new ExecutedSql(declarations, entities, summaries, declaredSql);
         this.types = new ClaimTypes(graph.module());
+        this.keyFields = new KeyFields(this);
+        this.buffers = new Buffers(this);
     }
 
     CallGraph graph() {
@@ -88,24 +91,30 @@ public final class TransactionModel {
     }
 
     ProxyAdvice advice(Member method) {
-        if (hasAspects == null) {
-            hasAspects = SpringTransactions.ASPECTS.stream().anyMatch(wiring()::mentions);
-        }
-        boolean aspects = hasAspects;
+        Aspects aspects = module().shared(Aspects.class, "", () -> new Aspects(graph));
         return advice.computeIfAbsent(method, key -> ProxyAdvice.of(graph, method, aspects));
     }
 
-    /** Returns each possible answer to whether a call passes a proxy that matters. */
-    Set<Boolean> passesProxy(Member caller, Expression.Call call, Member callee) {
-        return advice(callee).isPresent() ? wiring().passesProxy(caller, call, callee) : Set.of(false);
+    /** Whether a call passes a proxy that matters. */
+    Passage passage(Member caller, Expression.Call call, Member callee) {
+        return advice(callee).isPresent() ? proxies().ofCall(caller, call, callee) : Passage.NEVER;
     }
 
-    /** The same for a call by a framework. */
-    Set<Boolean> passesProxy(Member entryPoint) {
-        return new JobMethods(graph).isLifecycleCallback(entryPoint)
-                        || entryPoint.method().isFinal()
-                ? Set.of(true, false)
-                : Set.of(true);
+    /** The same for all calls of a method. */
+    Passage passage(Member method) {
+        return advice(method).isPresent() ? proxies().ofAllCalls(method) : Passage.NEVER;
+    }
+
+    KeyFields keyFields() {
+        return keyFields;
+    }
+
+    Buffers buffers() {
+        return buffers;
+    }
+
+    Proxies proxies() {
+        return Proxies.of(graph);
     }
 
     /** Returns the methods that a call may run. A declaration is not among them if the sources implement it. */
@@ -126,6 +135,13 @@ public final class TransactionModel {
                 .map(Links.Link::callee)
                 .filter(callee -> !body.targets(call).contains(callee))
                 .distinct()
+                .toList();
+    }
+
+    /** Returns the methods of the application that may close a resource. */
+    List<Member> closers(String type) {
+        return Stream.concat(module().withSupertypes(type).stream(), graph.subtypes(type))
+                .flatMap(each -> graph.declared(each, "close").stream())
                 .toList();
     }
 

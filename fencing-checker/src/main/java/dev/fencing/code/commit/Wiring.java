@@ -2,10 +2,8 @@ package dev.fencing.code.commit;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.execution.JobMethods;
 import dev.fencing.code.execution.TemplateSettings;
 import dev.fencing.code.library.DataSources;
-import dev.fencing.code.library.Frameworks;
 import dev.fencing.code.library.SpringTransactions;
 import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.library.ThreadTransactions;
@@ -21,6 +19,7 @@ import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.types.Lambdas;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +41,7 @@ final class Wiring {
     private final ExecutedSql sql;
     private final TemplateSettings templates;
     private final List<Member> beans;
-    private final boolean mayWeave;
+
     private final boolean mayBatch;
     private final Map<List<Object>, Boolean> answers = new HashMap<>();
 
@@ -56,10 +55,7 @@ final class Wiring {
                 .flatMap(file -> graph.members(file).stream())
                 .filter(each -> graph.methodAnnotations(each).anyMatch(ThreadTransactions::declaresBean))
                 .toList();
-        this.mayWeave = mentions(SpringTransactions.WEAVING)
-                || module.files().stream()
-                        .flatMap(file -> file.imports().stream())
-                        .anyMatch(each -> Frameworks.isOtherContainer(each.name() + "."));
+
         this.mayBatch = mentions(StatementApis.BATCH_EXECUTOR);
     }
 
@@ -72,49 +68,32 @@ final class Wiring {
         return mayBatch && !sql.isRepository(method.className());
     }
 
-    /** Returns each possible answer to whether a call passes the proxy of its callee. */
-    Set<Boolean> passesProxy(Member caller, Expression.Call call, Member callee) {
-        TypedBody body = graph.body(caller);
-        if (Trees.isItself(body.receiver(call))
-                || body.types().isStatic(call)
-                || callee.method().isPrivate()
-                || call.name().equals(BodySyntax.CONSTRUCTOR)) {
-            // A default method of a repository runs on the proxy.
-            return mayWeave || caller.in().type().kind() == TypeDeclaration.Kind.INTERFACE
-                    ? Set.of(true, false)
-                    : Set.of(false);
-        }
-        boolean mayBypass = callee.method().isFinal()
-                || ask(
-                        "proxy",
-                        caller,
-                        call,
-                        () -> new JobMethods(graph)
-                                .withoutProxy(caller, body.receiver(call))
-                                .isPresent());
-        return mayBypass && callee.method().body().isPresent() ? Set.of(true, false) : Set.of(true);
+    /** Whether a call may run a lambda, or a method of a local or anonymous class. Those are not among its targets. */
+    boolean hasUnlistedTarget(TypedBody body, Expression.Call call) {
+        return ask(
+                "unlisted",
+                body.member(),
+                call,
+                () -> !Trees.nameOf(body.receiver(call)).equals("super")
+                        && !call.name().equals(BodySyntax.CONSTRUCTOR)
+                        && body.targets(call).stream()
+                                .filter(each -> !sql.isDeclaration(each))
+                                .anyMatch(each -> isOverriddenLocally(each)
+                                        || (each.method().body().isEmpty() && mayBeLambda(each.className()))));
     }
 
-    /** Whether the receiver of a call may be a lambda or an anonymous object, which are not among its targets. */
-    boolean mayBeFunction(TypedBody body, Expression.Call call) {
-        return !Trees.isItself(body.receiver(call))
-                && !body.types().isStatic(call)
-                && body.targets(call).stream().anyMatch(each -> !each.method().isFinal() && !sql.isDeclaration(each))
-                && ask(
-                        "function",
-                        body.member(),
-                        call,
-                        () -> module.implementations().subclasses(body.owner(call)).stream()
-                                        .anyMatch(each -> each.type().name().isEmpty())
-                                || (body.targets(call).stream()
-                                                .anyMatch(each ->
-                                                        each.method().body().isEmpty())
-                                        && Pools.of(graph)
-                                                .origins(new Mention(body.member(), body.receiver(call)))
-                                                .map(all -> all.stream()
-                                                        .anyMatch(each -> each.at() instanceof Expression.Lambda
-                                                                || each.at() instanceof Expression.Reference))
-                                                .orElse(false)));
+    private boolean isOverriddenLocally(Member method) {
+        String type = method.className();
+        return (!method.method().isFinal() || method.in().type().kind() == TypeDeclaration.Kind.ENUM)
+                && module.implementations().subclasses(type).stream()
+                        .filter(each ->
+                                module.implementations().named(type).stream().noneMatch(each::isSame))
+                        .flatMap(each -> each.type().methods().stream())
+                        .anyMatch(each -> each.name().equals(method.method().name()));
+    }
+
+    private boolean mayBeLambda(String type) {
+        return !Lambdas.of(module).implementing(type).isEmpty();
     }
 
     /** Whether a statement runs on the connection that Spring has bound to the thread. */

@@ -120,7 +120,9 @@ public final class JobStarts {
             if (proxied && declared.isAsynchronous(callee)) {
                 return Stream.empty();
             } else if (jobs.annotation(callee).isPresent()) {
-                return jobs.withoutProxy(body.member(), body.receiver(call)).isPresent()
+                return Proxies.of(graph)
+                                .withoutProxy(body.member(), body.receiver(call))
+                                .isPresent()
                         ? Stream.empty()
                         : Stream.of(new Start(callee, Optional.empty()));
             }

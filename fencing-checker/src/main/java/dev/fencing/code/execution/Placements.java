@@ -279,7 +279,9 @@ public final class Placements {
         List<Parameter> parameters = callee.method().parameters();
         JobMethods jobs = new JobMethods(graph);
         boolean startsJob = jobs.isJob(callee)
-                && jobs.withoutProxy(body.member(), body.receiver(call)).isEmpty();
+                && Proxies.of(graph)
+                        .withoutProxy(body.member(), body.receiver(call))
+                        .isEmpty();
         return holders.get(new Holder(callee, parameters.get(Math.min(position, parameters.size() - 1)))).stream()
                 .map(each -> leavesThread(callee, each)
                         ? Placement.ELSEWHERE

@@ -6,6 +6,8 @@ import java.util.regex.Pattern;
  * How a library's method runs the callback that it is given. Both the paths and the proof of a transaction ask here.
  */
 public enum CallbackUse {
+    /** Runs it once, returns its result and lets its exceptions out. */
+    ONCE(false, false),
     /** Runs it for each element of an optional or a collection, and lets its exceptions out. */
     FOR_EACH_ELEMENT(true, false),
     /** Runs it before returning, but may skip it, retry it, catch its exceptions or give it a transaction. */
@@ -13,6 +15,8 @@ public enum CallbackUse {
     /** May run it at any time, on any thread. */
     UNKNOWN(true, true);
 
+    private static final Pattern MEASURES = Pattern.compile(
+            "io\\.micrometer\\.(?:observation\\.Observation\\.(?:observe|scoped)(?:Checked)?|core\\.instrument\\.(?:LongTask)?Timer\\.record(?:Callable)?)");
     private static final Pattern OF_OPTIONAL = Pattern.compile("ifPresent(?:OrElse)?|orElse(?:Get|Throw)");
     private static final Pattern OF_COLLECTION = Pattern.compile("forEach|removeIf|replaceAll|compute\\w*|sort");
     private static final Pattern OF_DATABASE = Pattern.compile(
@@ -30,7 +34,9 @@ public enum CallbackUse {
 
     /** Looks up a method. The steps of a stream are not listed, because they depend on the whole pipeline. */
     public static CallbackUse of(String type, String method) {
-        if (visitsElements(type, method)) {
+        if (MEASURES.matcher(type + "." + method).matches()) {
+            return ONCE;
+        } else if (visitsElements(type, method)) {
             return FOR_EACH_ELEMENT;
         }
         return staysOnThread(type, method) ? ON_THIS_THREAD : UNKNOWN;

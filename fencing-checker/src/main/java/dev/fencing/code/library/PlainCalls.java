@@ -15,18 +15,32 @@ public final class PlainCalls {
     }
 
     private static final Pattern OWN_EXCEPTIONS = Pattern.compile(
-            "(org\\.springframework\\.(jdbc|data|util)|jakarta\\.persistence|javax\\.persistence|org\\.jooq|org\\.jdbi|org\\.slf4j|java\\.sql)\\..*"
-                    + "|java\\.lang\\.(StringBuilder|System|\\w*Exception)|java\\.util\\.Objects");
+            "(org\\.springframework\\.(jdbc|data)|jakarta\\.persistence|javax\\.persistence|org\\.jooq|org\\.jdbi|org\\.slf4j|java\\.sql)\\..*"
+                    + "|java\\.lang\\.(StringBuilder|System|\\w*Exception)|java\\.util\\.Objects"
+                    + "|org\\.springframework\\.util\\.(Assert|(String|Collection|Object)Utils)");
     private static final Pattern ASSERTIONS = Pattern.compile(
             "org\\.springframework\\.util\\.Assert|com\\.google\\.common\\.base\\.(Preconditions|Verify)|org\\.apache\\.commons\\.lang3\\.Validate|java\\.util\\.Objects");
+
+    private static final Pattern LAZY = Pattern.compile(".*(Stream|Iterator|Iterable|Comparator)");
+    private static final Pattern BAD_VALUES =
+            Pattern.compile("java\\.(lang|util|time|time\\.format)\\.(?!Runtime|IllegalState)\\w+Exception");
 
     private PlainCalls() {}
 
     /**
-     * Whether the methods of a type throw no checked exception but {@code SQLException}, and none of the application.
+     * Whether the methods of a type throw only what they declare, and run no code of the application unless given some.
      */
     public static boolean throwsOnlyItsOwn(String type) {
-        return OWN_EXCEPTIONS.matcher(type).matches() || Containers.isValue(type) || Containers.isSynchronous(type);
+        return OWN_EXCEPTIONS.matcher(type).matches()
+                || Containers.isValue(type)
+                || (Containers.isSynchronous(type) && !LAZY.matcher(type).matches());
+    }
+
+    /**
+     * Whether an exception is one by which the JDK rejects a value. A library may report anything as an illegal state.
+     */
+    public static boolean isOfBadValue(String exception) {
+        return BAD_VALUES.matcher(exception).matches();
     }
 
     /** Whether a library's method is known to throw checked exceptions that it does not declare. */
@@ -46,11 +60,9 @@ public final class PlainCalls {
         return method.equals("notEmpty") ? Optional.of(Refused.EMPTY) : Optional.empty();
     }
 
-    /** Whether a method of a function runs it, rather than making another function of it. */
+    /** Whether a method of a library's functional interface is known to be the abstract one. */
     public static boolean runsFunction(String method) {
-        return !Containers.composesFunctions(method)
-                && !Set.of("and", "or", "negate", "reversed", "start", "toString")
-                        .contains(method);
+        return method.matches("run|call|test|invoke|mapRow|(get|apply)(As\\w+)?|accept|doIn\\w+|(with|use)Handle");
     }
 
     /** Whether a method keeps its arguments in its receiver, even if it returns a value. */
@@ -61,6 +73,22 @@ public final class PlainCalls {
     /** Whether the static methods of a type give another value than their argument, rather than another form of it. */
     public static boolean computes(String type) {
         return type.endsWith(".Math");
+    }
+
+    /** Whether the objects of a type, which is no collection, gather the values that they are given. */
+    public static boolean accumulates(String type) {
+        return type.startsWith("java.util.concurrent.atomic.") || type.matches(".*String(Builder|Buffer|Joiner)");
+    }
+
+    public static boolean addsUp(String method) {
+        return method.matches("getAnd(Add|Set|Update|Accumulate)|(update|accumulate)AndGet|accumulate|compareAndSet");
+    }
+
+    /** Whether a method of a map returns only the value of the key that it is given. */
+    public static boolean looksUpKey(String type, String method) {
+        return type.endsWith("Map")
+                && Set.of("get", "getOrDefault", "computeIfAbsent", "containsKey")
+                        .contains(method);
     }
 
     public static boolean isStream(String type) {

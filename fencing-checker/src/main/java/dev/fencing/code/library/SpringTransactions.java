@@ -19,7 +19,16 @@ public final class SpringTransactions {
             List.of("TransactionManagementConfigurer", "setGlobalRollbackOnParticipationFailure");
 
     /** The code by which an application puts its own advice around methods. */
-    public static final List<String> ASPECTS = List.of("ProceedingJoinPoint", "MethodInterceptor", "AroundInvoke");
+    public static final List<String> ASPECTS =
+            List.of("ProceedingJoinPoint", "MethodInterceptor", "MethodInvocation", "AfterThrowing", "AroundInvoke");
+
+    /** A class that only Spring 5 and earlier have. */
+    public static final String OF_SPRING_5 = "org.springframework.jca.cci.core.CciTemplate";
+
+    /** Spring 6 cannot be used with this package. */
+    public static final String OLD_PERSISTENCE = "javax.persistence.";
+
+    public static final String JAVAX_ANNOTATION = "javax.transaction.Transactional";
 
     private static final Pattern INTERCEPTS = Pattern.compile(
             "Cacheable|Caching|CacheResult|Retry(able)?|CircuitBreaker|Fallback|RateLimiter|Bulkhead|TimeLimiter");
@@ -100,5 +109,36 @@ public final class SpringTransactions {
     /** Whether the pool of an object of this type decides in which transaction statements run. */
     public static boolean takesPool(String type) {
         return type.matches(".*(SessionFactory|EntityManagerFactory|TransactionManager|JdbcTemplate|DaoSupport).*");
+    }
+
+    /** Whether a version of Spring reads a {@code @Transactional}. A wildcard import can leave its name unqualified. */
+    public static boolean readsAnnotation(String type, boolean isSpring5) {
+        return type.equals(Transactions.ANNOTATION)
+                || type.startsWith(Frameworks.SPRING)
+                || type.equals(isSpring5 ? JAVAX_ANNOTATION : "jakarta.transaction.Transactional");
+    }
+
+    /** Whether a method returns a bean as Spring would inject it. */
+    public static boolean returnsProxy(String type, String method) {
+        return type.startsWith(Frameworks.SPRING)
+                && (method.equals("getBean")
+                        || method.equals("currentProxy")
+                        || (type.endsWith(".ObjectProvider") && method.equals("getObject")));
+    }
+
+    /** Whether a method creates an object by reflection, or takes one out of its proxy. */
+    public static boolean returnsBareObject(String method) {
+        return switch (method) {
+            case "newInstance", "instantiateClass", "getSingletonTarget", "getTargetSource", "getTargetObject" -> true;
+            default -> false;
+        };
+    }
+
+    /**
+     * Whether a class with this annotation, given by its simple name, returns the bean from each call of a bean method.
+     */
+    public static boolean interceptsBeanMethods(String annotation, Set<String> elements) {
+        return Set.of("Configuration", "SpringBootApplication").contains(annotation)
+                && !elements.contains("proxyBeanMethods");
     }
 }

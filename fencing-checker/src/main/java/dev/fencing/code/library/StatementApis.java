@@ -10,8 +10,9 @@ public final class StatementApis {
 
     /** What a call returns for the rows of its statement. */
     public enum Rows {
-        /** A list, an optional or a cursor. */
+        /** A list or an optional. */
         ALL,
+        CURSOR,
         /** One row, or else it throws. */
         ONE,
         ONE_OR_NULL,
@@ -31,6 +32,7 @@ public final class StatementApis {
     private static final Pattern CONTROLS = Pattern.compile(
             "commit|rollback\\w*|setAutoCommit|begin\\w*|abort|startTransaction|(in|use)Transaction|transaction(Result)?"
                     + "|prepareCall|create(Named)?StoredProcedure\\w+|create(Call|Script)|executeSqlScript");
+    private static final Pattern SWITCHES = Pattern.compile("getTransaction|suspend|resume|unbindResource\\w*");
     private static final Pattern HOLDS_ROWS =
             Pattern.compile("java\\.(util\\.(List|Set|Collection|Optional)|lang\\.Iterable)");
 
@@ -73,7 +75,27 @@ public final class StatementApis {
                         && types.stream()
                                 .anyMatch(
                                         type -> type.endsWith(".SimpleJdbcCall") || type.endsWith(".StoredProcedure")))
+                || (SWITCHES.matcher(method).matches()
+                        && types.stream()
+                                .anyMatch(type ->
+                                        type.endsWith("TransactionManager") || type.endsWith("SynchronizationManager")))
                 || (method.equals("call") && types.stream().anyMatch(type -> type.startsWith(SPRING_JDBC)));
+    }
+
+    /** Whether a library's method runs its statement on another thread, or only when its result is consumed. */
+    public static boolean runsLater(String method) {
+        return method.endsWith("Async")
+                || method.equals("fetchLater")
+                || method.equals("subscribe")
+                || method.startsWith("fetchStream");
+    }
+
+    /** Whether a method of a connection's object returns one that can take other connections. */
+    public static boolean leadsToPool(String method, String result) {
+        return method.equals("derive")
+                || method.equals("getJdbi")
+                || method.endsWith("Factory")
+                || result.endsWith("Factory");
     }
 
     /** Whether such a method returns to a savepoint. */
@@ -143,9 +165,10 @@ public final class StatementApis {
             return Rows.ONE;
         } else if (Set.of("fetchOne", "fetchAny", "uniqueResult").contains(method)) {
             return Rows.ONE_OR_NULL;
+        } else if (method.equals("executeQuery") || method.equals("queryForRowSet")) {
+            return Rows.CURSOR;
         }
-        return method.matches(
-                                "executeQuery|queryFor(List|RowSet)|getResultList|list|fetch(Into|Optional)?|map(To|ToMap)?")
+        return method.matches("queryForList|getResultList|list|fetch(Into|Optional)?|map(To|ToMap)?")
                         || (method.equals("query") && mapsEachRow)
                 ? Rows.ALL
                 : Rows.UNKNOWN;

@@ -17,7 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.TreeMap;
 
 /**
  * Recognises a claim check that is a statement of its own. It updates, deletes or locks one row of a claim table, which
@@ -31,9 +31,10 @@ public final class JobRowCheck {
     /**
      * It does, if the parameters are bound to the key and the epoch of one claim.
      *
+     * @param key the parameter of each key column. For a ticket without a declared key, that of each other column.
      * @param counts whether it returns the number of rows, rather than the rows
      */
-    public record Checked(List<Token> key, Token epoch, boolean counts) implements Result {}
+    public record Checked(ClaimTable table, Map<String, Token> key, Token epoch, boolean counts) implements Result {}
 
     /** It compares the epoch, but a stale worker can pass it. {@code why} follows "the claim check". */
     public record Flawed(String why) implements Result {}
@@ -128,12 +129,15 @@ public final class JobRowCheck {
         } else if (!required.keySet().containsAll(table.keyColumns())) {
             return new Flawed("does not select one job by its key (" + String.join(", ", table.keyColumns()) + ")");
         } else {
-            List<Token> key = table.keyColumns().stream()
-                    .flatMap(column -> required.get(column) instanceof Term.Parameter value
-                            ? Stream.of(value.token())
-                            : Stream.empty())
-                    .toList();
-            return new Checked(key, epoch.token(), counts);
+            Map<String, Token> key = new TreeMap<>();
+            required.forEach((column, value) -> {
+                boolean selects = table.keyColumns().contains(column)
+                        || (table.hasTicket() && table.keyColumns().isEmpty() && !column.equals(table.epochColumn()));
+                if (selects && value instanceof Term.Parameter parameter) {
+                    key.put(column, parameter.token());
+                }
+            });
+            return new Checked(table, key, epoch.token(), counts);
         }
     }
 }

@@ -9,14 +9,18 @@ import dev.fencing.rule.parse.TableReads;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * What a SQL string does to the transaction in which it runs.
@@ -43,7 +47,7 @@ public record StatementRole(
     public record Bind(String name, int ordinal) {}
 
     /** A claim check; see {@link JobRowCheck.Checked}. */
-    public record Check(List<Bind> key, Bind epoch, boolean counts) {}
+    public record Check(ClaimTable table, Map<String, Bind> key, Bind epoch, boolean counts) {}
 
     /** {@code isLocked} is set if the library adds a locking clause to a query. */
     public static StatementRole of(ParsedSql sql, Declarations declarations, boolean isLocked) {
@@ -63,9 +67,8 @@ public record StatementRole(
         return new StatementRole(
                 result instanceof JobRowCheck.Checked checked
                         ? Optional.of(new Check(
-                                checked.key().stream()
-                                        .map(each -> bind(tokens, each))
-                                        .toList(),
+                                checked.table(),
+                                binds(tokens, checked.key()),
                                 bind(tokens, checked.epoch()),
                                 checked.counts()))
                         : Optional.empty(),
@@ -77,6 +80,13 @@ public record StatementRole(
                 writes.stream()
                         .flatMap(write -> checkedTable(write, declarations).stream())
                         .findFirst());
+    }
+
+    /** Returns the parameters whose values a proof needs. */
+    public List<Bind> binds() {
+        return check.stream()
+                .flatMap(each -> Stream.concat(each.key().values().stream(), Stream.of(each.epoch())))
+                .toList();
     }
 
     /** Returns the role of the same statement where its result cannot be trusted. */
@@ -99,6 +109,12 @@ public record StatementRole(
                                 && ClaimCheck.of(toTable, ProofRules.CODE, declarations) instanceof ClaimCheck.Checked)
                         .map(FencedTable::name)
                 : Optional.empty();
+    }
+
+    private static Map<String, Bind> binds(Tokens statement, Map<String, Token> parameters) {
+        Map<String, Bind> all = new TreeMap<>();
+        parameters.forEach((column, parameter) -> all.put(column, bind(statement, parameter)));
+        return all;
     }
 
     private static Bind bind(Tokens statement, Token parameter) {

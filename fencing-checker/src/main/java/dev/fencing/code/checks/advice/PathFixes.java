@@ -9,6 +9,7 @@ import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.HandOffs;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.JobMethods;
+import dev.fencing.code.execution.Proxies;
 import dev.fencing.code.execution.SpringPresence;
 import dev.fencing.code.execution.Start;
 import dev.fencing.code.library.BackgroundWork;
@@ -172,7 +173,7 @@ public final class PathFixes {
                 return List.of();
             } else if (new Dispatch(graph).runsJob(entry, step.member(), step.at(), call.callee())
                     && Components.of(graph).mayIntercept(call.callee())
-                    && new JobMethods(graph)
+                    && Proxies.of(graph)
                             .withoutProxy(
                                     step.member(), graph.body(step.member()).receiver(step.at()))
                             .isEmpty()) {
@@ -314,7 +315,8 @@ public final class PathFixes {
                         && body.targets(call).contains(callee)
                         && methods.canBeProxied(callee)
                         && Components.of(graph).mayIntercept(callee)
-                        && methods.withoutProxy(first.member(), body.receiver(call))
+                        && Proxies.of(graph)
+                                .withoutProxy(first.member(), body.receiver(call))
                                 .isEmpty());
     }
 

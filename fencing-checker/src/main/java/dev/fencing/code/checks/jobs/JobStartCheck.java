@@ -11,6 +11,7 @@ import dev.fencing.code.execution.JobMethods;
 import dev.fencing.code.execution.JobStarts;
 import dev.fencing.code.execution.JobStarts.Opener;
 import dev.fencing.code.execution.JobStarts.Start;
+import dev.fencing.code.execution.Proxies;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.paths.Paths;
@@ -136,7 +137,7 @@ public final class JobStartCheck {
                                 .filter(each -> graph.module()
                                         .withSupertypes(job.className())
                                         .contains(body.type(each).name()));
-                objects.flatMap(each -> jobs.withoutProxy(body.member(), each).stream())
+                objects.flatMap(each -> Proxies.of(graph).withoutProxy(body.member(), each).stream())
                         .findFirst()
                         .ifPresent(origin -> bypassed(body.member(), call, job, origin, findings));
             }

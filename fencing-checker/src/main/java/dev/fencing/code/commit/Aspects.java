@@ -1,0 +1,221 @@
+package dev.fencing.code.commit;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.library.Pointcuts;
+import dev.fencing.code.library.SpringTransactions;
+import dev.fencing.code.library.StatementApis;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.SourceText;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds the application's own advice that may change what a method does. Advice is harmless only if it visibly calls
+ * the method once, returns its result and lets its exceptions out. Any other applies wherever its pointcut is not ruled
+ * out.
+ */
+final class Aspects {
+
+    /**
+     * Advice that may skip or repeat a method, or replace its result or its exception.
+     *
+     * @param pointcuts none if they are not known
+     * @param detaches whether it may also run the method on another thread, or in another transaction
+     */
+    record Advice(Member in, List<String> pointcuts, boolean detaches) {}
+
+    private static final String PROCEED = "proceed";
+
+    private final CallGraph graph;
+    private final ProgramIndex module;
+    private final List<Advice> interfering = new ArrayList<>();
+    private final List<SourceFile> files;
+
+    Aspects(CallGraph graph) {
+        this.graph = graph;
+        this.module = graph.module();
+        this.files = module.files().stream()
+                .filter(file -> SpringTransactions.ASPECTS.stream().anyMatch(word -> SourceText.contains(file, word)))
+                .toList();
+        files.stream().flatMap(file -> graph.members(file).stream()).forEach(this::read);
+    }
+
+    boolean exist() {
+        return !files.isEmpty();
+    }
+
+    /** Returns the advice that may interfere with a method. */
+    List<Advice> around(Pointcuts.Target method) {
+        return interfering.stream()
+                .filter(advice -> advice.pointcuts().isEmpty()
+                        || advice.pointcuts().stream()
+                                .anyMatch(new Pointcuts(method, name -> definition(advice.in(), name))::maySelect))
+                .toList();
+    }
+
+    private void read(Member member) {
+        BodySyntax syntax = graph.body(member).syntax();
+        Method method = member.method();
+        for (Annotation annotation : method.annotations()) {
+            boolean replacesException = annotation.is("AfterThrowing")
+                    && syntax.nodes(Statement.Throw.class).findAny().isPresent();
+            if (annotation.is("Around") || replacesException) {
+                add(
+                        member,
+                        method,
+                        Stream.of("value", "pointcut")
+                                .flatMap(each -> module.strings(annotation, each, member.in()).stream())
+                                .toList());
+            }
+        }
+        if (isInterceptor(method)) {
+            List<List<String>> uses = graph.calling(member.in().type().name())
+                    .map(this::pointcutsIn)
+                    .toList();
+            add(
+                    member,
+                    method,
+                    uses.contains(List.of())
+                            ? List.of()
+                            : uses.stream().flatMap(List::stream).toList());
+        }
+        syntax.nodes(Expression.New.class)
+                .flatMap(each -> each.body().stream())
+                .flatMap(each -> each.methods().stream())
+                .filter(Aspects::isInterceptor)
+                .forEach(each -> add(member, each, pointcutsIn(member)));
+        syntax.nodes(Expression.Lambda.class)
+                .filter(lambda -> lambda.parameters().size() == 1
+                        && syntax.uses(lambda.parameters().get(0)).stream()
+                                .flatMap(use -> syntax.parent(use).stream())
+                                .anyMatch(use -> Trees.methodOf(use).equals(PROCEED)))
+                .forEach(lambda -> add(member, lambda, pointcutsIn(member)));
+    }
+
+    private static boolean isInterceptor(Method method) {
+        return method.body().isPresent()
+                && method.parameters().size() == 1
+                && Names.simple(method.parameters().get(0).type()).equals("MethodInvocation")
+                && !method.isVoid()
+                && Names.simple(method.result()).equals("Object");
+    }
+
+    private void add(Member member, Object function, List<String> pointcuts) {
+        TypedBody body = graph.body(member);
+        BodySyntax syntax = body.syntax();
+        List<Expression> calls = Trees.find(function, Expression.class)
+                .filter(each -> Trees.methodOf(each).equals(PROCEED))
+                .toList();
+        boolean detaches = calls.stream()
+                        .anyMatch(call -> !(call instanceof Expression.Call)
+                                || syntax.function(call)
+                                        .filter(function::equals)
+                                        .isEmpty())
+                || Trees.find(function, Expression.Call.class)
+                        .anyMatch(call -> StatementApis.controls(module.withSupertypes(body.owner(call)), call.name()));
+        if (detaches || calls.size() != 1 || !onlyProceeds(syntax, function, (Expression.Call) calls.get(0))) {
+            interfering.add(new Advice(member, pointcuts, detaches));
+        }
+    }
+
+    private static boolean onlyProceeds(BodySyntax syntax, Object function, Expression.Call call) {
+        List<Expression> results = syntax.results(function);
+        return call.arguments().isEmpty()
+                && !results.isEmpty()
+                && Trees.find(function, Statement.class)
+                        .filter(each -> each.span().contains(call.span()))
+                        .allMatch(Aspects::passesThrough)
+                && results.stream()
+                        .allMatch(result -> result.equals(call)
+                                || (result.span().start() > call.span().end() && holdsResult(syntax, result, call)));
+    }
+
+    /** Before the call, the variable may have any value. */
+    private static boolean holdsResult(BodySyntax syntax, Expression name, Expression.Call call) {
+        return syntax.variable(name).stream()
+                .flatMap(variable -> syntax.sources().assigned(variable).stream())
+                .filter(value -> value.span().end() > call.span().start())
+                .toList()
+                .equals(List.of(call));
+    }
+
+    private static boolean passesThrough(Statement around) {
+        if (around instanceof Statement.Try attempt) {
+            return attempt.catches().stream().allMatch(Aspects::rethrows)
+                    && attempt.last().stream().flatMap(Aspects::jumps).findAny().isEmpty();
+        }
+        return around instanceof Statement.Block
+                || around instanceof Statement.Local
+                || around instanceof Statement.Run
+                || around instanceof Statement.Return;
+    }
+
+    private static boolean rethrows(Statement.Catch clause) {
+        List<Statement> code = clause.body().statements();
+        return !code.isEmpty()
+                && code.get(code.size() - 1) instanceof Statement.Throw
+                && jumps(clause.body())
+                        .allMatch(each -> each instanceof Statement.Throw thrown
+                                && Trees.nameOf(thrown.value()).equals(clause.name()));
+    }
+
+    private static Stream<Statement> jumps(Statement code) {
+        return Trees.find(code, Statement.class)
+                .filter(each -> each instanceof Statement.Return || each instanceof Statement.Throw);
+    }
+
+    /**
+     * Returns the pointcuts that a method builds for an advisor, as expressions; none if one of them cannot be read.
+     */
+    private List<String> pointcutsIn(Member member) {
+        TypedBody body = graph.body(member);
+        List<String> all = new ArrayList<>();
+        for (Expression.Call call : body.syntax().calls()) {
+            boolean takesNames = Pointcuts.takesNames(call.name());
+            for (Expression argument : call.arguments()) {
+                if (takesNames || call.name().equals("setExpression")) {
+                    List<String> texts = module.strings(argument, member.in());
+                    if (texts.isEmpty()) {
+                        return List.of();
+                    }
+                    texts.forEach(text -> all.add(takesNames ? "execution(* " + text + "(..))" : text));
+                } else if (argument instanceof Expression.ClassLiteral type
+                        && Pointcuts.takesAnnotations(body.owner(call))) {
+                    all.add("@annotation(" + type.type() + ")");
+                }
+            }
+        }
+        return all;
+    }
+
+    private Optional<String> definition(Member advice, String name) {
+        return Stream.concat(
+                        advice.method().parameters().stream()
+                                .filter(each -> each.name().equals(name))
+                                .map(Parameter::type),
+                        graph
+                                .declared(
+                                        name.contains(".")
+                                                ? module.qualified(Names.parent(name), advice.in())
+                                                : advice.className(),
+                                        Names.simple(name))
+                                .stream()
+                                .flatMap(method -> method.method().annotations().stream()
+                                        .filter(each -> each.is("Pointcut"))
+                                        .flatMap(each -> module.strings(each, "value", method.in()).stream())))
+                .findFirst();
+    }
+}

@@ -1,0 +1,161 @@
+package dev.fencing.code.commit;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.Components;
+import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.Frameworks;
+import dev.fencing.code.library.PlainCalls;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.SourceText;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Usages;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds the fields in which a job can leave values for a later one: those of a bean, and static ones, that a worker's
+ * code fills. A rollback does not empty them, so what is read from one may belong to a job that was lost.
+ */
+final class Buffers {
+
+    private final TransactionModel model;
+    private final CallGraph graph;
+    private final Map<String, Boolean> fields = new HashMap<>();
+    private final Map<Member, Boolean> workers = new HashMap<>();
+
+    Buffers(TransactionModel model) {
+        this.model = model;
+        this.graph = model.graph();
+    }
+
+    /**
+     * Whether an expression may read what another job has stored. A lookup in a cache gets what its own key selects.
+     */
+    boolean isRead(TypedBody body, Expression name) {
+        return body.syntax().variable(name).isEmpty()
+                && body.types().field(name).filter(this::isBuffer).isPresent()
+                && !(body.syntax().parent(name).orElse(null) instanceof Expression.Call call
+                        && body.syntax().consumer(name).isEmpty()
+                        && PlainCalls.looksUpKey(body.owner(call), call.name()));
+    }
+
+    /** Whether a method may return such a value. */
+    boolean areReadBy(Member method) {
+        TypedBody body = graph.body(method);
+        return graph.module().hierarchy(method.in()).stream()
+                        .flatMap(in -> in.type().fields().stream().map(each -> new KnownField(in, each)))
+                        .anyMatch(this::isBuffer)
+                && body.syntax().expressions().stream()
+                        .anyMatch(each -> !Trees.nameOf(each).isEmpty() && isRead(body, each));
+    }
+
+    private boolean isBuffer(KnownField known) {
+        return fields.computeIfAbsent(
+                known.qualifiedName(),
+                key -> outlivesJob(known)
+                        && new Usages(graph.module())
+                                .aliases(known)
+                                .anyMatch(use -> isFilledBy(use) && isRunByWorker(use.member())));
+    }
+
+    private boolean outlivesJob(KnownField known) {
+        String owner = known.in().type().qualifiedName();
+        if (graph.module().type(owner).isEmpty()
+                || (known.field().isFinal() && Containers.isValue(known.field().type()))) {
+            return false;
+        }
+        return SourceText.hasModifier(known.in().file(), known.field().span(), "static")
+                || Components.of(graph).contains(owner)
+                || graph.module().hierarchy(known.in()).stream()
+                        .flatMap(in -> in.type().fields().stream())
+                        .flatMap(each -> each.annotations().stream())
+                        .anyMatch(each -> Frameworks.injects(Names.simple(each.type())));
+    }
+
+    private boolean isFilledBy(Mention use) {
+        TypedBody body = graph.body(use.member());
+        BodySyntax syntax = body.syntax();
+        StaticType type = body.type(use.at());
+        // A claim is judged by where it was fetched.
+        if (use.member().method().name().equals(BodySyntax.CONSTRUCTOR)
+                || model.types().of(type) != ClaimTypes.Count.NONE) {
+            return false;
+        }
+        boolean isData = type.isContainer()
+                || PlainCalls.accumulates(type.name())
+                || (graph.module().type(type.name()).isPresent()
+                        && !Components.of(graph).contains(type.name())
+                        && model.proxies().isCreatedByHand(type.name()));
+        return syntax.change(use.at())
+                        .filter(change -> usesVariable(syntax, change))
+                        .isPresent()
+                || (isData
+                        && Stream.concat(Stream.of(use.at()), syntax.usesOfCopy(use.at()).stream())
+                                .anyMatch(each -> isStoredIn(body, each)));
+    }
+
+    /** Whether the code, or a method to which it passes an object, stores something in it. */
+    private boolean isStoredIn(TypedBody body, Expression object) {
+        BodySyntax syntax = body.syntax();
+        Optional<Expression.Call> consumer = syntax.consumer(object);
+        if (consumer.isPresent()) {
+            int position = BodySyntax.position(consumer.get().arguments(), object);
+            return body.targets(consumer.get()).stream()
+                    .filter(each -> position >= 0
+                            && position < each.method().parameters().size())
+                    .anyMatch(each -> graph
+                            .body(each)
+                            .syntax()
+                            .uses(each.method().parameters().get(position))
+                            .stream()
+                            .anyMatch(use -> isChanged(graph.body(each).syntax(), use)));
+        }
+        return isChanged(syntax, object);
+    }
+
+    /** Follows a chain such as {@code lines.get().add(line)} outwards. */
+    private static boolean isChanged(BodySyntax syntax, Expression object) {
+        for (Optional<Expression> step = syntax.parent(object)
+                        .filter(any -> syntax.consumer(object).isEmpty());
+                step.isPresent(); ) {
+            Expression each = step.get();
+            String method = Trees.methodOf(each);
+            if ((PlainCalls.stores(method)
+                            || PlainCalls.addsUp(method)
+                            || syntax.change(each).isPresent())
+                    && (each instanceof Expression.Reference
+                            || usesVariable(syntax, syntax.change(each).orElse(each)))) {
+                return true;
+            }
+            step = syntax.parent(each).filter(any -> syntax.consumer(each).isEmpty());
+        }
+        return false;
+    }
+
+    /** A flag or a plain counter holds nothing of a job. */
+    private static boolean usesVariable(BodySyntax syntax, Expression change) {
+        return Trees.expressionsIn(change).stream()
+                .anyMatch(each -> syntax.variable(each).isPresent());
+    }
+
+    private boolean isRunByWorker(Member member) {
+        return workers.computeIfAbsent(
+                member,
+                key -> Links.of(graph).above(Stream.of(member)).stream()
+                        .anyMatch(each -> JobCode.of(graph.module()).hasClaim(each)
+                                || Links.of(graph).from(each).stream()
+                                        .map(Links.Link::callee)
+                                        .anyMatch(model::claims)));
+    }
+}

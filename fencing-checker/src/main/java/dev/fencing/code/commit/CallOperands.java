@@ -1,0 +1,73 @@
+package dev.fencing.code.commit;
+
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.Passage;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Finds the calls of a method whose operands may belong to several jobs. At all others, what the callee has proved for
+ * one job stays true. This run does not enter the callees' transactions, so it is cheap even for a long caller.
+ */
+final class CallOperands implements Goal {
+
+    private final TransactionModel model;
+    private final Function<Member, Set<ClaimKeys.Pairing>> ofCallee;
+    private final Map<Span, Boolean> mixing = new HashMap<>();
+    private final Set<ClaimKeys.Pairing> pairings = new LinkedHashSet<>();
+    private boolean isComplete;
+
+    CallOperands(TransactionModel model, Function<Member, Set<ClaimKeys.Pairing>> ofCallee) {
+        this.model = model;
+        this.ofCallee = ofCallee;
+    }
+
+    void run(Member member) {
+        isComplete = Interpreter.run(model, this, member, Passage.NEVER);
+    }
+
+    boolean mayMix(Expression call) {
+        return !isComplete || mixing.getOrDefault(call.span(), true);
+    }
+
+    boolean mayMixAnywhere() {
+        return !isComplete || mixing.containsValue(true);
+    }
+
+    /** Returns the pairs of a key and an epoch that the method only passes on. */
+    Set<ClaimKeys.Pairing> pairings() {
+        return new LinkedHashSet<>(pairings);
+    }
+
+    @Override
+    public boolean followsDatabase() {
+        return false;
+    }
+
+    @Override
+    public void assume(ClaimKeys.Pairing pairing) {
+        pairings.add(pairing);
+    }
+
+    @Override
+    public void called(SourceCalls.Invocation call, ClaimKeys keys) {
+        TypedBody body = call.frame().body();
+        boolean mixes = Tracked.from(call.operands()).claims().size() > 1;
+        for (Member callee : model.targets(body, call.call())) {
+            mixes |= !ofCallee.apply(callee).stream()
+                    .allMatch(each -> keys.holds(each, call.receiver(), call.arguments()));
+        }
+        // A task is the first argument of the call that starts it, and so is an event.
+        Tracked task = call.arguments().stream().findFirst().orElse(Tracked.UNKNOWN);
+        for (Member callee : model.indirectCallees(body, call.call())) {
+            mixes |= !ofCallee.apply(callee).stream().allMatch(each -> keys.holds(each, task, call.arguments()));
+        }
+        mixing.merge(call.call().span(), mixes, Boolean::logicalOr);
+    }
+}

@@ -1,0 +1,79 @@
+package dev.fencing.code.commit;
+
+import dev.fencing.rule.check.StatementRole;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Decides which claims a statement checks, from the values that are bound to it. */
+record CheckedClaims(Interpreter run) {
+
+    /**
+     * Returns the claims that every possible text of a statement checks, in a way that gives the same kind of result.
+     */
+    Set<ClaimId> of(SourceCalls.Invocation call, ConnectionId connection, List<ExecutedSql.Sql> sql, State state) {
+        Set<Set<ClaimId>> claims =
+                sql.stream().map(each -> ofText(call, connection, each, state)).collect(Collectors.toSet());
+        long results = sql.stream()
+                .map(each -> List.of(
+                        each.role().returnsRows(),
+                        each.role().check().map(StatementRole.Check::counts),
+                        each.outcome()))
+                .distinct()
+                .count();
+        return claims.size() == 1 && results == 1 ? claims.iterator().next() : Set.of();
+    }
+
+    private Set<ClaimId> ofText(
+            SourceCalls.Invocation call, ConnectionId connection, ExecutedSql.Sql sql, State state) {
+        if (sql.role().check().isEmpty()) {
+            return sql.role().flaw().map(why -> flawed(call, why)).orElse(Set.of());
+        }
+        StatementRole.Check check = sql.role().check().get();
+        Tracked epoch = valueOf(sql, check.epoch(), call, state);
+        if (epoch.claim().isEmpty() || !epoch.exact() || !epoch.epoch()) {
+            return flawed(call, "is not known to compare the epoch of one claim");
+        }
+        Set<ClaimId> claims = new HashSet<>(epoch.claims());
+        for (Map.Entry<String, StatementRole.Bind> each : check.key().entrySet()) {
+            Tracked key = valueOf(sql, each.getValue(), call, state);
+            claims.addAll(run.keys.rowsOf(key));
+            boolean isKey = run.keys.isKey(
+                    new ClaimKeys.Column(each.getKey(), check.table().hasTicket()), key, epoch);
+            if (!check.table().keyColumns().isEmpty()
+                    && !(isKey
+                            && claims.containsAll(key.claims())
+                            && (key.exact() || !check.table().hasTicket()))) {
+                run.goal.flaw(Gap.otherKey(call.frame().member()));
+                return Set.of();
+            }
+        }
+        if (sql.isMapperQuery()
+                && state.on(connection).filter(Transaction::failed).isPresent()) {
+            return flawed(call, "may be answered from the session's cache, after a failed statement");
+        }
+        return claims;
+    }
+
+    /** Returns the value of a bind parameter. */
+    Tracked valueOf(ExecutedSql.Sql sql, StatementRole.Bind parameter, SourceCalls.Invocation call, State state) {
+        return sql.bound()
+                .of(parameter, call, state)
+                .map(bound -> {
+                    Optional<Identity> name = bound.value().identity();
+                    for (Identity.Step step : bound.properties()) {
+                        name = name.map(each -> run.identities.then(each, step));
+                    }
+                    return run.keys.ofValue(bound.value().named(name));
+                })
+                .orElse(Tracked.UNKNOWN);
+    }
+
+    private Set<ClaimId> flawed(SourceCalls.Invocation call, String why) {
+        run.goal.flaw(Gap.flawedCheck(call.frame().member(), why));
+        return Set.of();
+    }
+}

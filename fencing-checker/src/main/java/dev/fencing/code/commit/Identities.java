@@ -1,0 +1,135 @@
+package dev.fencing.code.commit;
+
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.PlainCalls;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Gives the values of one run their {@linkplain Identity identities}. */
+final class Identities {
+
+    private final Interpreter run;
+
+    /** The fields of the objects that the code has built around an epoch, by the origin of each object. */
+    private final Map<Integer, Map<Identity.Step, Identity>> built = new HashMap<>();
+
+    Identities(Interpreter run) {
+        this.run = run;
+    }
+
+    /** Names a value that is put in a variable, unless it has a name. */
+    State.Result named(Frame frame, Span at, State.Result result) {
+        return result.value().identity().isPresent() ? result : renewed(Identity.at(run.place(frame, at)), result);
+    }
+
+    /** Names a value that is taken from a container. An optional stands for its only element. */
+    State.Result element(Frame frame, Span at, String container, Tracked whole, State.Result result) {
+        if (ClaimTypes.isOptional(container) || whole.identity().isEmpty()) {
+            return result.with(result.value().named(whole.identity()));
+        }
+        Identity element = whole.identity().get().elementAt(run.place(frame, at));
+        return run.keys.ofElement(element, renewed(element, result));
+    }
+
+    /** Returns the name of a field, or of the result of a method without arguments. */
+    Optional<Identity> part(Frame frame, Expression access, Tracked whole) {
+        return whole.identity().map(each -> then(each, step(frame.body(), access)));
+    }
+
+    Identity then(Identity whole, Identity.Step step) {
+        Map<Identity.Step, Identity> fields =
+                whole.path().isEmpty() ? built.getOrDefault(whole.origin(), Map.of()) : Map.of();
+        return fields.getOrDefault(step, whole.then(step));
+    }
+
+    /** Names the result of a method whose body is not followed. */
+    State.Result ofCall(SourceCalls.Invocation call, StaticType type, boolean isStatic, State.Result result) {
+        Tracked value = result.value();
+        if (!isStatic && Containers.isContainer(call.owner())) {
+            if (Callbacks.flow(call.name()) == Callbacks.Flow.MEASURE
+                    || (ClaimTypes.isOptional(call.owner()) && hasOtherValue(call))) {
+                return result.with(value.named(Optional.empty()));
+            }
+            // A view, a stream or a copy has the same elements.
+            return type.isContainer() && !ClaimTypes.isOptional(type.name()) && !ClaimTypes.isOptional(call.owner())
+                    ? result.with(value.named(call.receiver().identity()))
+                    : element(call.frame(), call.call().span(), call.owner(), call.receiver(), result);
+        } else if (call.name().equals(BodySyntax.CONSTRUCTOR)
+                && call.arguments().stream().anyMatch(Tracked::epoch)) {
+            return constructed(call, type.name(), result);
+        } else if (isStatic && call.arguments().size() == 1 && converts(call, type)) {
+            return result.with(value.named(call.arguments()
+                    .get(0)
+                    .identity()
+                    .map(each -> type.isContainer()
+                            ? each
+                            : each.then(new Identity.Step(call.owner(), call.name(), false)))));
+        }
+        return result;
+    }
+
+    private static boolean hasOtherValue(SourceCalls.Invocation call) {
+        return call.arguments().stream().anyMatch(each -> !each.constant().equals(Constant.NULL));
+    }
+
+    /** A method that returns the type of its argument computes another value of it. */
+    private static boolean converts(SourceCalls.Invocation call, StaticType type) {
+        return !PlainCalls.computes(call.owner())
+                && (call.frame().body().targets(call.call()).isEmpty()
+                        || call.call().arguments().stream()
+                                .noneMatch(each ->
+                                        call.frame().body().type(each).name().equals(type.name())));
+    }
+
+    private State.Result constructed(SourceCalls.Invocation call, String type, State.Result result) {
+        Frame frame = call.frame();
+        int place = run.place(frame, call.call().span());
+        Identity unknown = Identity.at(-place);
+        run.model.keyFields().filledBy(frame.body(), call.call(), type).forEach((position, field) -> {
+            if (position < call.arguments().size()) {
+                built.computeIfAbsent(place, key -> new HashMap<>())
+                        .merge(
+                                Identity.Step.of(field),
+                                call.arguments().get(position).identity().orElse(unknown),
+                                (one, other) -> one.equals(other) ? one : unknown);
+            }
+        });
+        return renewed(Identity.at(place), result);
+    }
+
+    private State.Result renewed(Identity identity, State.Result result) {
+        int place = identity.origin();
+        // The objects that were built from the previous value lose their names with it.
+        State state = result.state()
+                .unnamed(each -> each.dependsOn(place)
+                        || built.getOrDefault(each.origin(), Map.of()).values().stream()
+                                .anyMatch(field -> field.dependsOn(place)));
+        return run.keys.withoutClaimsOf(place, state).giving(result.value().named(Optional.of(identity)));
+    }
+
+    private Identity.Step step(TypedBody body, Expression access) {
+        if (!(access instanceof Expression.Call call)) {
+            return body.field(access)
+                    .map(Identity.Step::of)
+                    .orElseGet(() -> new Identity.Step("", Trees.nameOf(access), true));
+        }
+        List<Member> getters = body.targets(call);
+        return body.field(call)
+                .or(() -> getters.size() != 1
+                        ? Optional.empty()
+                        : Trees.onlyResult(getters.get(0).method())
+                                .flatMap(run.model.graph().body(getters.get(0)).types()::ownField))
+                .map(Identity.Step::of)
+                .orElseGet(() -> new Identity.Step(body.owner(call), call.name(), false));
+    }
+}

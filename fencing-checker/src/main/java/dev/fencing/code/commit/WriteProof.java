@@ -1,0 +1,150 @@
+package dev.fencing.code.commit;
+
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.paths.Write;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What one run of a method finds out about the writes that it reaches. */
+final class WriteProof implements Goal {
+
+    final Set<Site> met = new HashSet<>();
+    final Map<Site, Gap> faults = new HashMap<>();
+    final Set<Gap> flaws = new LinkedHashSet<>();
+    final Set<Span> abandoned = new HashSet<>();
+    final Set<CheckedWrites.Mismatch> mismatches = new LinkedHashSet<>();
+    final Set<ClaimKeys.Pairing> pairings = new LinkedHashSet<>();
+    boolean isComplete;
+
+    private final TransactionModel model;
+    private final Function<Member, List<Write>> writes;
+    private final Predicate<Member> reachesWrite;
+
+    WriteProof(TransactionModel model, Function<Member, List<Write>> writes, Predicate<Member> reachesWrite) {
+        this.model = model;
+        this.writes = writes;
+        this.reachesWrite = reachesWrite;
+    }
+
+    @Override
+    public void assume(ClaimKeys.Pairing pairing) {
+        pairings.add(pairing);
+    }
+
+    @Override
+    public Set<Site> sitesAt(Span root, TypedBody body, Optional<Expression> code) {
+        return Set.copyOf(sites(
+                root,
+                body.member(),
+                write -> code.isEmpty()
+                        || siteOf(body, write.at()).equals(code.get().span())));
+    }
+
+    /** A write may stand at the SQL that a call is given. */
+    Span siteOf(TypedBody body, Expression write) {
+        boolean isCall = write instanceof Expression.Call
+                || write instanceof Expression.Reference
+                || Trees.changedBy(write).isPresent();
+        return isCall
+                ? write.span()
+                : body.syntax().consumer(write).map(Expression::span).orElse(write.span());
+    }
+
+    List<Site> sites(Span root, Member member, Predicate<Write> wanted) {
+        return (reachesWrite.test(member) ? writes.apply(member) : List.<Write>of())
+                .stream()
+                        .filter(write -> !write.reach().table().hasEpochColumn() && wanted.test(write))
+                        .map(write -> new Site(
+                                root,
+                                member,
+                                write.at().span(),
+                                write.reach().table().name().toString(),
+                                write.reach().managed() && write.sql().isEmpty()))
+                        .toList();
+    }
+
+    @Override
+    public boolean isReachedFrom(Member member) {
+        return reachesWrite.test(member) || model.has(member, Effect.CHECKS_IN_WRITE);
+    }
+
+    @Override
+    public State execute(Execution execution, State before) {
+        Frame frame = execution.frame();
+        if (execution.claims().size() > 1) {
+            execution
+                    .roles()
+                    .forEach(role -> role.checkedTable()
+                            .ifPresent(table -> mismatches.add(new CheckedWrites.Mismatch(
+                                    execution.root(), frame.member(), execution.at(), table))));
+        }
+        State state = before;
+        for (Site site : execution.sites()) {
+            met.add(site);
+            if (state.on(execution.connection()).isPresent()) {
+                state = state.update(execution.connection(), each -> each.write(site, claims(execution, before)));
+            } else {
+                boolean isElsewhere =
+                        !execution.connection().equals(frame.scope().thread())
+                                || frame.scope().doubt().isEmpty();
+                fail(
+                        site,
+                        isElsewhere
+                                        && state.transactions().keySet().stream()
+                                                .anyMatch(each -> !each.equals(ConnectionId.CALLER))
+                                ? Gap.OTHER_CONNECTION
+                                : frame.scope().doubt().orElse(Gap.NO_TRANSACTION));
+            }
+        }
+        return state;
+    }
+
+    /** A write that takes no value from a claim belongs to that of its loop, or else to any that the code has. */
+    private Set<ClaimId> claims(Execution execution, State state) {
+        if (!execution.claims().isEmpty()) {
+            return execution.claims();
+        }
+        Set<ClaimId> all = execution
+                .frame()
+                .scope()
+                .element()
+                .map(Set::of)
+                .orElseGet(() -> Stream.concat(
+                                Stream.of(execution.frame().call().self()),
+                                state.values().entrySet().stream()
+                                        .filter(each -> !each.getKey().name().isEmpty())
+                                        .map(Map.Entry::getValue))
+                        .flatMap(value -> value.claims().stream())
+                        .filter(claim -> !claim.equals(ClaimId.EARLIER))
+                        .collect(Collectors.toSet()));
+        return all.isEmpty() ? Set.of(ClaimId.EARLIER) : all;
+    }
+
+    @Override
+    public void fail(Site site, Gap fault) {
+        faults.putIfAbsent(site, fault);
+    }
+
+    @Override
+    public void giveUp(Span root) {
+        abandoned.add(root);
+    }
+
+    @Override
+    public void flaw(Gap fault) {
+        flaws.add(fault);
+    }
+}

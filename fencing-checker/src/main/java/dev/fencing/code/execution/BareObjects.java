@@ -1,0 +1,133 @@
+package dev.fencing.code.execution;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.library.SpringTransactions;
+import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Finds the classes of which code may have an object without its proxy: one that it creates, or {@code this}. */
+final class BareObjects {
+
+    private final CallGraph graph;
+    private final ProgramIndex module;
+    private final Map<String, Boolean> created = new HashMap<>();
+    private final Map<String, Boolean> existing = new HashMap<>();
+
+    BareObjects(CallGraph graph) {
+        this.graph = graph;
+        this.module = graph.module();
+    }
+
+    /** Whether such an object of a class, or of a subclass, may be passed around. */
+    boolean mayExist(String type) {
+        return existing.computeIfAbsent(
+                type,
+                key -> areCreated(type)
+                        || comeFromReflection(type)
+                        || withSubtypes(type)
+                                .flatMap(each -> module.withSupertypes(each).stream())
+                                .distinct()
+                                .flatMap(each -> module.type(each).stream())
+                                .anyMatch(this::handsOutItself));
+    }
+
+    /** Whether the sources create an object of a class, other than only to give it to Spring. */
+    boolean areCreated(String type) {
+        return created.computeIfAbsent(
+                type,
+                key -> withSubtypes(type)
+                        .anyMatch(each ->
+                                module.mentions().find(Names.simple(each)).anyMatch(use -> creates(use, each))));
+    }
+
+    private Stream<String> withSubtypes(String type) {
+        return Stream.concat(Stream.of(type), graph.subtypes(type));
+    }
+
+    private boolean creates(Mention use, String type) {
+        TypedBody body = graph.body(use.member());
+        if (use.at() instanceof Expression.New made) {
+            return module.qualified(made.type(), use.member().in()).equals(type) && !isOnlyBean(body, made);
+        }
+        // A static method without source is a generated builder or factory.
+        return body.types()
+                .named(use.at())
+                .filter(type::equals)
+                .flatMap(any -> body.syntax().parent(use.at()))
+                .filter(parent -> parent instanceof Expression.Call call
+                        ? body.targets(call).isEmpty()
+                        : Trees.methodOf(parent).equals("new"))
+                .isPresent();
+    }
+
+    private boolean isOnlyBean(TypedBody body, Expression.New made) {
+        Member method = body.member();
+        BodySyntax syntax = body.syntax();
+        return graph.methodAnnotations(method).anyMatch(ThreadTransactions::declaresBean)
+                && (graph.callers(method).isEmpty() || returnsBeanToCallers(method))
+                && syntax.initialized(made).map(syntax::uses).orElse(List.of(made)).stream()
+                        .allMatch(use -> BodySyntax.position(syntax.results(method.method()), use) >= 0
+                                || !isPassedOn(syntax, use));
+    }
+
+    /** Only in a full configuration class does Spring intercept the calls of a {@code @Bean} method. */
+    private static boolean returnsBeanToCallers(Member method) {
+        return !method.method().isFinal()
+                && method.in().type().annotations().stream()
+                        .anyMatch(each -> SpringTransactions.interceptsBeanMethods(
+                                Names.simple(each.type()), each.values().keySet()));
+    }
+
+    private boolean handsOutItself(Known type) {
+        return graph.members(type.file()).stream()
+                .filter(member -> type.type().span().contains(member.method().span()))
+                .anyMatch(member -> {
+                    BodySyntax syntax = graph.body(member).syntax();
+                    return syntax.expressions().stream()
+                            .filter(each -> Trees.isThis(each) && isPassedOn(syntax, each))
+                            .anyMatch(each -> each instanceof Expression.Select outer
+                                    ? Trees.nameOf(outer.target())
+                                            .equals(type.type().name())
+                                    : member.in().isSame(type));
+                });
+    }
+
+    /** A call on the object itself, also by a method reference, is judged where it stands. */
+    private static boolean isPassedOn(BodySyntax syntax, Expression object) {
+        Object user = syntax.container(object).orElse(null);
+        return syntax.consumer(object).isPresent()
+                || !(user instanceof Expression.Call
+                        || user instanceof Expression.Select
+                        || user instanceof Expression.Reference
+                        || user instanceof Expression.Operation
+                        || user instanceof Statement.Run);
+    }
+
+    private boolean comeFromReflection(String type) {
+        return graph.calling(SpringTransactions::returnsBareObject)
+                .map(graph::body)
+                .anyMatch(body -> body.syntax().calls().stream()
+                        .filter(call -> SpringTransactions.returnsBareObject(call.name())
+                                && body.targets(call).isEmpty()
+                                && !(body.types().isStatic(call)
+                                        && call.arguments().isEmpty()))
+                        .map(call -> body.type(body.syntax()
+                                .parent(call)
+                                .filter(Expression.Cast.class::isInstance)
+                                .orElse(call)))
+                        .anyMatch(made -> graph.mayBe(made.name(), type)));
+    }
+}

@@ -1,0 +1,3 @@
+package javax.transaction;
+
+public @interface Transactional {}
