@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -328,7 +329,10 @@ public final class Paths {
                     .of(member)
                     .filter(entry -> async && entry.isBackground())
                     .or(() -> Optional.of(Start.ESCAPED));
-        } else if (end.isEmpty() && !mayBeChecked(member, reach) && canFenceItself(step)) {
+        } else if (end.isEmpty()
+                && !mayBeChecked(member, reach)
+                && canFenceItself(step)
+                && !mayBeAllowed(member, reach)) {
             end = Optional.of(Start.CLAIMED);
         } else if (end.isEmpty()
                 && !reach.isCovered()
@@ -373,6 +377,14 @@ public final class Paths {
         }
         Set<Contexts.Context> all = contexts.at(step.member(), step.at());
         return !all.isEmpty() && all.stream().allMatch(each -> each.start().hasClaim());
+    }
+
+    /** Whether a caller has an allowance, so that the path must go on to it. */
+    private boolean mayBeAllowed(Member member, Reach reach) {
+        Predicate<Member> hasAllowance = each -> allows.test(each, reach.table(), Rule.UnfencedWrite);
+        return !reach.table().hasEpochColumn()
+                && !hasAllowance.test(member)
+                && Links.of(graph).above(Stream.of(member)).stream().anyMatch(hasAllowance);
     }
 
     /** Whether a caller may check the claim in its transaction, so that the path must go on. */
