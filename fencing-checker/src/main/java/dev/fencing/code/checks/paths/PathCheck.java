@@ -25,6 +25,7 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.state.Allowance;
 import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.Finding;
@@ -185,9 +186,7 @@ public final class PathCheck {
                 .collect(Collectors.groupingBy(
                         route -> List.of(
                                 route.verdict(),
-                                route.verdict() == Verdict.REJECTED
-                                        ? route.step().at().span()
-                                        : "",
+                                route.verdict() == Verdict.REJECTED ? cause(route) : "",
                                 isAllowed.test(route) ? table(route) : ""),
                         LinkedHashMap::new,
                         Collectors.toList()));
@@ -197,8 +196,13 @@ public final class PathCheck {
             Finding finding = finding(group);
             Optional<Allowance> allowance = findings.add(allowances, finding);
             allowance.ifPresent(any -> allowed.add(table(route)));
-            if (route.verdict() == Verdict.REJECTED) {
-                Optional<WriteSite> own = route.step().own().flatMap(Write::site);
+            Set<Span> listed = new HashSet<>();
+            for (Route rejected : group) {
+                if (rejected.verdict() != Verdict.REJECTED
+                        || !listed.add(rejected.step().at().span())) {
+                    continue;
+                }
+                Optional<WriteSite> own = rejected.step().own().flatMap(Write::site);
                 WriteSite site = new WriteSite(
                                 table(route),
                                 own.map(WriteSite::kind).orElse("CALL"),
@@ -212,6 +216,18 @@ public final class PathCheck {
             }
         }
         return allowed;
+    }
+
+    /** One claim check settles all changes that a method makes to an entity, so they share a finding. */
+    private Object cause(Route route) {
+        Step step = route.step();
+        return step.own()
+                .filter(write -> write.site()
+                                .filter(site -> site.kind().equals("DIRTY CHECK"))
+                                .isPresent()
+                        && isOwnTransaction(route))
+                .<Object>map(write -> List.of(write.subject(), table(route)))
+                .orElse(step.at().span());
     }
 
     private Finding finding(List<Route> routes) {
