@@ -67,11 +67,13 @@ class Locks {
     // expect: FencedResultIgnored
     void releaseUnchecked(String name, @FencingEpoch long epoch) {
         jdbc.update("UPDATE " + table + " SET ends = NULL WHERE name = ? AND epoch = ?", name, epoch);
+        new java.io.File(name).delete();
     }
 
     // expect: FencedResultIgnored
     void finish(String name, @FencingEpoch long epoch) {
         release(name, epoch);
+        new java.io.File(name).delete();
     }
 
     // expect: UnfencedAcknowledgement

@@ -84,6 +84,7 @@ class HandClaims {
     void completeWhatIsHeld(Job job) {
         // expect: FencedResultIgnored
         complete(job);
+        new java.io.File("input").delete();
     }
 
     void workAlone(Job job) {

@@ -46,11 +46,13 @@ class HeldJobs {
         void finish(FencingToken token) {
             // expect: FencedResultIgnored
             jobs.complete(token);
+            new java.io.File("input").delete();
         }
 
         void finishThroughAnother(FencingToken token) {
             // expect: FencedResultIgnored
             jobs.isCompleted(token);
+            new java.io.File("input").delete();
         }
 
         void renew(FencingToken token) {

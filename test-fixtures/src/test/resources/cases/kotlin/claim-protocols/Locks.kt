@@ -65,11 +65,13 @@ class Locks(private val jdbc: JdbcTemplate, private val table: String) {
     // expect: FencedResultIgnored
     fun releaseUnchecked(name: String, @FencingEpoch epoch: Long) {
         jdbc.update("UPDATE $table SET ends = NULL WHERE name = ? AND epoch = ?", name, epoch)
+        java.io.File(name).delete()
     }
 
     // expect: FencedResultIgnored
     fun finish(name: String, @FencingEpoch epoch: Long) {
         release(name, epoch)
+        java.io.File(name).delete()
     }
 
     // expect: UnfencedAcknowledgement

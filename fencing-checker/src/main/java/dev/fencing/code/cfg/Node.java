@@ -35,6 +35,10 @@ public final class Node {
         return inFinally;
     }
 
+    public List<Edge> edges() {
+        return List.copyOf(outgoing);
+    }
+
     public Optional<Node> successor(Edge.Kind kind) {
         for (Edge edge : outgoing) {
             if (edge.kind() == kind) {

@@ -237,12 +237,16 @@ public final class MemberChecker {
                 .addAll(ResultCheck.check(
                         body,
                         new BodyCalls(body, summaries, counted::contains, this::isFencedByTransaction),
-                        testedWrites));
+                        testedWrites,
+                        claimMethods.lastAcknowledgements()));
         for (Problem problem : body.problems()) {
             boolean elsewhere = problem.query().filter(this::readsOtherTables).isPresent();
             boolean unconcerned =
                     problem.rule() == Rule.UnparsableSql && !mentionsTable(SourceText.compact(file, problem.at()));
-            if (elsewhere || unconcerned) {
+            boolean needsNoCount = problem.rule() == Rule.FencedResultIgnored
+                    && body.code().isEmpty()
+                    && claimMethods.lastAcknowledgements().isAt(body, problem.at());
+            if (elsewhere || unconcerned || needsNoCount) {
                 continue;
             }
             inFile.add(body.place(), problem);

@@ -1,6 +1,7 @@
 package dev.fencing.rule.check;
 
 import dev.fencing.proof.ProofRules;
+import dev.fencing.proof.claim.ClaimEnd;
 import dev.fencing.proof.claim.ClaimProof;
 import dev.fencing.proof.claim.ClaimSetting;
 import dev.fencing.proof.claim.ClaimVerdict;
@@ -116,6 +117,31 @@ public record ClaimStatements(Declarations declarations) {
         return limit >= 0
                 && limit + 1 < query.size()
                 && query.part(limit + 1, limit + 2).asWritten().equals("1");
+    }
+
+    /** Returns the rows that each statement of a holder changes. */
+    public List<RowKeys> acknowledgementsIn(ParsedSql written, WriteContext context) {
+        ParsedSql text = ConfiguredTables.resolve(written, context.configuredTables(), declarations);
+        ClaimSetting setting = setting(text, context);
+        return text.writes().stream()
+                .flatMap(write -> Target.tableOf(write)
+                        .flatMap(declarations::claim)
+                        .filter(table -> write instanceof Write.ToTable toTable
+                                && ClaimProof.check(toTable, table, ProofRules.CODE, setting)
+                                        instanceof ClaimVerdict.Sound sound
+                                && sound.acknowledges())
+                        .map(table -> RowKeys.of(write, text.tokens(), table))
+                        .stream())
+                .toList();
+    }
+
+    /** Whether the only write of a text ends a claim. */
+    public boolean endsClaim(ParsedSql written, WriteContext context) {
+        ParsedSql text = ConfiguredTables.resolve(written, context.configuredTables(), declarations);
+        return text.writes().size() == 1
+                && acknowledgementsIn(written, context).stream()
+                        .anyMatch(
+                                keys -> ClaimEnd.isMadeBy(text.writes().get(0), keys.table(), setting(text, context)));
     }
 
     /** Returns how a query selects the rows of each claim table that it locks. */

@@ -53,6 +53,10 @@ public final class ClaimMethodCheck {
         this.claiming = summaries.reaching(this::mayClaim);
     }
 
+    public LastAcknowledgements lastAcknowledgements() {
+        return new LastAcknowledgements(module, steps, summaries);
+    }
+
     public void check(MethodState body, FileFindings findings) {
         new TicketCheck(body, declared, steps).check();
         if (body.place().claims() && !body.code().isEmpty()) {

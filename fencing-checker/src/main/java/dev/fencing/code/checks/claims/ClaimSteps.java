@@ -44,7 +44,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Finds the calls of a method that claim a row, and those that read the epoch of a claim table. */
+/** Finds the calls of a method that claim, lock, read or acknowledge a row of a claim table. */
 final class ClaimSteps {
 
     /**
@@ -77,9 +77,16 @@ final class ClaimSteps {
     /** A call that locks rows of a claim table, itself or in its callee. */
     record Lock(Expression.Call call, RowKeys keys) {}
 
-    private record Steps(List<Claim> claims, List<Read> reads, List<Lock> locks) {
+    /**
+     * A call that changes the row of its own claim, itself or in its callee. {@code isLast} is set if that ends the
+     * claim.
+     */
+    record Acknowledgement(Expression.Call call, RowKeys keys, boolean isLast) {}
+
+    private record Steps(
+            List<Claim> claims, List<Read> reads, List<Lock> locks, List<Acknowledgement> acknowledgements) {
         Steps() {
-            this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+            this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         }
     }
 
@@ -110,6 +117,14 @@ final class ClaimSteps {
         return of(body).locks();
     }
 
+    List<Acknowledgement> acknowledgements(MethodState body) {
+        return of(body).acknowledgements();
+    }
+
+    boolean hasTables() {
+        return !declarations.claims().isEmpty();
+    }
+
     private Steps of(MethodState body) {
         // A recursive call finds no steps.
         Steps earlier = known.putIfAbsent(body, new Steps());
@@ -118,16 +133,13 @@ final class ClaimSteps {
         }
         Steps found = new Steps();
         try {
-            new ClaimValues(body)
-                    .traced()
-                    .filter(any -> !declarations.claims().isEmpty())
-                    .ifPresent(values -> {
-                        for (Expression code : body.callsInOrder()) {
-                            if (!(code instanceof Expression.New)) {
-                                addSteps(body, code, values, found);
-                            }
-                        }
-                    });
+            new ClaimValues(body).traced().filter(any -> hasTables()).ifPresent(values -> {
+                for (Expression code : body.callsInOrder()) {
+                    if (!(code instanceof Expression.New)) {
+                        addSteps(body, code, values, found);
+                    }
+                }
+            });
         } finally {
             known.remove(body);
         }
@@ -172,6 +184,9 @@ final class ClaimSteps {
                                     names.at(call, read.keys()),
                                     read.isSingle()));
                 }
+                inner.acknowledgements()
+                        .forEach(each -> found.acknowledgements()
+                                .add(new Acknowledgement(call, names.at(call, each.keys()), each.isLast())));
                 inner.locks().forEach(lock -> found.locks().add(new Lock(call, names.at(call, lock.keys()))));
             }
         });
@@ -224,6 +239,19 @@ final class ClaimSteps {
                                 tickets(claim.stored().values().stream()),
                                 bound.apply(claim.keys()),
                                 claim.returnsRows())));
+        Search<Boolean> ends = (statements, text, values) -> List.of(statements.endsClaim(text, values));
+        in(use, context, ClaimStatements::acknowledgementsIn)
+                .forEach(keys -> found.acknowledgements()
+                        .add(new Acknowledgement(
+                                call,
+                                bound.apply(keys),
+                                uses.stream()
+                                                        .map(each -> Expansion.strings(each.text())
+                                                                .toList())
+                                                        .distinct()
+                                                        .count()
+                                                <= 1
+                                        && in(use, context, ends).allMatch(each -> each))));
         in(use, context, ClaimStatements::readsIn)
                 .forEach(read -> found.reads()
                         .add(new Read(

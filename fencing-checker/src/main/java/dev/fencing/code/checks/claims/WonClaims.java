@@ -6,6 +6,7 @@ import dev.fencing.code.checks.claims.ClaimValue.Candidate;
 import dev.fencing.code.checks.claims.ClaimValue.Plain;
 import dev.fencing.code.checks.claims.ClaimValue.Range;
 import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.Operation;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
@@ -147,6 +148,13 @@ final class WonClaims {
 
     /** Returns the paths after a call, if it claims or reads an epoch. */
     Optional<List<ClaimPath>> step(Expression.Call call, ClaimPath path) {
+        if (path.claim().isPresent()
+                && path.outcome() == Outcome.NONE
+                && Optional.ofNullable(body.calls().get(call))
+                        .filter(site -> site.is(Operation.FetchesResult.class))
+                        .isPresent()) {
+            return Optional.of(List.of(path.giving(call.name().endsWith("Count") ? Range.ZERO : Plain.EMPTY)));
+        }
         List<ClaimPath> paths = new ArrayList<>();
         List<ClaimSteps.Claim> here = claimsAt(call.span()).toList();
         here.forEach(claim -> paths.addAll(claim(claim, path)));

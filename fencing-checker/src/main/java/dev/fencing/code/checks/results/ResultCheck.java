@@ -1,5 +1,6 @@
 package dev.fencing.code.checks.results;
 
+import dev.fencing.code.checks.claims.LastAcknowledgements;
 import dev.fencing.code.models.effects.Retries;
 import dev.fencing.code.results.Exceptions;
 import dev.fencing.code.results.Mistake;
@@ -15,6 +16,7 @@ import dev.fencing.rule.Rule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reports {@code FencedResultIgnored} and {@code FencedOutSwallowed}. */
@@ -22,17 +24,28 @@ public final class ResultCheck {
 
     private ResultCheck() {}
 
-    public static List<Problem> check(MethodState body, BodyCalls calls, TestedWriteCheck testedWrites) {
+    public static List<Problem> check(
+            MethodState body, BodyCalls calls, TestedWriteCheck testedWrites, LastAcknowledgements last) {
         List<Problem> problems = new ArrayList<>();
         for (Statement code : body.code()) {
             ResultAnalysis analysis = ResultAnalysis.of(code, calls);
+            if (!analysis.defects().isEmpty() && last.findBatches(body)) {
+                analysis = ResultAnalysis.of(code, calls);
+            }
             Stream.concat(analysis.defects().stream(), calls.defectsInCallees().stream())
+                    .filter(defect -> !(isDropped(defect) && last.isAt(body, defect.at())))
                     .map(defect -> describe(defect, body))
                     .forEach(problems::add);
             problems.addAll(testedWrites.check(body, analysis, calls));
             problems.addAll(analysis.throwsAnywhere() ? Retries.check(body, analysis::thrownIn) : List.of());
         }
         return problems;
+    }
+
+    /** A test that does not work is reported even where none is needed, because its author relies on it. */
+    private static boolean isDropped(Defect defect) {
+        return defect.kind() == ResultAnalysis.Kind.IGNORED
+                && Set.of(Mistake.UNUSED, Mistake.LOGGED).contains(defect.mistake());
     }
 
     private static Problem describe(Defect defect, MethodState body) {

@@ -1,0 +1,190 @@
+package dev.fencing.code.checks.claims;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.IdleCalls;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.SourceText;
+import dev.fencing.code.state.CallSite;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Callee;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Tells a job's work from logging, metrics and plain computation. An unknown call counts as work. */
+final class JobWork {
+
+    private final CallGraph graph;
+    private final ClaimSteps steps;
+    private final MethodSummaries summaries;
+    private final Fixpoint<Member, Boolean> working = new Fixpoint<>(member -> Set.of(works(member)));
+    private final Fixpoint<Member, Boolean> ending = new Fixpoint<>(member -> Set.of(onlyEndsClaim(member)));
+    private final Predicate<Callee> throwing;
+
+    JobWork(CallGraph graph, ClaimSteps steps, MethodSummaries summaries) {
+        this.graph = graph;
+        this.steps = steps;
+        this.summaries = summaries;
+        this.throwing = summaries.reaching(callee -> summaries.bodies(callee).stream()
+                .anyMatch(body -> hasThrow(body.code().get(0))));
+    }
+
+    private Callee callee(Member member) {
+        return graph.module().methods().callee(member.in(), member.method());
+    }
+
+    Optional<MethodState> bodyOf(Member member) {
+        return summaries
+                .body(callee(member))
+                .filter(body -> body.types().member().equals(member));
+    }
+
+    /** Whether a call runs one statement that ends a claim, and does no other work. */
+    boolean onlyEndsClaim(MethodState body, Expression call) {
+        List<ClaimSteps.Acknowledgement> here = steps.acknowledgements(body).stream()
+                .filter(each -> each.call().span().equals(call.span()))
+                .toList();
+        return !here.isEmpty()
+                && here.stream().allMatch(ClaimSteps.Acknowledgement::isLast)
+                && targets(body, call).stream()
+                        .noneMatch(target -> ending.get(target).contains(false));
+    }
+
+    private boolean onlyEndsClaim(Member member) {
+        return (member.method().body().isEmpty() && !member.isCompiled())
+                || bodyOf(member)
+                        .filter(body -> body.calls().keySet().stream()
+                                .anyMatch(call -> onlyEndsClaim(body, call)
+                                        && !isIn(body, body.code().get(0), call)))
+                        .isPresent();
+    }
+
+    boolean mayThrow(MethodState body, Expression call) {
+        return Optional.ofNullable(body.calls().get(call))
+                .flatMap(CallSite::callee)
+                .filter(throwing)
+                .isPresent();
+    }
+
+    Predicate<Statement> throwing(MethodState body) {
+        return code -> hasThrow(code) || Trees.find(code, Expression.class).anyMatch(call -> mayThrow(body, call));
+    }
+
+    private static boolean hasThrow(Statement code) {
+        return Trees.find(code, Statement.Throw.class).findAny().isPresent();
+    }
+
+    /** Closing a resource may delete a file or commit, unless it belongs to the statement. */
+    boolean closesResource(MethodState body, Statement code, Expression call) {
+        return Trees.find(code, Statement.Try.class)
+                .filter(attempt -> attempt.span().contains(call.span()))
+                .flatMap(attempt -> attempt.resources().stream())
+                .anyMatch(resource -> !(resource instanceof Statement.Local local
+                        && local.initializer()
+                                .filter(value -> prepares(body, value, call))
+                                .isPresent()));
+    }
+
+    /** Whether code does any work besides the call that acknowledges. */
+    boolean isIn(MethodState body, Statement code, Expression acknowledgement) {
+        return Trees.find(code, Expression.class).anyMatch(each -> is(body, each, acknowledgement));
+    }
+
+    boolean is(MethodState body, Expression code, Expression acknowledgement) {
+        Span at = acknowledgement.span();
+        // The callback that contains the statement has been judged itself.
+        boolean isJudged = code.span().equals(at)
+                || (acknowledgement instanceof Expression.Call runner
+                        && runner.arguments().stream()
+                                .anyMatch(each -> ClaimCallbacks.isCallback(each)
+                                        && each.span().contains(code.span())
+                                        && steps.acknowledgements(body).stream()
+                                                .anyMatch(step -> each.span()
+                                                        .contains(step.call().span()))));
+        return !isJudged && is(body, code) && !prepares(body, code, acknowledgement);
+    }
+
+    /** Whether a library's call only makes or binds the statement, or runs the callback that contains it. */
+    private boolean prepares(MethodState body, Expression code, Expression statement) {
+        if (!isCall(code)
+                || !body.executedBy(code).isEmpty()
+                || !targets(body, code).isEmpty()) {
+            return false;
+        }
+        BodySyntax syntax = body.types().syntax();
+        Expression.Call call = syntax.asCall(code);
+        return syntax.chain(statement).anyMatch(each -> each.span().equals(code.span()))
+                || Optional.ofNullable(body.calls().get(code))
+                        .filter(site -> site.is(Operation.Binds.class))
+                        .isPresent()
+                || (!body.executedBy(statement).isEmpty() && statement.span().contains(code.span()))
+                || (Callbacks.runsOnce(call.name())
+                        && call.arguments().stream()
+                                .anyMatch(each -> each instanceof Expression.Lambda
+                                        && each.span().contains(statement.span())));
+    }
+
+    private boolean is(MethodState body, Expression code) {
+        Budget.spend(10);
+        if (code instanceof Expression.Assignment assignment) {
+            // A field may be an entity's, or tell other code that the job is done.
+            return body.types().syntax().variable(assignment.target()).isEmpty();
+        } else if (!isCall(code)) {
+            return code instanceof Expression.TooDeep
+                    || Trees.changedBy(code)
+                            .filter(target ->
+                                    body.types().syntax().variable(target).isEmpty())
+                            .isPresent();
+        }
+        TypedBody typed = graph.body(body.types().member());
+        Expression.Call call = body.types().syntax().asCall(code);
+        String owner = code instanceof Expression.New created ? body.qualified(created.type()) : typed.owner(call);
+        Optional<CallSite> site = Optional.ofNullable(body.calls().get(code));
+        if (site.filter(CallSite::logs).isPresent()) {
+            return IdleCalls.mayWriteFile(
+                    owner,
+                    call.receiver()
+                            .map(each -> SourceText.compact(body.file(), each.span()))
+                            .orElse(""));
+        } else if (site.flatMap(CallSite::callee).filter(Callee::claims).isPresent()
+                || (code instanceof Expression.New && IdleCalls.isException(owner))) {
+            return false;
+        }
+        List<Member> targets = targets(body, code);
+        if (!targets.isEmpty()) {
+            return targets.stream().anyMatch(target -> working.get(target).contains(true));
+        }
+        boolean isGetter = code instanceof Expression.Call
+                && call.arguments().isEmpty()
+                && typed.field(call).isPresent();
+        return !isGetter && !IdleCalls.has(owner, call.name());
+    }
+
+    private boolean works(Member member) {
+        return bodyOf(member)
+                .map(body -> Trees.find(body.code().get(0), Expression.class).anyMatch(each -> is(body, each)))
+                .orElse(true);
+    }
+
+    private List<Member> targets(MethodState body, Expression call) {
+        return graph.body(body.types().member()).targets(body.types().syntax().asCall(call));
+    }
+
+    private static boolean isCall(Expression code) {
+        return code instanceof Expression.Call
+                || code instanceof Expression.New
+                || code instanceof Expression.Reference;
+    }
+}

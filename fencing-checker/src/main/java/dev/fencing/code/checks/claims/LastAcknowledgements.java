@@ -1,0 +1,237 @@
+package dev.fencing.code.checks.claims;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.cfg.Taint;
+import dev.fencing.code.dataflow.EpochFields;
+import dev.fencing.code.execution.DeclaredTransactions;
+import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.resolve.EpochTypes;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.proof.claim.RowKeys;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the results on which nothing depends. A statement that ends a claim needs no test if nothing else commits with
+ * it, and if in every caller only logging, a throw or another job follows.
+ */
+public final class LastAcknowledgements {
+
+    /**
+     * What has happened between the start and the end of the code that contains the statement.
+     *
+     * @param hasWorked whether it may have written something, which a transaction around it would commit
+     * @param hasClaimed whether it takes the claim itself, so that running it again is another job
+     * @param mayThrow whether it may throw after the statement
+     */
+    private record Passed(boolean hasWorked, boolean hasClaimed, boolean mayThrow) {}
+
+    private final ClaimSteps steps;
+    private final CallGraph graph;
+    private final JobWork work;
+    private final Fixpoint<Exit, Boolean> exits =
+            new Fixpoint<>(exit -> Set.of(endsInCallers(exit.member(), exit.passed())));
+
+    private record Exit(Member member, Passed passed) {}
+
+    LastAcknowledgements(ProgramIndex module, ClaimSteps steps, MethodSummaries summaries) {
+        this.steps = steps;
+        this.graph = CallGraph.of(module);
+        this.work = new JobWork(graph, steps, summaries);
+    }
+
+    /** Whether the result of the call at a position, or of the statement of a mapper's method, may be dropped. */
+    public boolean isAt(MethodState body, Span at) {
+        if (!steps.hasTables() || body.place().method().isEmpty()) {
+            return false;
+        }
+        return Budget.separately(() ->
+                        body.code().isEmpty() ? isLastInCallers(body.types().member()) : isLast(body, at))
+                .orElse(false);
+    }
+
+    /** Records the loops over the rows of one ticket as separate jobs, and returns whether there is a new one. */
+    public boolean findBatches(MethodState body) {
+        if (!EpochTypes.of(body.module()).hasTickets() || body.place().method().isEmpty()) {
+            return false;
+        }
+        BodySyntax syntax = body.types().syntax();
+        Stream<Span> loops = syntax.nodes(Statement.Loop.class)
+                .filter(loop -> loop.over()
+                        .filter(over -> checksEach(body, over, loop.body().span()))
+                        .isPresent())
+                .map(Statement::span);
+        Stream<Span> callbacks = syntax.nodes(Expression.Lambda.class)
+                .filter(lambda -> syntax.consumer(lambda)
+                        .flatMap(Expression.Call::receiver)
+                        .filter(over -> checksEach(body, over, lambda.span()))
+                        .isPresent())
+                .map(Expression::span);
+        return body.claimLoops().addAll(Stream.concat(loops, callbacks).toList());
+    }
+
+    /** Whether each statement that checks a claim in a loop selects the loop's element by its own key. */
+    private boolean checksEach(MethodState body, Expression over, Span iteration) {
+        String element = new KeyNames(body).of(over);
+        List<RowKeys> checked = Stream.concat(
+                        steps.acknowledgements(body).stream()
+                                .filter(each -> iteration.contains(each.call().span()))
+                                .map(ClaimSteps.Acknowledgement::keys),
+                        steps.locks(body).stream()
+                                .filter(each -> iteration.contains(each.call().span()))
+                                .map(ClaimSteps.Lock::keys))
+                .toList();
+        return !checked.isEmpty()
+                && checked.stream()
+                        .allMatch(keys -> keys.table().hasTicket()
+                                && keys.selectsOneRow()
+                                && keys.names()
+                                        .anyMatch(name -> name.equals(element)
+                                                || (Names.parent(name).equals(element)
+                                                        && keys.values()
+                                                                .containsKey(Names.snakeCase(Names.simple(name))))));
+    }
+
+    private boolean isLastInCallers(Member mapper) {
+        List<Links.Link> links = Links.of(graph).to(mapper);
+        return !links.isEmpty()
+                && links.stream()
+                        .allMatch(link -> work.bodyOf(link.caller())
+                                .filter(caller -> isLast(caller, link.call().span()))
+                                .isPresent());
+    }
+
+    private boolean isLast(MethodState body, Span at) {
+        return callAt(body, at)
+                .map(call -> work.onlyEndsClaim(body, call)
+                        && endsAfter(body, call, new Passed(false, false, work.mayThrow(body, call))))
+                .orElseGet(() -> body.inlined().values().stream()
+                        .anyMatch(helper ->
+                                helper.file().path().equals(body.file().path()) && isLast(helper, at)));
+    }
+
+    private static Optional<Expression> callAt(MethodState body, Span at) {
+        return body.calls().keySet().stream()
+                .filter(call -> call.span().equals(at))
+                .findFirst();
+    }
+
+    private boolean endsAfter(MethodState body, Expression call, Passed inside) {
+        if (call instanceof Expression.Reference) {
+            return endsAfterCallback(body, call, inside);
+        }
+        Optional<Expression> closure = body.types().syntax().enclosingClosure(call);
+        if (closure.isPresent() && !(closure.get() instanceof Expression.Lambda)) {
+            return false;
+        }
+        findBatches(body);
+        Statement code = closure.orElse(null) instanceof Expression.Lambda lambda
+                ? lambda.body()
+                : body.code().get(0);
+        List<Statement> following = new FollowingCode(
+                        call.span(),
+                        loop -> inside.hasClaimed()
+                                || body.claimLoops().contains(loop.span())
+                                || claimsItself(body, loop.body(), call),
+                        work.throwing(body))
+                .in(code, inside.mayThrow());
+        if (following.stream().anyMatch(each -> each.span().contains(call.span()) || work.isIn(body, each, call))
+                || Trees.find(code, Expression.class)
+                        .anyMatch(
+                                each -> FollowingCode.completesStatement(code, call, each) && work.is(body, each, call))
+                || work.closesResource(body, code, call)) {
+            return false;
+        }
+        Passed passed = new Passed(
+                inside.hasWorked() || work.isIn(body, code, call),
+                inside.hasClaimed() || claimsItself(body, code, call),
+                inside.mayThrow() || following.stream().anyMatch(work.throwing(body)));
+        return closure.map(callback -> endsAfterCallback(body, callback, passed))
+                .orElseGet(() ->
+                        !exits.get(new Exit(body.types().member(), passed)).contains(false));
+    }
+
+    /** Whether a call gets its job, or the ticket that it presents, from a claim in some code. */
+    private boolean claimsItself(MethodState body, Statement code, Expression call) {
+        Set<Span> claims = steps.claims(body).stream()
+                .map(claim -> claim.call().span())
+                .filter(code.span()::contains)
+                .collect(Collectors.toSet());
+        Stream<Span> tickets = steps.claims(body).stream()
+                .filter(claim ->
+                        claims.contains(claim.call().span()) && !claim.tickets().isEmpty())
+                .flatMap(claim -> claim.call().arguments().stream())
+                .flatMap(argument -> body.types().syntax().initialValue(argument).stream())
+                .map(Expression::span);
+        return !claims.isEmpty()
+                && new Taint(
+                                code,
+                                Set.of(),
+                                Stream.concat(claims.stream(), tickets).collect(Collectors.toSet()))
+                        .reaches(call.span());
+    }
+
+    private boolean endsAfterCallback(MethodState body, Expression callback, Passed passed) {
+        Expression.Call runner = body.types().syntax().consumer(callback).orElse(null);
+        if (runner == null || !graph.body(body.types().member()).targets(runner).isEmpty()) {
+            return false;
+        }
+        String owner =
+                runner.receiver().map(each -> body.types().type(each).name()).orElse("");
+        boolean isTask =
+                Callbacks.takesRunnable(owner, "execute") && runner.name().matches("execute|submit");
+        if (runner.name().equals("forEach")) {
+            boolean takesJob = callback instanceof Expression.Reference
+                    && ClaimSteps.callee(body, callback)
+                            .filter(callee -> callee.parameterTypes().stream()
+                                    .anyMatch(EpochFields.of(body.module())::hasClaimField))
+                            .isPresent();
+            return (takesJob || passed.hasClaimed() || body.claimLoops().contains(callback.span()))
+                    && endsAfter(body, runner, passed);
+        }
+        // Any other method that runs a callback may run it in a transaction.
+        return (isTask
+                        || runner.name().equals("ifPresent")
+                        || (Callbacks.runsOnce(runner.name()) && !passed.hasWorked()))
+                && endsAfter(body, runner, passed);
+    }
+
+    private boolean endsInCallers(Member member, Passed passed) {
+        List<Links.Link> links = Links.of(graph).to(member);
+        boolean hasUnknownCaller = links.isEmpty() || EntryPoints.of(graph).isCalledByFramework(member);
+        if (passed.hasWorked()
+                && new DeclaredTransactions(graph).written(member).isPresent()) {
+            return false;
+        }
+        // A caller that passed the claim may have begun a transaction, or may take the result for a success.
+        if (hasUnknownCaller
+                && !passed.hasClaimed()
+                && (passed.hasWorked() || !member.method().isVoid())) {
+            return false;
+        }
+        return links.stream()
+                .allMatch(link -> work.bodyOf(link.caller())
+                        // After a listener, the other listeners of its event run.
+                        .filter(any ->
+                                graph.body(link.caller()).targets(link.call()).contains(member))
+                        .flatMap(caller ->
+                                callAt(caller, link.call().span()).filter(call -> endsAfter(caller, call, passed)))
+                        .isPresent());
+    }
+}
