@@ -43,7 +43,7 @@ UPDATE jobs SET status = 'done' WHERE id = :job AND (lease_epoch = :epoch OR wor
 
 UPDATE jobs j SET status = 'done' FROM report r WHERE r.job_id = j.id AND j.id = :job AND j.lease_epoch = :epoch;
 
--- expect: UnfencedAcknowledgement
+-- expect in a script: UnfencedAcknowledgement
 UPDATE jobs SET priority = 9 WHERE id = :job;
 
 -- expect: UnfencedAcknowledgement

@@ -6,6 +6,7 @@ import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CallPaths.Place;
 import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Interleaving;
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.StatementDigest;
 import java.util.Comparator;
@@ -32,6 +33,7 @@ final class Occurrences {
 
     private final UnaryOperator<String> names;
     private final Set<String> recorded;
+    private final Set<String> fingerprints;
     private final List<String> undeclared;
     private final Map<String, Fingerprints> files = new HashMap<>();
     private final Map<String, Migrations> migrations = new HashMap<>();
@@ -45,13 +47,54 @@ final class Occurrences {
                 .sorted()
                 .toList();
         this.names = names;
+        this.fingerprints =
+                baseline.entries().stream().map(BaselineEntry::fingerprint).collect(Collectors.toSet());
     }
 
     Stream<Occurrence> of(Fingerprint fingerprint) {
         Finding finding = fingerprint.finding();
         return finding.paths()
                 .map(paths -> PathIdentity.of(finding, paths).stream().flatMap(each -> ofPath(fingerprint, each)))
-                .orElseGet(() -> ofFinding(fingerprint));
+                .orElseGet(() -> ofFinding(fingerprint).flatMap(this::withPartners));
+    }
+
+    /**
+     * A fault between statements has an occurrence for each partner, so that a new partner is reported. One more says
+     * that the partners are listed. A release that judged each statement alone wrote none, and its entry accepts all.
+     */
+    private Stream<Occurrence> withPartners(Occurrence own) {
+        BaselineEntry entry = own.entry();
+        Optional<Interleaving> order = own.finding().finding().order();
+        if (order.isEmpty()
+                || !entry.owner().isOfFinding()
+                || (fingerprints.contains(entry.fingerprint())
+                        && !fingerprints.contains(hash(entry.fingerprint(), "")))) {
+            return Stream.of(own);
+        }
+        return Stream.concat(
+                Stream.of(own, withPartner(own, "", "only with the listed statements")),
+                order.get().partners().stream()
+                        .map(partner -> withPartner(own, partner.hash(), "with " + partner.text())));
+    }
+
+    private static Occurrence withPartner(Occurrence own, String partner, String text) {
+        BaselineEntry entry = own.entry();
+        return new Occurrence(
+                new BaselineEntry(
+                        entry.path(),
+                        entry.rule(),
+                        hash(entry.fingerprint(), partner),
+                        1,
+                        BaselineEntry.printable(text),
+                        entry.version(),
+                        entry.table(),
+                        entry.owner()),
+                own.position(),
+                NO_JOB,
+                own.finding(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** A finding that is the same whoever runs its code has an occurrence of its own, and one for each job. */

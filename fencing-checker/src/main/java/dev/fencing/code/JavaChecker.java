@@ -6,6 +6,7 @@ import dev.fencing.code.checks.FileEvaluator;
 import dev.fencing.code.checks.MemberChecker;
 import dev.fencing.code.checks.advice.RequestAdvice;
 import dev.fencing.code.checks.claims.ClaimEntityCheck;
+import dev.fencing.code.checks.claims.LockedQueryCheck;
 import dev.fencing.code.checks.claims.WorkerCallCheck;
 import dev.fencing.code.checks.entities.OrmRules;
 import dev.fencing.code.checks.file.DeclaredSql;
@@ -57,6 +58,7 @@ import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.check.UpdateCountRules;
+import dev.fencing.rule.context.Protocols;
 import dev.fencing.rule.result.Results;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
@@ -88,6 +90,11 @@ public final class JavaChecker {
     private final ProgramIndex module;
     private final Declarations declarations;
     private final SqlChecker checker;
+    private final Protocols protocols;
+
+    /** Whether the statements of the claim tables are still to be collected, because no caller does that. */
+    private boolean mustCollect;
+
     private final EntityQueries queries;
     private final MethodSummaries summaries;
     private final Demand demand;
@@ -101,6 +108,7 @@ public final class JavaChecker {
     private final JobStartCheck jobStarts;
     private final ClaimEntityCheck claimEntities;
     private final WorkerCallCheck workerCalls;
+    private final LockedQueryCheck lockedQueries;
     private final UnreadCodeCheck unreadCode;
     private final RequestAdvice requestAdvice;
     private final LocalDate today;
@@ -173,8 +181,14 @@ public final class JavaChecker {
         this.mapperSql = surroundings.mapperSql();
         this.module = module;
         this.declarations = declarations;
-        this.checker = InternalAccess.engine(checker).withCounters(SharedCounters.in(module, declarations));
-        this.queries = EntityQueries.of(Entities.of(module), declarations, this.checker.indirect(), today);
+        Optional<Protocols> shared = InternalAccess.engine(checker).protocols();
+        this.protocols = shared.orElseGet(() -> new Protocols(declarations, !seesBuild));
+        this.mustCollect = shared.isEmpty() && !declarations.claims().isEmpty();
+        this.checker = InternalAccess.engine(checker)
+                .addingTo(protocols)
+                .withCounters(SharedCounters.in(module, declarations));
+        this.queries =
+                EntityQueries.of(Entities.of(module), declarations, this.checker.indirect(), this.checker, today);
         DeclaredSql declaredSql = new DeclaredSql(module, mapperSql, surroundings.unreliable());
         this.summaries = new MethodSummaries(
                 module,
@@ -195,7 +209,8 @@ public final class JavaChecker {
         this.pathCheck = new PathCheck(orm, paths, checkedWrites, followsPaths, seesBuild);
         this.unreadCode = new UnreadCodeCheck(orm.graph(), paths, demand);
         this.jobStarts = new JobStartCheck(orm, paths);
-        this.claimEntities = new ClaimEntityCheck(module, declarations, mapperSql.keySet());
+        this.claimEntities = new ClaimEntityCheck(module, declarations, mapperSql.keySet(), protocols);
+        this.lockedQueries = new LockedQueryCheck(declaredSql, queries);
         this.workerCalls = new WorkerCallCheck(declaredSql, declarations, queries, summaries);
         this.requestAdvice = new RequestAdvice(orm.graph(), declarations);
         this.today = today;
@@ -214,6 +229,7 @@ public final class JavaChecker {
 
     /** Returns the findings of a file in source order. */
     public CheckResult check(SourceFile file) {
+        collectProtocols();
         if (!declarations.isEmpty()) {
             if (Diagnostics.evaluatesAll()) {
                 return checkEveryMember(file);
@@ -234,7 +250,36 @@ public final class JavaChecker {
      * Returns the same as {@link #check}, but slowly: it also evaluates the members that cannot write. For diagnosis.
      */
     public CheckResult checkEveryMember(SourceFile file) {
+        collectProtocols();
         return finish(file, evaluate(file, member -> true));
+    }
+
+    /** javac asks for one file at a time, but a statement of a claim table is judged with those of all files. */
+    private void collectProtocols() {
+        if (!mustCollect) {
+            return;
+        }
+        mustCollect = false;
+        Map<String, String> texts = new HashMap<>();
+        module.files().forEach(file -> texts.put(file.path(), file.text()));
+        protocols.locateBy((path, offset) -> 1
+                + (int) texts.getOrDefault(path, "")
+                        .chars()
+                        .limit(offset)
+                        .filter(c -> c == '\n')
+                        .count());
+        for (SourceFile file : module.files()) {
+            try {
+                selected(file).ifPresent(members -> pending.put(file, evaluate(file, members)));
+            } catch (RuntimeException | StackOverflowError e) {
+                // It is thrown again when this file is checked.
+                protocols.addUnread(Optional.empty(), file.path());
+            }
+        }
+        if (protocols.settle()) {
+            pending.clear();
+            writes.clear();
+        }
     }
 
     JobSurvey survey() {
@@ -396,12 +441,14 @@ public final class JavaChecker {
                 .flatMap(member -> member.bodies().stream())
                 .toList();
         rules.checkFile(bodies, unexplained);
+        lockedQueries.check(file, bodies, rules.found());
         claimEntities.check(file, bodies, () -> MemberChecker.statements(bodies), rules.found());
         evaluated.forEach(new BudgetCheck(demand, rules.found())::check);
         Diagnostics.record(() -> evaluated.stream()
                 .filter(EvaluatedMember::hasCode)
                 .map(member -> Diagnostics.line(member.name(), member.budget()))
                 .collect(Collectors.joining()));
+        rules.found().withAllowed().forEach(each -> protocols.addIfUnread(each.rule(), each.table(), file.path()));
         writes.put(file, rules.writes());
         listed.put(file.path(), rules.found().sites());
         return new Local(

@@ -17,10 +17,12 @@ public record CheckResult(List<Finding> findings, List<WriteSite> sites) {
 
     /**
      * Whether there are no findings other than {@link Rule#UnfencedInsert}. Callers run further checks only on accepted
-     * SQL, and that warning must not prevent those checks.
+     * SQL, and that warning must not prevent those checks. Neither must a finding that depends on other statements.
      */
     public boolean isAccepted() {
-        return findings.stream().allMatch(finding -> finding.rule() == Rule.UnfencedInsert);
+        return findings.stream()
+                .allMatch(finding ->
+                        finding.rule() == Rule.UnfencedInsert || finding.order().isPresent());
     }
 
     public CheckResult and(CheckResult other) {

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * @param indirection the foreign keys and triggers that it concerns, for internal use; {@link #equals} ignores them
  * @param fixKind what the remedy asks for, for internal use; {@link #equals} ignores it
  * @param code the Java code that it is about, for internal use; {@link #equals} ignores it
+ * @param order the order of statements that shows it, for internal use; {@link #equals} ignores it
  */
 public record Finding(
         Rule rule,
@@ -39,10 +40,43 @@ public record Finding(
         Optional<CallPaths> paths,
         Optional<Indirection> indirection,
         FixKind fixKind,
-        Optional<CodeSummary> code) {
+        Optional<CodeSummary> code,
+        Optional<Interleaving> order) {
 
     public Finding {
         edits = List.copyOf(edits);
+    }
+
+    /** Creates a finding that does not depend on other statements. */
+    public Finding(
+            Rule rule,
+            String path,
+            int start,
+            int end,
+            Optional<String> table,
+            String message,
+            Optional<String> remedy,
+            List<Edit> edits,
+            Optional<StatementDigest> statement,
+            Optional<CallPaths> paths,
+            Optional<Indirection> indirection,
+            FixKind fixKind,
+            Optional<CodeSummary> code) {
+        this(
+                rule,
+                path,
+                start,
+                end,
+                table,
+                message,
+                remedy,
+                edits,
+                statement,
+                paths,
+                indirection,
+                fixKind,
+                code,
+                Optional.empty());
     }
 
     /** Creates a finding without a summary of its code. */
@@ -224,6 +258,11 @@ public record Finding(
         return with(copy -> copy.indirection = other);
     }
 
+    /** Returns a copy with the order of statements that shows it. For internal use. */
+    public Finding shownBy(Optional<Interleaving> other) {
+        return with(copy -> copy.order = other);
+    }
+
     /** Returns a copy with a summary of its code. For internal use. */
     public Finding in(CodeSummary summary) {
         return with(copy -> copy.code = Optional.of(summary));
@@ -286,7 +325,8 @@ public record Finding(
                 copy.paths,
                 copy.indirection,
                 copy.fixKind,
-                copy.code);
+                copy.code,
+                copy.order);
     }
 
     /** A mutable copy, so that each method names only the components that it changes. */
@@ -303,5 +343,6 @@ public record Finding(
         private Optional<Indirection> indirection = Finding.this.indirection;
         private FixKind fixKind = Finding.this.fixKind;
         private Optional<CodeSummary> code = Finding.this.code;
+        private Optional<Interleaving> order = Finding.this.order;
     }
 }

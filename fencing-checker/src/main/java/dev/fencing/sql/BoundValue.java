@@ -15,9 +15,23 @@ import java.util.function.Function;
  * @param selected the query column from which the base value was read earlier in the same transaction
  * @param constant the value, if it is the same in every execution
  * @param kind how the value was produced, as far as that is known
+ * @param read the query column from which the base value was read, in whichever transaction; for internal use
+ * @param choices the constants of which the value is one, if there are several; for internal use
  */
 public record BoundValue(
-        String identity, long increment, Optional<Selected> selected, Optional<Constant> constant, Kind kind) {
+        String identity,
+        long increment,
+        Optional<Selected> selected,
+        Optional<Constant> constant,
+        Kind kind,
+        Optional<Selected> read,
+        List<Constant> choices) {
+
+    /** Creates a value that is no choice of constants, and that was not read in another transaction. */
+    public BoundValue(
+            String identity, long increment, Optional<Selected> selected, Optional<Constant> constant, Kind kind) {
+        this(identity, increment, selected, constant, kind, Optional.empty(), List.of());
+    }
 
     /** Creates a value that is not constant. If {@code incremented}, the increment is 1. */
     public BoundValue(String identity, boolean incremented, Optional<Selected> selected) {

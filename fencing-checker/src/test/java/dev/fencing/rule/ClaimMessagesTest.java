@@ -34,7 +34,7 @@ final class ClaimMessagesTest {
     @Test
     void theFixForACancellationNeedsNoEpoch() {
         String cancel = "UPDATE jobs SET status = 'cancelled' WHERE id = :id ";
-        String condition = "AND (status NOT IN ('claimed') OR lease_expires_at < CURRENT_TIMESTAMP)";
+        String condition = "AND (status NOT IN ('claimed'))";
 
         assertThat(findings(cancel).get(0).remedy().orElseThrow())
                 .contains(condition)
@@ -85,7 +85,7 @@ final class ClaimMessagesTest {
     @Test
     void numericStatusGetsFixesForCallersWithAndWithoutAnEpoch() {
         String cancel = "UPDATE n SET phase = 9 WHERE id = :i ";
-        String condition = "AND (phase NOT IN (1, 2) OR due < CURRENT_TIMESTAMP - INTERVAL '<timeout>' SECOND)";
+        String condition = "AND (phase IN (1, 2) AND due < CURRENT_TIMESTAMP - INTERVAL '<timeout>' SECOND)";
 
         assertThat(fix(cancel)).contains("gen = :epoch", condition);
         assertThat(findings(cancel + condition)).isEmpty();

@@ -16,6 +16,7 @@ import dev.fencing.driver.verdict.CheckedModule;
 import dev.fencing.driver.verdict.Selection;
 import dev.fencing.input.file.FileTree;
 import dev.fencing.report.Report;
+import dev.fencing.rule.context.Protocols;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -27,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -222,10 +224,17 @@ public final class BuildRun {
             Set<String> groups = build.checked().stream()
                     .map(each -> each.module().tableGroup())
                     .collect(Collectors.toSet());
+            Map<String, Optional<Protocols>> protocols = new HashMap<>();
             for (Program program : build.programs()) {
                 if (groups.contains(program.tableGroup()) && !program.judged().isEmpty()) {
+                    Optional<Protocols> shared = program.servesTests()
+                            ? Optional.empty()
+                            : protocols.computeIfAbsent(
+                                    program.tableGroup(),
+                                    group -> ProgramCheck.sharedProtocols(build, group, today, progress));
+                    ProgramCheck check = new ProgramCheck(build, program, today, progress);
                     Map<LoadedModule, ProgramCheck.Found> found =
-                            new ProgramCheck(build, program, today, progress).run();
+                            shared.map(check::run).orElseGet(check::run);
                     progress.now("preparing the report");
                     hasTables |= !build.declarations(program).isEmpty();
                     ModuleReports reporter = new ModuleReports(build, program, today);

@@ -1,13 +1,14 @@
 package dev.fencing.report;
 
 import dev.fencing.rule.CallPaths;
+import dev.fencing.rule.Interleaving;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** A whole chain of calls from an entry point to a write, as report files show it. */
-record CallChain(List<Call> calls) {
+/** A whole chain of calls from an entry point to a write, or an order of statements, as report files show it. */
+record CallChain(List<Call> calls, boolean isOrder) {
 
     /** GitHub rejects a result whose chains are too long in all. The list of entry points has every one. */
     private static final int MAX_CHAINS = 30;
@@ -39,13 +40,28 @@ record CallChain(List<Call> calls) {
                         .map(write -> CallPaths.chain(entry, write)));
         return Stream.concat(toWrites, fromEntries)
                 .map(chain -> new CallChain(
-                        chain.stream().map(place -> call(place, paths, lines)).toList()))
+                        chain.stream().map(place -> call(place, paths, lines)).toList(), false))
                 .distinct()
                 .limit(Math.max(MAX_CHAINS, found.writes().size()))
                 .toList();
     }
 
+    /** Returns the steps of an order of statements, which reports show like calls. */
+    static CallChain of(Interleaving order, UnaryOperator<String> paths) {
+        return new CallChain(
+                order.steps().stream()
+                        .map(step -> new Call(
+                                Printable.clean(step.what()),
+                                step.line() == 0 ? "" : paths.apply(step.path()),
+                                step.line()))
+                        .toList(),
+                true);
+    }
+
     String summary() {
+        if (isOrder) {
+            return "The shortest order that shows it";
+        }
         return calls.get(0).member()
                 + (calls.size() > 1 ? " to " + calls.get(calls.size() - 1).member() : "");
     }

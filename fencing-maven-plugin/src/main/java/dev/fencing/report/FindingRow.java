@@ -65,7 +65,10 @@ record FindingRow(
                 Excerpt.of(path, reported.lines(), finding.start()),
                 reported.fingerprint().current(),
                 reported.fingerprint().legacy(),
-                finding.paths().map(each -> CallChain.of(each, paths, lines)).orElse(List.of()));
+                finding.order()
+                        .map(each -> List.of(CallChain.of(each, paths)))
+                        .or(() -> finding.paths().map(each -> CallChain.of(each, paths, lines)))
+                        .orElse(List.of()));
     }
 
     /**
@@ -108,6 +111,10 @@ record FindingRow(
 
     boolean hasChains() {
         return chains.stream().anyMatch(chain -> chain.calls().size() > 1);
+    }
+
+    String chainsTitle() {
+        return chains.stream().anyMatch(CallChain::isOrder) ? "Order of statements" : "Call chains";
     }
 
     boolean hasFix() {

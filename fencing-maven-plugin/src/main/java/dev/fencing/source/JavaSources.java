@@ -214,15 +214,16 @@ public final class JavaSources {
     }
 
     /** Checks the JPQL and HQL writes in mapping files. */
-    public CheckResult checkQueries(List<SqlSource> queries, Declarations declarations, LocalDate today) {
-        MappedQueries rules = new MappedQueries(index(), declarations, today);
+    public CheckResult checkQueries(
+            List<SqlSource> queries, Declarations declarations, FenceChecker checker, LocalDate today) {
+        MappedQueries rules = new MappedQueries(index(), declarations, checker, today);
         return queries.stream().map(rules::check).reduce(CheckResult.empty(), CheckResult::and);
     }
 
     /** Checks the statements that a program looks up by name, which may be SQL or JPQL. */
     public CheckResult checkLookedUp(
             List<SqlSource> texts, Declarations declarations, FenceChecker checker, LocalDate today) {
-        MappedQueries rules = new MappedQueries(index(), declarations, today);
+        MappedQueries rules = new MappedQueries(index(), declarations, checker, today);
         return SharedAllowances.of(
                 texts,
                 texts.stream()
@@ -238,7 +239,7 @@ public final class JavaSources {
 
     /** Returns the queries that cannot be checked, because the class of the entity that they write is missing. */
     public List<SqlSource> ofUnknownEntities(List<SqlSource> queries, Declarations declarations, LocalDate today) {
-        MappedQueries rules = new MappedQueries(index(), declarations, today);
+        MappedQueries rules = new MappedQueries(index(), declarations, new FenceChecker(declarations, today), today);
         return queries.stream().filter(query -> !rules.isKnown(query)).toList();
     }
 

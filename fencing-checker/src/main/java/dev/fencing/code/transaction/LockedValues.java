@@ -109,7 +109,26 @@ public final class LockedValues {
                 total,
                 column.flatMap(each -> selected(each, writes)).or(() -> passed.flatMap(BoundValue::selected)),
                 evaluated.constant(source),
-                kind(source));
+                kind(source),
+                column.flatMap(this::selected),
+                choices(source));
+    }
+
+    /** Returns the constants that a value may be, or none if it may be anything else. */
+    private List<BoundValue.Constant> choices(Expression value) {
+        Optional<Expression> named = value instanceof Expression.Call call
+                        && call.name().equals("name")
+                        && call.arguments().isEmpty()
+                ? call.receiver()
+                : Optional.empty();
+        List<Optional<BoundValue.Constant>> all = variables.syntax().sources().ends(named.orElse(value)).stream()
+                .map(end -> end instanceof Expression.Text text
+                        ? Optional.of(BoundValue.Constant.string(text.text().text()))
+                        : evaluated.constant(end))
+                .toList();
+        return all.size() > 1 && all.stream().allMatch(Optional::isPresent)
+                ? all.stream().flatMap(Optional::stream).toList()
+                : List.of();
     }
 
     /** Describes a locked column as the callee sees it to which it is passed. */

@@ -1,13 +1,16 @@
 package dev.fencing.proof.claim;
 
+import dev.fencing.proof.EpochNames;
 import dev.fencing.proof.EpochUse;
 import dev.fencing.proof.ProofRules;
 import dev.fencing.proof.Scope;
+import dev.fencing.proof.fence.ClaimCheck;
 import dev.fencing.proof.fence.InsertProof;
 import dev.fencing.proof.fence.InsertedRows;
 import dev.fencing.proof.fence.MergeProof;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.Select;
+import dev.fencing.sql.syntax.TableSource;
 import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.write.Assignment;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -35,6 +39,9 @@ public final class ClaimProof {
     private final ClaimSetting setting;
     private final Set<LeaseEvidence> evidence = EnumSet.noneOf(LeaseEvidence.class);
 
+    /** The moves of each part of the write, given whether it is known that no worker runs it. */
+    private final List<Function<Boolean, Stream<Move>>> moves = new ArrayList<>();
+
     private ClaimProof(Write.ToTable write, ClaimTable table, ProofRules rules, ClaimSetting setting) {
         this.setting = setting;
         this.write = write;
@@ -48,20 +55,42 @@ public final class ClaimProof {
     }
 
     /**
-     * Whether a writer without a claim may make an update or delete. It must leave the claim as it is, or end it so
-     * that the holder's next comparison fails.
+     * Returns what a write does as a step of its table's {@link Protocol}.
+     *
+     * @param hasNoClaim whether it is known that no worker runs it
      */
-    public static boolean needsNoClaim(Write.ToTable write, ClaimTable table, ProofRules rules, ClaimSetting setting) {
-        if (!(write instanceof Write.Update update)) {
-            return write instanceof Write.Delete;
+    public static List<Move> moves(
+            Write.ToTable write, ClaimTable table, ProofRules rules, ClaimSetting setting, boolean hasNoClaim) {
+        ClaimProof proof = new ClaimProof(write, table, rules, setting);
+        proof.verdict();
+        return proof.moves.stream().flatMap(part -> part.apply(hasNoClaim)).toList();
+    }
+
+    /** Returns the move of a query that locks a row of the table by its epoch, as a claim check does. */
+    public static Optional<Move> check(Select query, ClaimTable table, EpochNames names, ClaimSetting setting) {
+        for (TableSource each : query.from().sources()) {
+            QuerySource source = new QuerySource(each);
+            boolean locks = !query.locks().isEmpty()
+                    || ClaimCheck.hasLockHint(each)
+                    || names.rules().writesTakeTurns();
+            if (locks && source.table().filter(table.name()::matches).isPresent()) {
+                Scope scope = new Scope(
+                        source.alias(),
+                        Optional.empty(),
+                        table.epochColumn(),
+                        Optional.empty(),
+                        List.of(),
+                        Map.of(),
+                        names);
+                return new Transition(
+                                new RowChange(table, scope, List.of()), List.of(query.where()), List.of(), setting)
+                        .moves(false, false).stream()
+                                .filter(move -> move.role() == Move.Role.HOLDER)
+                                .map(move -> move.by(Move.Role.CHECK))
+                                .findFirst();
+            }
         }
-        Scope scope = new ClaimProof(write, table, rules, setting).scope(update.others());
-        return new ConditionalUpdate(table, scope, setting, setting.assignsInOrder())
-                        .transitions(
-                                RowChange.inlined(update.assignments(), table, setting),
-                                update.condition().parts())
-                        .stream()
-                        .allMatch(Transition::keepsOrEndsClaim);
+        return Optional.empty();
     }
 
     /**
@@ -119,10 +148,12 @@ public final class ClaimProof {
     }
 
     private ClaimVerdict changed(Scope scope, List<Assignment> assignments, List<Tokens> where, boolean inOrder) {
-        return mostSevere(new ConditionalUpdate(table, scope, setting, inOrder)
-                .transitions(RowChange.inlined(assignments, table, setting), where).stream()
-                        .map(this::verdictOn)
-                        .toList());
+        List<Assignment> inlined = RowChange.inlined(assignments, table, setting);
+        moves.add(hasNoClaim -> new ConditionalUpdate(table, scope, setting, inOrder, true)
+                .transitions(inlined, where).stream()
+                        .flatMap(each -> each.moves(assignments.isEmpty(), hasNoClaim).stream()));
+        return mostSevere(new ConditionalUpdate(table, scope, setting, inOrder, false)
+                .transitions(inlined, where).stream().map(this::verdictOn).toList());
     }
 
     private ClaimVerdict verdictOn(Transition transition) {
@@ -189,6 +220,7 @@ public final class ClaimProof {
         boolean takesOver = existing instanceof ClaimVerdict.Sound sound && sound.claims();
         NewRow check = new NewRow(write, table, scope, columns, takesOver, setting);
         rows.forEach(row -> check.leaseEvidence(row).ifPresent(evidence::add));
+        moves.add(any -> check.moves(rows.get(0)));
         return mostSevere(Stream.concat(Stream.of(existing), rows.stream().map(check::verdict))
                 .toList());
     }

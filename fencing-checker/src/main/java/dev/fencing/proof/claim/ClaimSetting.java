@@ -73,6 +73,19 @@ public record ClaimSetting(
                 .orElse(expression);
     }
 
+    /** Returns the literals of which a parameter holds one, or else the expression itself. */
+    List<Tokens> choices(Tokens expression, ClaimTable table) {
+        return parameter(expression)
+                .flatMap(token -> bound.apply(token)
+                        .map(BoundValue::choices)
+                        .filter(all -> !all.isEmpty() && all.stream().allMatch(each -> isStoredAsWritten(each, table)))
+                        .map(all -> all.stream()
+                                .map(each -> expression.standingFor(
+                                        List.of(new Token(each.kind(), token.start(), token.end(), each.value()))))
+                                .toList()))
+                .orElse(List.of(expression));
+    }
+
     /** Whether two expressions are written alike, or are parameters to which the program binds the same value. */
     boolean isSame(Tokens one, Tokens other) {
         // A script gives all its ? the same identity, which says nothing about their values.

@@ -19,7 +19,7 @@ public sealed interface ClaimVerdict {
     record Sound(Optional<Grant> grant, boolean acknowledges, List<EpochUse> uses, boolean startsAtConstant)
             implements ClaimVerdict {
         /** The verdict on a write that neither claims a job nor needs a claim, such as inserting a waiting job. */
-        static final Sound UNCLAIMED = new Sound(Optional.empty(), false, List.of(), false);
+        public static final Sound UNCLAIMED = new Sound(Optional.empty(), false, List.of(), false);
 
         public boolean claims() {
             return grant.isPresent();

@@ -21,8 +21,9 @@ import java.util.Set;
  * clause, so it can be made conditional only in this way.
  *
  * @param inOrder whether {@code SET a = 1, b = a} may give {@code b} the new value of {@code a}, as in MySQL
+ * @param splitsAll whether to split even an update that is correct as a whole
  */
-record ConditionalUpdate(ClaimTable table, Scope scope, ClaimSetting setting, boolean inOrder) {
+record ConditionalUpdate(ClaimTable table, Scope scope, ClaimSetting setting, boolean inOrder, boolean splitsAll) {
 
     /**
      * The maximum number of distinct IF or CASE conditions whose outcomes are enumerated. An assigned value that
@@ -41,6 +42,22 @@ record ConditionalUpdate(ClaimTable table, Scope scope, ClaimSetting setting, bo
      * update that has no such conditions, or is correct without splitting, gives a single transition.
      */
     List<Transition> transitions(List<Assignment> assignments, List<Tokens> where) {
+        for (Assignment status : assignments) {
+            if (status.column().equals(table.statusColumn())) {
+                // The program may bind one of several statuses, and the update is then one of several too.
+                return setting.choices(status.value(), table).stream()
+                        .map(value -> new Assignment(status.qualifier(), status.column(), value, status.added()))
+                        .map(chosen -> assignments.stream()
+                                .map(each -> each.equals(status) ? chosen : each)
+                                .toList())
+                        .flatMap(each -> split(each, where).stream())
+                        .toList();
+            }
+        }
+        return split(assignments, where);
+    }
+
+    private List<Transition> split(List<Assignment> assignments, List<Tokens> where) {
         Map<List<String>, Tokens> distinct = new LinkedHashMap<>();
         assignments.stream()
                 .flatMap(each -> branches(each.value()).stream())
@@ -49,7 +66,7 @@ record ConditionalUpdate(ClaimTable table, Scope scope, ClaimSetting setting, bo
                 .forEach(test -> distinct.putIfAbsent(Equality.key(test), test));
         List<Tokens> tests = distinct.values().stream().limit(MAX_CONDITIONS).toList();
         Transition whole = new Transition(new RowChange(table, scope, assignments), where, List.of(), setting);
-        if (tests.isEmpty() || whole.verdict() instanceof ClaimVerdict.Sound) {
+        if (tests.isEmpty() || (!splitsAll && whole.verdict() instanceof ClaimVerdict.Sound)) {
             return List.of(whole);
         }
         List<Transition> transitions = new ArrayList<>();

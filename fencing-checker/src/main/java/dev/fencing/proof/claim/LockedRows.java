@@ -53,6 +53,9 @@ final class LockedRows {
      */
     private int budget = 64;
 
+    /** Whether a query counts even without a lock, which then only shows what the row was like. */
+    private boolean readsPast;
+
     /** @param required the {@code column = value} tests in the write's condition */
     LockedRows(RowChange change, ClaimSetting setting, Optional<List<EpochUse>> uses, List<Equality> required) {
         this.required = required;
@@ -187,6 +190,38 @@ final class LockedRows {
                 .map(Equality::column)
                 .toList();
         return key.identifies(joined, required, column.required());
+    }
+
+    /**
+     * If the write compares the key and the epoch with those of one row of an earlier query, returns the states in
+     * which that query selects a row.
+     */
+    Optional<Predicate<RowState>> whenEpochWasRead() {
+        return read(table.epochColumn())
+                .filter(epoch -> table.hasTicket()
+                        || table.keyColumns().stream()
+                                .allMatch(column -> read(column)
+                                        .filter(each -> each.row().equals(epoch.row()))
+                                        .isPresent()))
+                .map(Origin::states);
+    }
+
+    private Optional<Origin> read(String column) {
+        return required.stream()
+                .filter(each -> each.column().equals(column))
+                .flatMap(each -> setting
+                        .boundTo(TermParser.parse(each.value()))
+                        .filter(value -> !value.incremented())
+                        .flatMap(BoundValue::read)
+                        .stream())
+                .flatMap(value -> {
+                    LockedRows past =
+                            new LockedRows(change, ClaimSetting.of(value.bound()), Optional.empty(), List.of());
+                    past.readsPast = true;
+                    return past.result(value.query(), value.column()).stream();
+                })
+                .filter(origin -> origin.column().equals(column))
+                .findFirst();
     }
 
     private boolean isSameRow(RoutineLock lock) {
@@ -356,7 +391,8 @@ final class LockedRows {
         if (query.isPresent()) {
             return result(query.get(), column);
         }
-        boolean locked = source.isLockedBy(select)
+        boolean locked = readsPast
+                || source.isLockedBy(select)
                 || (uses.isPresent() && scope.epochNames().rules().writesTakeTurns());
         return locked && table.name().matches(name)
                 ? Optional.of(new Origin(

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Checks a row that is inserted into a claim table. The row must be either an unclaimed job with epoch 0 or the job's
@@ -110,6 +111,14 @@ record NewRow(
                         + (mayClaim
                                 ? ", which is neither a constant nor the next value of a sequence"
                                 : " instead of 0 for an unclaimed row"));
+    }
+
+    /** Returns the move of a row that is inserted as claimed. It finds no existing row. */
+    Stream<Move> moves(Select row) {
+        return verdict(row) instanceof ClaimVerdict.Sound sound && sound.claims()
+                ? RowEffect.of(change(row), true).stream()
+                        .map(effect -> new Move(Move.Role.CLAIM, table, any -> false, effect))
+                : Stream.empty();
     }
 
     private static boolean isConstant(BoundValue value, Term stored) {

@@ -129,7 +129,7 @@ record RowChange(ClaimTable table, Scope scope, List<Assignment> assignments) {
         return assignments.stream().anyMatch(this::isHolder);
     }
 
-    private RelativeTime timeOf(Assignment assignment) {
+    RelativeTime timeOf(Assignment assignment) {
         return RelativeTimeParser.parse(assignment.value(), scope, value -> false);
     }
 

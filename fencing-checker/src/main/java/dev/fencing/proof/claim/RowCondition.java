@@ -109,10 +109,14 @@ final class RowCondition {
             Operator operator =
                     truth ? comparison.operator() : comparison.operator().negated();
             return compared(comparison.left(), operator, comparison.right(), orUnknown)
-                    .and(compared(comparison.right(), operator.mirrored(), comparison.left(), orUnknown));
+                    .and(compared(comparison.right(), operator.mirrored(), comparison.left(), orUnknown))
+                    .and(orUnknown ? ANY : stored(comparison.left(), operator, comparison.right()))
+                    .and(orUnknown ? ANY : stored(comparison.right(), operator.mirrored(), comparison.left()));
         }
         if (expression instanceof BooleanExpression.Distinction distinction) {
-            return atom(distinction.asComparison(distinction.equal() == truth), true, false);
+            // A NULL can pass this test, although it passes no comparison.
+            Predicate<RowState> compared = atom(distinction.asComparison(distinction.equal() == truth), true, false);
+            return row -> compared.test(row.withoutNulls());
         }
         if (expression instanceof BooleanExpression.Between between) {
             Predicate<RowState> low = atom(
@@ -126,7 +130,9 @@ final class RowCondition {
             return between.negated() != truth ? low.and(high) : low.or(high);
         }
         if (expression instanceof BooleanExpression.NullTest test) {
-            return test.negated() == truth ? ANY : isNull(test.operand());
+            return test.negated() == truth
+                    ? isNotNull(test.operand())
+                    : isNull(test.operand()).and(JobRow.test(column(test.operand()), JobRow.NULL::equals));
         }
         return expression instanceof BooleanExpression.Opaque opaque
                         && opaque.why().isEmpty()
@@ -197,9 +203,36 @@ final class RowCondition {
         };
     }
 
+    /** Returns the states in which a comparison can be true of a value that an earlier step has stored. */
+    private Predicate<RowState> stored(Tokens left, Operator operator, Tokens right) {
+        if (isLease(left) && (operator == Operator.GREATER || operator == Operator.GREATER_OR_EQUAL)) {
+            // A paused worker binds a time that has long passed, so only the database's clock shows a running lease.
+            RelativeTime time = RelativeTimeParser.parse(right, scope, this::isLease);
+            if (time.base() == RelativeTime.Base.DATABASE_CLOCK && (!time.mayBeEarlier() || table.hasHeartbeat())) {
+                return JobRow.test(job -> job.lease() == RowState.Lease.RUNNING);
+            }
+        }
+        return column(left).isEmpty() ? ANY : stored(left, operator, status.literal(right));
+    }
+
+    private Predicate<RowState> stored(Tokens column, Operator operator, Optional<String> literal) {
+        return isNotNull(column)
+                .and(JobRow.test(
+                        column(column),
+                        value -> value.equals(JobRow.OTHER)
+                                || literal.isEmpty()
+                                || StatusTest.mayHold(value, operator, literal.get())));
+    }
+
+    private Predicate<RowState> isNotNull(Tokens operand) {
+        return isLease(operand)
+                ? JobRow.test(job -> job.lease() != RowState.Lease.NULL)
+                : JobRow.test(column(operand), value -> !value.equals(JobRow.NULL));
+    }
+
     private Predicate<RowState> isNull(Tokens operand) {
         if (isStatus(operand)) {
-            return row -> row.status().isEmpty();
+            return RowState::mayHaveNullStatus;
         }
         if (isLease(operand)) {
             return row -> row.lease() == RowState.Lease.NULL;
@@ -222,7 +255,12 @@ final class RowCondition {
             return isStatus(test.get().operand()) ? orNull(status.is(test.get().truth() == holds), !holds) : ANY;
         }
         boolean otherTest = TokenCursor.of(tokens).find(0, tokens.size(), "IN", "IS") < tokens.size();
-        return !otherTest && isStatus(tokens) ? orNull(status.is(truth), orUnknown) : ANY;
+        if (!otherTest && isStatus(tokens)) {
+            return orNull(status.is(truth), orUnknown);
+        }
+        return otherTest || orUnknown
+                ? ANY
+                : stored(tokens, truth ? Operator.DIFFERENT : Operator.EQUAL, Optional.of("0"));
     }
 
     /**
@@ -257,12 +295,16 @@ final class RowCondition {
     }
 
     private static Predicate<RowState> orNull(Predicate<RowState> test, boolean mayBeNull) {
-        return mayBeNull ? test.or(row -> row.status().isEmpty()) : test;
+        return mayBeNull ? test.or(RowState::mayHaveNullStatus) : test;
     }
 
     private boolean isStatus(Tokens expression) {
         Tokens value = StatusValue.withoutCast(expression);
-        boolean defaulted = Stream.of("COALESCE", "IFNULL", "NVL", "ISNULL").anyMatch(name -> value.is(0, name));
+        // CONCAT(status, '') keeps a planner from using an index, and may turn NULL into a value as well.
+        boolean defaulted = Stream.of("COALESCE", "IFNULL", "NVL", "ISNULL").anyMatch(name -> value.is(0, name))
+                || (value.is(0, "CONCAT")
+                        && value.size() == 6
+                        && StatusValue.literal(value.part(4, 5)).equals(Optional.of("")));
         Optional<String> column = defaulted && TermParser.parse(value) instanceof Term.Call call
                 ? call.argument(0).flatMap(columns)
                 : column(value);

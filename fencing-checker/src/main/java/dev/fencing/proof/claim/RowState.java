@@ -14,8 +14,15 @@ import java.util.Optional;
  * @param expected whether the status equals a parameter of unknown value, as in {@code status = :expected}
  * @param vacant whether the column in which the write stores the job's holder is NULL
  * @param ownEpoch whether the row's epoch equals the epoch that the writer passes, as in {@code epoch = :epoch}
+ * @param job what else is known, if a {@link Protocol} has led to this state
  */
-record RowState(Optional<String> status, Lease lease, boolean expected, boolean vacant, boolean ownEpoch) {
+record RowState(
+        Optional<String> status,
+        Lease lease,
+        boolean expected,
+        boolean vacant,
+        boolean ownEpoch,
+        Optional<JobRow> job) {
 
     enum Lease {
         NULL,
@@ -39,11 +46,17 @@ record RowState(Optional<String> status, Lease lease, boolean expected, boolean 
         for (Optional<String> status : statuses) {
             for (Lease lease : Lease.values()) {
                 for (int flags = 0; flags < 8; flags++) {
-                    states.add(new RowState(status, lease, (flags & 1) != 0, (flags & 2) != 0, (flags & 4) != 0));
+                    states.add(new RowState(
+                            status, lease, (flags & 1) != 0, (flags & 2) != 0, (flags & 4) != 0, Optional.empty()));
                 }
             }
         }
         return states;
+    }
+
+    boolean mayHaveNullStatus() {
+        return status.isEmpty()
+                && job.map(each -> each.status().equals(JobRow.NULL)).orElse(true);
     }
 
     boolean hasFreeStatus(ClaimTable table) {
@@ -75,5 +88,17 @@ record RowState(Optional<String> status, Lease lease, boolean expected, boolean 
      */
     boolean isClaimable(ClaimTable table) {
         return !isHeld(table) || expected;
+    }
+
+    /** Forgets which values earlier steps have set to NULL. */
+    RowState withoutNulls() {
+        return new RowState(
+                status,
+                lease,
+                expected,
+                vacant,
+                ownEpoch,
+                job.filter(each -> !each.status().equals(JobRow.NULL))
+                        .map(each -> new JobRow(each.status(), Lease.RUNNING)));
     }
 }

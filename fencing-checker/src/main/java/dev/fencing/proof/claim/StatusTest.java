@@ -67,10 +67,12 @@ record StatusTest(ClaimTable table, ClaimSetting setting) {
                 .map(StatusValue::normalize)
                 .filter(status -> mayHold(status, operator, literal.get()))
                 .collect(Collectors.toSet());
-        return row -> row.status().map(claimed::contains).orElse(admitsFree);
+        Predicate<RowState> byName =
+                JobRow.test(job -> !job.status().equals(JobRow.NULL) && mayHold(job.status(), operator, literal.get()));
+        return byName.and(row -> row.status().map(claimed::contains).orElse(admitsFree));
     }
 
-    private static boolean mayHold(String status, Operator operator, String value) {
+    static boolean mayHold(String status, Operator operator, String value) {
         // Only numeric statuses have a known order. The order of names depends on the collation or enum type, so assume
         // that < and > may both be true for two different names.
         Optional<Integer> order = status.equals(value)

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -27,13 +28,32 @@ enum StatusValue {
     CLAIMED;
 
     private static final int MAX_DEPTH = 8;
+    private static final Pattern NUMBER = Pattern.compile("-?\\d{1,30}(\\.\\d{1,30})?");
 
     static StatusValue of(Tokens value, ClaimTable table, Scope scope) {
-        return of(value, table, scope, 0);
+        return outcomes(value, scope)
+                .map(each -> ofOutcome(each, table, scope))
+                .max(Comparator.naturalOrder())
+                .orElse(UNKNOWN);
     }
 
-    private static StatusValue of(Tokens expression, ClaimTable table, Scope scope, int depth) {
+    /** Returns the expressions whose value an expression may have, such as the branches of a CASE. */
+    static Stream<Tokens> outcomes(Tokens value, Scope scope) {
+        return outcomes(value, scope, 0);
+    }
+
+    private static Stream<Tokens> outcomes(Tokens expression, Scope scope, int depth) {
         Tokens value = withoutCast(expression);
+        return derived(TermParser.parse(value), scope)
+                .or(() -> CaseExpression.exhaustiveBranches(value)
+                        .map(all ->
+                                all.stream().map(CaseExpression.Branch::value).toList()))
+                .filter(branches -> depth < MAX_DEPTH && !branches.isEmpty())
+                .map(branches -> branches.stream().flatMap(each -> outcomes(each, scope, depth + 1)))
+                .orElseGet(() -> Stream.of(value));
+    }
+
+    private static StatusValue ofOutcome(Tokens value, ClaimTable table, Scope scope) {
         Optional<String> literal = literal(value);
         if (literal.isPresent()) {
             return isClaimed(literal.get(), table) ? CLAIMED : FREE;
@@ -42,18 +62,7 @@ enum StatusValue {
         if (term instanceof Term.Null || term instanceof Term.Default) {
             return FREE;
         }
-        if (scope.isColumn(term, table.statusColumn())) {
-            return KEPT;
-        }
-        return derived(term, scope)
-                .or(() -> CaseExpression.exhaustiveBranches(value)
-                        .map(all ->
-                                all.stream().map(CaseExpression.Branch::value).toList()))
-                .filter(branches -> depth < MAX_DEPTH)
-                .flatMap(branches -> branches.stream()
-                        .map(each -> of(each, table, scope, depth + 1))
-                        .max(Comparator.naturalOrder()))
-                .orElse(UNKNOWN);
+        return scope.isColumn(term, table.statusColumn()) ? KEPT : UNKNOWN;
     }
 
     static boolean isClaimed(String literal, ClaimTable table) {
@@ -93,7 +102,7 @@ enum StatusValue {
     }
 
     static Optional<BigDecimal> number(String status) {
-        return status.matches("-?\\d{1,30}(\\.\\d{1,30})?") ? Optional.of(new BigDecimal(status)) : Optional.empty();
+        return NUMBER.matcher(status).matches() ? Optional.of(new BigDecimal(status)) : Optional.empty();
     }
 
     /**

@@ -42,6 +42,7 @@ final class Transition {
     private final LockedRows locked;
     private final List<Tokens> condition;
     private final List<EpochUse> uses = new ArrayList<>();
+    private final Predicate<RowState> admitted;
     private final List<RowState> before;
     private final StatusValue status;
     private final boolean setsLease;
@@ -65,13 +66,12 @@ final class Transition {
         this.condition = condition;
         this.locked = new LockedRows(change, setting, Optional.of(uses), required);
         RowCondition conditions = locked.conditionsIn(scope);
-        Predicate<RowState> admitted = RowCondition.all(Stream.concat(
-                        condition.stream().map(conditions::where),
-                        excluded.stream().map(conditions::whereNot))
-                .toList());
-        this.before = RowState.all(table).stream()
-                .filter(admitted.and(locked.inRoutine()))
-                .toList();
+        this.admitted = RowCondition.all(Stream.concat(
+                                condition.stream().map(conditions::where),
+                                excluded.stream().map(conditions::whereNot))
+                        .toList())
+                .and(locked.inRoutine());
+        this.before = RowState.all(table).stream().filter(admitted).toList();
         this.epoch = new EpochChange(
                 scope, new EpochBoundsInference(scope).where(new Condition(condition)), setting, locked::isEpoch);
         this.sweeps = condition.stream()
@@ -118,7 +118,7 @@ final class Transition {
             return new ClaimVerdict.UndeclaredStatus(change.freeStatus().get());
         }
         if (!grants(raises)) {
-            if (always(this::mayRelease) && !always(row -> row.hasFreeStatus(table))) {
+            if ((always(this::mayRelease) && !always(row -> row.hasFreeStatus(table))) || endsSeenClaim()) {
                 // The lease has ended, so the writer needs no claim, even if it also compares an epoch that it has
                 // read.
                 return ClaimVerdict.Sound.UNCLAIMED;
@@ -142,21 +142,76 @@ final class Transition {
         return raises && !always(RowState::ownEpoch) && (change.setsFutureLease() || (setsHolder && setsLease));
     }
 
-    /** Whether the write changes no column of the claim, or takes the epoch from its holder and grants no new claim. */
-    boolean keepsOrEndsClaim() {
-        List<Assignment> epochs = change.to(table.epochColumn()).toList();
-        if (epochs.isEmpty()) {
-            return Stream.concat(Stream.of(table.statusColumn(), table.leaseColumn()), table.keyColumns().stream())
-                            .flatMap(change::to)
-                            .findAny()
-                            .isEmpty()
-                    && !change.changesHolder();
+    /**
+     * Returns what the write does as a step of its table's protocol.
+     *
+     * @param hasNoClaim whether it is known that no worker runs it
+     */
+    List<Move> moves(boolean deletes, boolean hasNoClaim) {
+        Move.Role role = role(hasNoClaim, deletes);
+        List<Move> moves = new ArrayList<>();
+        for (RowEffect effect : deletes ? List.of(RowEffect.DELETE) : RowEffect.of(change, dropsEpoch())) {
+            moves.add(new Move(role, table, admitted, effect));
+            if (role == Move.Role.HOLDER && !always(RowState::ownEpoch)) {
+                // With "epoch = :epoch OR lease < now()", anyone finds the row once it is free.
+                moves.add(new Move(Move.Role.OTHER, table, admitted.and(this::mayRelease), effect));
+            }
         }
-        boolean ends = epochs.stream()
-                .allMatch(each -> table.hasTicket()
-                        ? Set.of(TicketValue.CLEARED, TicketValue.GENERATED).contains(TicketValue.of(each.value()))
-                        : epoch.of(each) == EpochChange.Effect.RAISES);
-        return ends && !grants(true);
+        return moves;
+    }
+
+    private Move.Role role(boolean hasNoClaim, boolean deletes) {
+        ClaimVerdict verdict = verdict();
+        if (verdict instanceof ClaimVerdict.Sound sound) {
+            if (sound.claims()) {
+                // Raising the epoch of a free row starts no work.
+                return table.hasStatus() && status == StatusValue.KEPT && !setsLease
+                        ? Move.Role.OTHER
+                        : Move.Role.CLAIM;
+            }
+            return always(this::mayRelease) || (!grants(false) && endsSeenClaim()) ? Move.Role.OTHER : Move.Role.HOLDER;
+        }
+        if (!hasNoClaim) {
+            boolean claims = verdict instanceof ClaimVerdict.UnfencedClaim && status == StatusValue.CLAIMED;
+            return claims ? Move.Role.CLAIM : Move.Role.UNFENCED;
+        }
+        if (deletes || (dropsEpoch() && !grants(true))) {
+            return Move.Role.OTHER;
+        }
+        if (grants(false) || assigns(List.of(table.epochColumn())) || assigns(table.keyColumns())) {
+            return Move.Role.UNFENCED;
+        }
+        return assigns(List.of(table.statusColumn(), table.leaseColumn())) || change.changesHolder()
+                ? Move.Role.OVERRULE
+                : Move.Role.OTHER;
+    }
+
+    private boolean assigns(List<String> columns) {
+        return columns.stream().flatMap(change::to).findAny().isPresent();
+    }
+
+    /** Whether the holder's next comparison of the epoch or ticket fails. */
+    private boolean dropsEpoch() {
+        return assigns(List.of(table.epochColumn()))
+                && change.to(table.epochColumn())
+                        .allMatch(each -> table.hasTicket()
+                                ? Set.of(TicketValue.CLEARED, TicketValue.GENERATED)
+                                        .contains(TicketValue.of(each.value()))
+                                : epoch.of(each) == EpochChange.Effect.RAISES);
+    }
+
+    /**
+     * Whether the write ends only a claim that a query has seen expired. Its holder may have renewed it since, but that
+     * merely ends a lease early. It may also have finished, so the write must still require a held status.
+     */
+    private boolean endsSeenClaim() {
+        return !change.assignments().isEmpty()
+                && uses.stream().noneMatch(use -> use.role() == EpochUse.Role.STORED)
+                && always(row -> row.ownEpoch() && !row.hasFreeStatus(table))
+                && locked.whenEpochWasRead()
+                        .filter(seen ->
+                                RowState.all(table).stream().filter(seen).allMatch(this::mayRelease))
+                        .isPresent();
     }
 
     private EpochChange.Effect effectOf(Assignment assignment) {

@@ -58,6 +58,11 @@ public final class ClaimCheck {
     /** SQL Server's table hints that hold a lock until the transaction ends. */
     static final String[] LOCK_HINTS = {"UPDLOCK", "XLOCK", "HOLDLOCK", "REPEATABLEREAD", "SERIALIZABLE"};
 
+    /** Whether a table's hints keep its rows locked. */
+    public static boolean hasLockHint(TableSource source) {
+        return source.hasHint(LOCK_HINTS);
+    }
+
     private final Write.ToTable write;
     private final ProofRules rules;
     private final Declarations declarations;

@@ -1,7 +1,7 @@
 package dev.fencing.rule.allowance;
 
 import dev.fencing.rule.Finding;
-import dev.fencing.rule.context.CommentStyle;
+import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.message.AllowanceSyntax;
 import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.parse.ParsedScript;
@@ -30,16 +30,16 @@ public final class Allowances {
     private final ParsedScript script;
     private final Declarations declarations;
     private final LocalDate today;
-    private final CommentStyle style;
+    private final SqlOrigin origin;
     private final Map<PendingResult, String> allowed = new HashMap<>();
     private final Set<PendingResult> replaced = new HashSet<>();
     private final List<Finding> findings = new ArrayList<>();
 
-    private Allowances(ParsedScript script, Declarations declarations, LocalDate today, CommentStyle style) {
+    private Allowances(ParsedScript script, Declarations declarations, LocalDate today, SqlOrigin origin) {
         this.script = script;
         this.declarations = declarations;
         this.today = today;
-        this.style = style;
+        this.origin = origin;
     }
 
     /** Applies the comments of a script to its results, which must be in source order. */
@@ -48,11 +48,11 @@ public final class Allowances {
             List<PendingResult> results,
             Declarations declarations,
             LocalDate today,
-            CommentStyle style) {
+            SqlOrigin origin) {
         List<AllowanceComment> comments = AllowanceComment.in(script.text().chars());
         return comments.isEmpty()
                 ? Exemptions.NONE
-                : new Allowances(script, declarations, today, style).applyAll(comments, results);
+                : new Allowances(script, declarations, today, origin).applyAll(comments, results);
     }
 
     private Exemptions applyAll(List<AllowanceComment> comments, List<PendingResult> results) {
@@ -87,15 +87,28 @@ public final class Allowances {
                 .toList();
         boolean leftOverAtEnd = scope.problem().isPresent() && scope.atEnd() && !comment.isMalformed();
         if (covered.isEmpty() && (problem.isEmpty() || leftOverAtEnd)) {
-            report(comment, AllowanceMessages.unusedComment());
+            if (inScope.stream().noneMatch(result -> terms.covers(result.tables()) && mayBeBackFill(result))) {
+                report(comment, AllowanceMessages.unusedComment());
+            }
         } else if (problem.isPresent()) {
             replaced.addAll(covered);
             report(
                     comment,
-                    AllowanceMessages.invalidComment(problem.get(), "Write it " + AllowanceSyntax.withPosition(style)));
+                    AllowanceMessages.invalidComment(
+                            problem.get(), "Write it " + AllowanceSyntax.withPosition(origin.commentStyle())));
         } else {
             covered.forEach(result -> allowed.put(result, terms.reason()));
         }
+    }
+
+    /**
+     * Releases up to 0.8.0 asked for an allowance on a back-fill of a claim table, and an applied migration must not
+     * change.
+     */
+    private boolean mayBeBackFill(PendingResult result) {
+        return origin instanceof SqlOrigin.Migration
+                && result.kind().equals(Optional.of("UPDATE"))
+                && result.table().flatMap(declarations::claim).isPresent();
     }
 
     private void report(AllowanceComment comment, Diagnostic diagnostic) {

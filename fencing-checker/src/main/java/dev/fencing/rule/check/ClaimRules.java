@@ -1,10 +1,12 @@
 package dev.fencing.rule.check;
 
+import dev.fencing.proof.EpochNames;
 import dev.fencing.proof.EpochUse;
 import dev.fencing.proof.ProofRules;
 import dev.fencing.proof.claim.ClaimProof;
 import dev.fencing.proof.claim.ClaimSetting;
 import dev.fencing.proof.claim.ClaimVerdict;
+import dev.fencing.proof.claim.Move;
 import dev.fencing.proof.claim.RoutineLock;
 import dev.fencing.proof.claim.RoutineLocks;
 import dev.fencing.proof.fence.InsertProof;
@@ -14,6 +16,7 @@ import dev.fencing.rule.context.ConfiguredTables;
 import dev.fencing.rule.context.DeclaredTables;
 import dev.fencing.rule.context.EpochBindings;
 import dev.fencing.rule.context.EpochCounters;
+import dev.fencing.rule.context.Protocols;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.fix.FixAdvisor;
 import dev.fencing.rule.message.ClaimMessages;
@@ -22,15 +25,19 @@ import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.message.Messages;
 import dev.fencing.rule.message.WriteKindNames;
 import dev.fencing.rule.parse.ParsedScript;
+import dev.fencing.rule.result.PendingResult;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Select;
 import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Wording;
 import dev.fencing.write.Write;
+import dev.fencing.write.WriteScope;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +59,7 @@ final class ClaimRules {
     private final EpochBindings bindings;
     private final ClaimTableEvidence evidence;
     private final EpochCounters counters;
+    private final Protocols protocols;
 
     /**
      * The row locks of the stored routine that was checked last, so that its body is searched once for all of its
@@ -59,7 +67,13 @@ final class ClaimRules {
      */
     private final Map<List<Object>, RoutineLocks> lastRoutine = new HashMap<>();
 
-    ClaimRules(SqlOrigin origin, EpochBindings bindings, ClaimTableEvidence evidence, EpochCounters counters) {
+    ClaimRules(
+            SqlOrigin origin,
+            EpochBindings bindings,
+            ClaimTableEvidence evidence,
+            EpochCounters counters,
+            Protocols protocols) {
+        this.protocols = protocols;
         this.counters = counters;
         this.origin = origin;
         this.bindings = bindings;
@@ -70,31 +84,48 @@ final class ClaimRules {
     WriteOutcome check(DeclaredWrite declared, ClaimTable declaration, DeclaredTables tables) {
         Write.ToTable write = declared.write();
         ClaimTable exposed = declared.target().rename(declaration);
-        ClaimSetting setting = withNewJob(write, exposed, setting(declared.step(), write, tables));
+        ClaimSetting setting = withNewJob(
+                write,
+                exposed,
+                setting(declared.step(), write.at(), tables).with(locks(declared.step(), write, declared.dialect())));
         ClaimTable table =
                 declaration.withLease(leaseKind(write, declaration, exposed, declared.proofRules(), setting));
         ClaimTable target = exposed.withLease(table.leaseKind());
         ClaimVerdict verdict = ClaimProof.check(write, target, declared.proofRules(), setting);
-        if (verdict instanceof ClaimVerdict.Sound sound) {
-            return WriteOutcome.of(checkContext(write, table, sound, declared.wording()));
-        }
         Wording wording = declared.wording();
+        boolean isPlain = declared.isTopLevel() && (write instanceof Write.Update || write instanceof Write.Delete);
+        boolean hasNoClaim =
+                isPlain && origin.context().nonJobReason(table.name()).isPresent();
+        // A migration runs once, so its own statements are no part of the protocol.
+        boolean runsOnce = origin instanceof SqlOrigin.Migration && declared.isTopLevel();
+        List<Move> moves =
+                runsOnce ? List.of() : ClaimProof.moves(write, target, declared.proofRules(), setting, hasNoClaim);
+        ProtocolRules protocol = new ProtocolRules(protocols, table, wording);
+        protocol.add(declared.step().script(), write.at(), setting, moves);
+        FixAdvisor advisor = declared.advisor(origin);
+        if (verdict instanceof ClaimVerdict.Sound sound) {
+            return WriteOutcome.of(
+                    checkContext(write, table, sound, wording).or(() -> protocol.check(moves, Optional.of(advisor))));
+        }
         if (verdict instanceof ClaimVerdict.UndeclaredStatus undeclared) {
             return WriteOutcome.violation(ClaimMessages.undeclaredStatus(table, undeclared.status(), wording));
         }
-        if (declared.isTopLevel()
-                && (write instanceof Write.Update || write instanceof Write.Delete)
-                && origin.context().nonJobReason(table.name()).isPresent()) {
-            return WriteOutcome.of(
-                    ClaimProof.needsNoClaim(write, target, declared.proofRules(), setting)
-                            ? checkContext(
-                                    write,
-                                    table,
-                                    new ClaimVerdict.Sound(Optional.empty(), false, List.of(), false),
-                                    wording)
-                            : Optional.of(ClaimMessages.ofNonJobWriter(table, wording)));
+        if (hasNoClaim) {
+            Diagnostic alone = ClaimMessages.ofNonJobWriter(table, nextEpoch(table, wording), wording);
+            return moves.stream().allMatch(move -> move.role() == Move.Role.OTHER || move.role() == Move.Role.OVERRULE)
+                    ? WriteOutcome.of(checkContext(write, table, ClaimVerdict.Sound.UNCLAIMED, wording)
+                            .or(() -> protocol.checkOverruling(moves, alone))
+                            .or(() -> protocol.check(moves, Optional.of(advisor))))
+                    : WriteOutcome.violation(alone);
         }
-        FixAdvisor advisor = declared.advisor(origin);
+        List<Move> withoutClaim = ClaimProof.moves(write, target, declared.proofRules(), setting, true);
+        boolean needsNoClaim = isPlain
+                && write instanceof Write.Update
+                && withoutClaim.stream().allMatch(move -> move.role() == Move.Role.OTHER);
+        if (runsOnce && needsNoClaim && withoutClaim.stream().allMatch(Move::keepsClaim)) {
+            // A back-fill of another column is no worker's, and leaves every claim as it is.
+            return WriteOutcome.of(Optional.empty());
+        }
         Predicate<Write.ToTable> isSound = corrected ->
                 ClaimProof.check(corrected, target, declared.proofRules(), ClaimSetting.NONE.with(setting.locks()))
                                 instanceof ClaimVerdict.Sound fixed
@@ -102,14 +133,18 @@ final class ClaimRules {
         Diagnostic diagnostic;
         if (verdict instanceof ClaimVerdict.UnfencedClaim claim) {
             diagnostic = advisor.forClaimTable(
-                    counters, ClaimMessages.claim(table, write, claim.why(), wording), target, true, isSound);
+                    counters,
+                    ClaimMessages.claim(table, write, claim.why(), nextEpoch(table, wording), wording),
+                    target,
+                    true,
+                    Optional.empty(),
+                    isSound);
         } else if (verdict instanceof ClaimVerdict.UnfencedAcknowledgement acknowledgement) {
-            Diagnostic plain = ClaimMessages.acknowledgement(table, write, acknowledgement.why(), wording);
-            boolean mayBeRequest = write instanceof Write.Update
-                    && !(origin instanceof SqlOrigin.Migration)
-                    && declared.isTopLevel()
-                    && ClaimProof.needsNoClaim(write, target, declared.proofRules(), setting);
-            Diagnostic fixed = advisor.forClaimTable(counters, plain, target, false, isSound);
+            Diagnostic plain = ClaimMessages.acknowledgement(
+                    table, write, acknowledgement.why(), nextEpoch(table, wording), wording);
+            boolean mayBeRequest = needsNoClaim && !runsOnce;
+            Diagnostic fixed =
+                    advisor.forClaimTable(counters, plain, target, false, protocol.missingTest(moves), isSound);
             diagnostic = mayBeRequest
                     ? ClaimMessages.orNonJobWriter(table, fixed)
                     : ClaimMessages.orCancellation(table, write, fixed, wording);
@@ -117,6 +152,36 @@ final class ClaimRules {
             throw new AssertionError("unknown verdict: " + verdict);
         }
         return new WriteOutcome(Optional.of(diagnostic), EpochResetRules.isReset(declared, origin));
+    }
+
+    /** Checks the queries in a statement that lock a job's row by its epoch. They are the holder's claim checks. */
+    List<PendingResult> checkQueries(
+            ParsedScript.Step step, Tokens statement, WriteScope scope, ProofRules rules, DeclaredTables tables) {
+        List<PendingResult> results = new ArrayList<>();
+        for (ClaimTable table : tables.declarations().claims()) {
+            if (statement.list().stream().map(statement::nameOf).noneMatch(table.epochColumn()::equals)) {
+                continue;
+            }
+            ClaimSetting setting = setting(step, statement, tables);
+            ProtocolRules protocol = new ProtocolRules(protocols, table, origin.wording(table.name()));
+            // A claim method locks a row to take it, and not to check a claim.
+            for (Select query : setting.inClaimMethod() ? List.<Select>of() : Select.allIn(statement)) {
+                List<Move> moves =
+                        ClaimProof.check(query, table, new EpochNames(scope, rules, table.epochColumn()), setting)
+                                .stream()
+                                .toList();
+                protocol.add(step.script(), query.tokens(), setting, moves);
+                protocol.check(moves, Optional.empty())
+                        .ifPresent(found -> results.add(
+                                PendingResult.ofChange(step, query.tokens(), table.name(), Optional.of(found))));
+            }
+        }
+        return results;
+    }
+
+    /** Adding 1 to an epoch that comes from a sequence would give one that the sequence issues again. */
+    private String nextEpoch(ClaimTable table, Wording wording) {
+        return counters.nextValues().getOrDefault(table.epochColumn(), wording.column(table.epochColumn()) + " + 1");
     }
 
     /**
@@ -154,10 +219,10 @@ final class ClaimRules {
                 setting.locks());
     }
 
-    private ClaimSetting setting(ParsedScript.Step step, Write write, DeclaredTables tables) {
+    private ClaimSetting setting(ParsedScript.Step step, Tokens at, DeclaredTables tables) {
         Dialect dialect = step.script().dialect();
-        boolean bound = origin instanceof SqlOrigin.Code
-                && write.at().text() == step.script().text();
+        boolean bound =
+                origin instanceof SqlOrigin.Code && at.text() == step.script().text();
         return new ClaimSetting(
                 origin instanceof SqlOrigin.Code code && code.java().claims(),
                 !SIMULTANEOUS_ASSIGNMENT.contains(dialect.id()),
@@ -166,7 +231,7 @@ final class ClaimRules {
                                 .map(value -> ConfiguredTables.resolve(
                                         value, origin.context().configuredTables(), tables, dialect))
                         : ClaimSetting.NONE.bound(),
-                locks(step, write, dialect));
+                List.of());
     }
 
     /**

@@ -56,6 +56,7 @@ final class ScriptChecker {
     private final StoredRoutines routines = new StoredRoutines();
     private final PendingResults writeResults = new PendingResults();
     private final List<PendingResult> resetResults = new ArrayList<>();
+    private final List<PendingResult> queryResults = new ArrayList<>();
     private final Map<DeclaredTable, List<WriteSite>> oldWrites = new LinkedHashMap<>();
 
     ScriptChecker(
@@ -97,6 +98,7 @@ final class ScriptChecker {
         }
         List<PendingResult> results = new ArrayList<>(writeResults.all());
         results.addAll(resetResults);
+        results.addAll(queryResults);
         if (origin.isKnownSql()) {
             results.addAll(schemaChecker.endHistory(schema()));
         }
@@ -132,6 +134,9 @@ final class ScriptChecker {
         if (step.defines().isEmpty()) {
             routines.recordCalls(step, timeline);
             checkWrites(step, write -> true, isProtected);
+            if (step.writes().isEmpty()) {
+                queryResults.addAll(writeChecker.checkQuery(step));
+            }
             resetRules.recordCounterChanges(step);
             counterRules.check(step);
         } else {
@@ -168,6 +173,7 @@ final class ScriptChecker {
 
     private void checkWrite(Step step, Write write, Predicate<DeclaredTable> isProtected) {
         recordIfOld(step, write, isProtected);
+        queryResults.addAll(writeChecker.checkQueriesIn(step, write));
         List<WriteChecker.Result> results = writeChecker.check(step, write, schema(), isProtected);
         if (results.isEmpty()) {
             limitRules

@@ -16,6 +16,7 @@ import dev.fencing.rule.context.EpochBindings;
 import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.rule.context.ProtectionTimeline;
+import dev.fencing.rule.context.Protocols;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.context.TableResolver;
 import dev.fencing.rule.parse.HistoryLoader;
@@ -74,6 +75,11 @@ public final class SqlChecker {
      */
     private final Optional<ClaimTableEvidence> evidence;
 
+    /**
+     * The statements of the claim tables. Present while {@link #acrossStatements} runs, or if a caller collects them.
+     */
+    private final Optional<Protocols> protocols;
+
     /** Creates a checker that uses {@code today} to expire allowances. */
     public SqlChecker(Declarations declarations, LocalDate today) {
         this(
@@ -82,6 +88,7 @@ public final class SqlChecker {
                 Schema.unknown(),
                 EpochCounters.DEFAULT,
                 IndirectWrites.NONE,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -91,7 +98,9 @@ public final class SqlChecker {
             Schema schema,
             EpochCounters counters,
             IndirectWrites elsewhere,
-            Optional<ClaimTableEvidence> evidence) {
+            Optional<ClaimTableEvidence> evidence,
+            Optional<Protocols> protocols) {
+        this.protocols = protocols;
         this.tables = tables;
         this.today = today;
         this.schema = schema;
@@ -105,11 +114,12 @@ public final class SqlChecker {
         this.prefilter = TableNamePrefilter.forNames(relevantNames);
     }
 
-    private SqlChecker(SqlChecker other, ClaimTableEvidence evidence) {
+    private SqlChecker(SqlChecker other, Optional<ClaimTableEvidence> evidence, Optional<Protocols> protocols) {
+        this.protocols = protocols;
         this.tables = other.tables;
         this.today = other.today;
         this.schema = other.schema;
-        this.evidence = Optional.of(evidence);
+        this.evidence = evidence;
         this.counters = other.counters;
         this.relevantNames = other.relevantNames;
         this.prefilter = other.prefilter;
@@ -120,30 +130,51 @@ public final class SqlChecker {
     /**
      * Runs {@code checks} with one shared {@link ClaimTableEvidence}. They run a second time if a later statement
      * changes an earlier result, as when a claim that inserts a constant epoch makes an accepted DELETE an epoch reset.
+     * They also run again if the statements of a claim table do not fit together.
      */
     public <T> T acrossStatements(Function<SqlChecker, T> checks) {
+        if (protocols.isEmpty()) {
+            Protocols own = new Protocols(tables.declarations(), false);
+            SqlChecker adding = addingTo(own);
+            T result = adding.acrossStatements(checks);
+            return own.settle() ? adding.acrossStatements(checks) : result;
+        }
         if (evidence.isPresent()) {
             return checks.apply(this);
         }
         ClaimTableEvidence collected = new ClaimTableEvidence();
-        SqlChecker collecting = new SqlChecker(this, collected);
+        SqlChecker collecting = new SqlChecker(this, Optional.of(collected), protocols);
         T result = checks.apply(collecting);
         return collected.needsSecondPass() ? checks.apply(collecting) : result;
     }
 
+    /** Returns a checker that adds its statements to protocols which the caller settles. */
+    public SqlChecker addingTo(Protocols shared) {
+        return new SqlChecker(this, evidence, Optional.of(shared));
+    }
+
+    public Optional<Protocols> protocols() {
+        return protocols;
+    }
+
+    /** Returns a checker of other declarations, such as entities, whose statements belong to the same protocols. */
+    public SqlChecker declaring(Declarations others) {
+        return new SqlChecker(new SqlChecker(others, today), Optional.empty(), protocols);
+    }
+
     public SqlChecker withSchema(Schema other) {
-        return new SqlChecker(tables, today, other, counters, IndirectWrites.NONE, evidence);
+        return new SqlChecker(tables, today, other, counters, IndirectWrites.NONE, evidence, protocols);
     }
 
     /** Returns a checker that also knows these counters. */
     public SqlChecker withCounters(EpochCounters more) {
         EpochCounters all = counters.and(more);
-        return all.equals(counters) ? this : new SqlChecker(tables, today, schema, all, indirect, evidence);
+        return all.equals(counters) ? this : new SqlChecker(tables, today, schema, all, indirect, evidence, protocols);
     }
 
     /** Returns a copy that also knows foreign keys and triggers that are not in its schema. */
     public SqlChecker knowing(IndirectWrites more) {
-        return new SqlChecker(tables, today, schema, counters, more, evidence);
+        return new SqlChecker(tables, today, schema, counters, more, evidence, protocols);
     }
 
     /** Returns the tables that lead to a fenced one through foreign keys and triggers. */
@@ -274,13 +305,19 @@ public final class SqlChecker {
             EpochBindings bindings,
             boolean commentsApply) {
         List<ParsedScript> scripts = List.of(script);
-        return acrossStatements(checker -> report(
+        return acrossStatements(checker -> checker.report(
                 scripts, checker.scriptChecker(timeline, origin, bindings).check(scripts), origin, commentsApply));
     }
 
     private ScriptChecker scriptChecker(ProtectionTimeline timeline, SqlOrigin origin, EpochBindings bindings) {
-        WriteChecker writes =
-                new WriteChecker(tables, timeline.resolver(), origin, bindings, evidence.orElseThrow(), counters);
+        WriteChecker writes = new WriteChecker(
+                tables,
+                timeline.resolver(),
+                origin,
+                bindings,
+                evidence.orElseThrow(),
+                counters,
+                protocols.orElseThrow());
         return new ScriptChecker(tables, timeline, origin, writes, counters, schema, indirect);
     }
 
@@ -290,6 +327,15 @@ public final class SqlChecker {
         Map<ParsedScript, List<PendingResult>> byScript = new LinkedHashMap<>();
         scripts.forEach(script -> byScript.put(script, new ArrayList<>()));
         for (PendingResult result : pending) {
+            // The Java analysis knows more about a computed name, and notes what remains unread there.
+            result.diagnostic()
+                    .filter(any -> commentsApply)
+                    .ifPresent(found -> protocols
+                            .orElseThrow()
+                            .addIfUnread(
+                                    found.rule(),
+                                    result.table().map(TableName::toString),
+                                    result.script().path()));
             byScript.computeIfAbsent(result.script(), script -> new ArrayList<>())
                     .add(result);
         }
@@ -298,7 +344,7 @@ public final class SqlChecker {
         byScript.forEach((script, own) -> {
             own.sort(Comparator.comparingInt(PendingResult::start));
             Exemptions exemptions = commentsApply
-                    ? Allowances.apply(script, own, tables.declarations(), today, origin.commentStyle())
+                    ? Allowances.apply(script, own, tables.declarations(), today, origin)
                     : Exemptions.NONE;
             sources.add(script.source());
             results.add(ScriptFindings.of(script, own, exemptions));

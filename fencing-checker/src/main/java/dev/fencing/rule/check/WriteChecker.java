@@ -9,6 +9,7 @@ import dev.fencing.rule.context.DeclaredTables;
 import dev.fencing.rule.context.EpochBindings;
 import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.rule.context.IndirectWrites;
+import dev.fencing.rule.context.Protocols;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.context.TableResolver;
 import dev.fencing.rule.context.WrittenTable;
@@ -66,14 +67,15 @@ final class WriteChecker {
             SqlOrigin origin,
             EpochBindings bindings,
             ClaimTableEvidence evidence,
-            EpochCounters counters) {
+            EpochCounters counters,
+            Protocols protocols) {
         this.tables = tables;
         this.resolver = resolver;
         this.origin = origin;
         this.unknownTargetRules = new UnknownTargetRules(tables, origin);
         this.claimCheckRules = new ClaimCheckRules(tables.declarations(), origin, bindings.withTickets());
         this.rowFenceRules = new RowFenceRules(tables.declarations(), origin, bindings, claimCheckRules);
-        this.claimRules = new ClaimRules(origin, bindings.withTickets(), evidence, counters);
+        this.claimRules = new ClaimRules(origin, bindings.withTickets(), evidence, counters, protocols);
     }
 
     /**
@@ -92,6 +94,21 @@ final class WriteChecker {
         return unknownTargetRules.check(step, write, isProtected).stream()
                 .map(Result::of)
                 .toList();
+    }
+
+    /** Checks a statement that writes nothing, but may be a claim check. */
+    List<PendingResult> checkQuery(Step step) {
+        return claimRules.checkQueries(step, step.statement().tokens(), WriteScope.script(), origin.rules(), tables);
+    }
+
+    /** Checks the claim checks within a write to a fenced table. */
+    List<PendingResult> checkQueriesIn(Step step, Write write) {
+        return !tables.declarations().claims().isEmpty()
+                        && Target.tableOf(write)
+                                .flatMap(tables.declarations()::fenced)
+                                .isPresent()
+                ? claimRules.checkQueries(step, write.at(), write.writeScope(), proofRules(step, write), tables)
+                : List.of();
     }
 
     private List<Result> checkNamed(

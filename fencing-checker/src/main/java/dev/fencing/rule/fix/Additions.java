@@ -1,6 +1,7 @@
 package dev.fencing.rule.fix;
 
 import dev.fencing.proof.fence.Verdict;
+import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.message.Advice;
 import dev.fencing.rule.message.Messages;
@@ -62,14 +63,23 @@ final class Additions {
      * compare the epoch in its condition.
      */
     static Optional<String> to(
-            Write.ToTable write, ClaimTable table, boolean isClaim, SqlOrigin origin, Wording wording) {
+            Write.ToTable write,
+            ClaimTable table,
+            boolean isClaim,
+            SqlOrigin origin,
+            Wording wording,
+            EpochCounters counters,
+            String also) {
         String column = table.epochColumn();
         if (isClaim) {
-            return write instanceof Write.Update update && !assigns(update.assignments(), column)
-                    ? instructions(origin, List.of("to its SET list: " + column + " = " + column + " + 1"))
+            return write instanceof Write.Update update && !table.hasTicket() && !assigns(update.assignments(), column)
+                    ? instructions(
+                            origin,
+                            List.of("to its SET list: " + column + " = "
+                                    + counters.nextValues().getOrDefault(column, column + " + 1")))
                     : Optional.empty();
         }
-        String predicate = column + " = " + epochParameter(write, column, origin, wording);
+        String predicate = column + " = " + epochParameter(write, column, origin, wording) + also;
         if (write instanceof Write.Update update) {
             return instructions(origin, List.of(toCondition(update.condition(), predicate)));
         }

@@ -98,7 +98,7 @@ record EpochClauses(StatementLayout layout, String epochColumn, String operator,
     }
 
     /** Appends {@code AND predicate}. A condition that contains OR is first put in parentheses. */
-    private List<Edit> and(Tokens condition, String predicate) {
+    List<Edit> and(Tokens condition, String predicate) {
         int from = layout.indexAt(condition.start());
         int to = from + condition.size();
         if (!layout.has(from, to, "OR", "||", "XOR")) {

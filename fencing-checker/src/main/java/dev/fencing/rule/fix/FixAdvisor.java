@@ -54,6 +54,7 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
      * Adds the fix for a write to a claim table.
      *
      * @param isClaim whether the write claims a job, as opposed to changing a job that is already claimed
+     * @param statusTest what a statement of the holder must require besides the epoch
      * @param isSound tests whether a corrected write satisfies the rules for claim tables
      */
     public Diagnostic forClaimTable(
@@ -61,7 +62,9 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
             Diagnostic diagnostic,
             ClaimTable table,
             boolean isClaim,
+            Optional<String> statusTest,
             Predicate<Write.ToTable> isSound) {
+        String also = statusTest.map(test -> " AND " + qualified(test)).orElse("");
         if (ClaimWrites.discardsRows(write)) {
             return withoutClaim(table.name()).map(diagnostic::withFurtherStep).orElse(diagnostic);
         }
@@ -69,11 +72,11 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
             return diagnostic;
         }
         if (!origin.canReplaceStatement()) {
-            return withAdditions(diagnostic, Additions.to(write, table, isClaim, origin, wording));
+            return withAdditions(diagnostic, Additions.to(write, table, isClaim, origin, wording, counters, also));
         }
         Supplier<Optional<Diagnostic>> corrected = () -> withVerifiedFix(
                 diagnostic,
-                Fixes.of(write, step.statement().tokens(), table, isClaim, origin, dialect(), counters),
+                Fixes.of(write, step.statement().tokens(), table, isClaim, origin, dialect(), counters, also),
                 isSound);
         // A claim produces the epoch and needs no epoch parameter, so it can be corrected even in a script without
         // parameters.
@@ -83,6 +86,25 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
                         .map(diagnostic::withAdvice)
                         .or(corrected)
                         .orElseGet(() -> withEpochParameter(diagnostic));
+    }
+
+    /** Shows a correct update or delete with a further test of its status. JPQL may need an enum's constant there. */
+    public Diagnostic withCondition(Diagnostic diagnostic, String statusTest) {
+        if (!origin.canReplaceStatement() || origin.qualifiesColumns() || statusTest.contains("<")) {
+            return diagnostic;
+        }
+        EpochClauses clauses = new EpochClauses(StatementLayout.of(write.at()), "", "=", Optional.empty());
+        List<List<Edit>> candidates = ClaimWrites.condition(write).stream()
+                .filter(part -> clauses.layout().precedes("WHERE", part))
+                .map(where -> clauses.and(where, qualified(statusTest)))
+                .toList();
+        return withVerifiedFix(diagnostic, candidates, corrected -> true).orElse(diagnostic);
+    }
+
+    private String qualified(String test) {
+        boolean isJoined =
+                write instanceof Write.Update update && !update.others().isEmpty();
+        return isJoined || write.target().alias().isPresent() ? Fixes.nameOf(write.target()) + "." + test : test;
     }
 
     /**

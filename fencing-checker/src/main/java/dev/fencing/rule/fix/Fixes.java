@@ -69,6 +69,7 @@ final class Fixes {
      * write compare the epoch in its condition.
      *
      * @param statement the whole statement that contains the write
+     * @param also the text that follows the comparison of the epoch
      */
     static List<List<Edit>> of(
             Write.ToTable write,
@@ -77,7 +78,8 @@ final class Fixes {
             boolean isClaim,
             SqlOrigin origin,
             Dialect dialect,
-            EpochCounters counters) {
+            EpochCounters counters,
+            String also) {
         if (!VerifiedFix.mayBeShown(write)) {
             return List.of();
         }
@@ -85,6 +87,10 @@ final class Fixes {
         EpochClauses clauses = new EpochClauses(layout, table.epochColumn(), "=", Optional.empty());
         Fixes fixes = new Fixes(clauses, dialect, origin.qualifiesColumns());
         List<String> spellings = EpochSpelling.in(write, layout, table.epochColumn(), origin, Wording.PLAIN);
+        if (isClaim && table.hasTicket()) {
+            // The code has to make the ticket and keep it, which no edit of the statement achieves.
+            return List.of();
+        }
         if (isClaim) {
             String epoch = spellings.stream().findFirst().orElse(origin.placeholder());
             return new ClaimFixes(
@@ -99,7 +105,7 @@ final class Fixes {
         }
         List<List<Edit>> candidates = new ArrayList<>();
         for (String epoch : spellings) {
-            candidates.addAll(fixes.withPredicate(write, epoch));
+            candidates.addAll(fixes.withPredicate(write, epoch + also));
         }
         return candidates;
     }

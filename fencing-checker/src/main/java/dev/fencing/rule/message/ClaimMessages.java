@@ -16,7 +16,7 @@ public final class ClaimMessages {
 
     private ClaimMessages() {}
 
-    public static Diagnostic claim(ClaimTable table, Write write, String reason, Wording wording) {
+    public static Diagnostic claim(ClaimTable table, Write write, String reason, String nextEpoch, Wording wording) {
         String epoch = wording.column(table.epochColumn());
         boolean onDuplicateKey =
                 write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Assigns;
@@ -25,11 +25,11 @@ public final class ClaimMessages {
                         + claimable(table, wording) + ")"
                 : onDuplicateKey
                         ? "Give every assignment the same condition, and assign the column that it tests last: " + epoch
-                                + " = IF(" + claimable(table, wording) + ", " + epoch + " + 1, " + epoch + ")"
+                                + " = IF(" + claimable(table, wording) + ", " + nextEpoch + ", " + epoch + ")"
                         : (ClaimWrites.increments(table, write)
                                         ? "Claim only a free row:"
-                                        : "Increment the epoch and claim only a free row: SET " + epoch + " = " + epoch
-                                                + " + 1 …")
+                                        : "Increment the epoch and claim only a free row: SET " + epoch + " = "
+                                                + nextEpoch + " …")
                                 + " WHERE … AND (" + claimable(table, wording) + ")"
                                 + (ClaimWrites.hasUnlockedQuery(write)
                                         ? ". If the subquery already tests that, lock its row instead, as with FOR UPDATE"
@@ -37,7 +37,7 @@ public final class ClaimMessages {
         return Diagnostic.of(
                 Rule.UnfencedClaim,
                 "This claim of " + wording.table(table.name()) + " is not fenced because " + reason + "."
-                        + epochSubstitute(table, List.of(write.at()), wording),
+                        + epochSubstitute(table, ClaimWrites.condition(write), nextEpoch, wording),
                 ClaimWrites.mayEndClaim(table, write)
                         ? Advice.of(fix + ". If the holder runs it, add AND " + epoch + " = ")
                                 .appendEpoch()
@@ -50,7 +50,7 @@ public final class ClaimMessages {
      */
     private static String claimable(ClaimTable table, Wording wording) {
         if (!table.hasStatus()) {
-            return free(table, wording);
+            return unleased(table, wording);
         }
         String expired = wording.column(table.statusColumn()) + " IN " + claimedStatuses(table) + " AND "
                 + expired(table, wording);
@@ -70,28 +70,43 @@ public final class ClaimMessages {
 
     /** Returns the statuses of a claimed job as a SQL list, such as {@code ('running', 'paused')}. */
     private static String claimedStatuses(ClaimTable table) {
-        return table.claimedStatuses().stream()
-                .map(status -> status.matches("(?i)true|false|-?\\d+") ? status : "'" + status + "'")
-                .collect(Collectors.joining(", ", "(", ")"));
+        return table.claimedStatuses().stream().map(ClaimMessages::literal).collect(Collectors.joining(", ", "(", ")"));
     }
 
-    /** Returns the SQL condition for a job that no worker holds: it is not claimed, or its lease has expired. */
-    private static String free(ClaimTable table, Wording wording) {
-        String expired = expired(table, wording);
+    private static String literal(String status) {
+        return status.matches("(?i)true|false|-?\\d+|<.*") ? status : "'" + status.replace("'", "''") + "'";
+    }
+
+    /** Returns the SQL condition that a job has one of some statuses. */
+    public static String statusIn(ClaimTable table, List<String> statuses, Wording wording) {
+        String list = statuses.stream().map(ClaimMessages::literal).collect(Collectors.joining(", "));
+        return wording.column(table.statusColumn()) + (statuses.size() == 1 ? " = " + list : " IN (" + list + ")");
+    }
+
+    /**
+     * Returns the SQL condition under which code without a claim may make a write. A release needs a job that is held
+     * and expired, because a finished one may have an expired lease too.
+     */
+    private static String free(ClaimTable table, Write write, Wording wording) {
         if (!table.hasStatus()) {
-            return wording.column(table.leaseColumn()) + " IS NULL OR " + expired;
+            return unleased(table, wording);
         }
-        return wording.column(table.statusColumn()) + " NOT IN " + claimedStatuses(table)
-                + (table.hasLease() ? " OR " + expired : "");
+        return table.hasLease() && ClaimWrites.mayRelease(table, write)
+                ? statusIn(table, table.claimedStatuses(), wording) + " AND " + expired(table, wording)
+                : wording.column(table.statusColumn()) + " NOT IN " + claimedStatuses(table);
+    }
+
+    private static String unleased(ClaimTable table, Wording wording) {
+        return wording.column(table.leaseColumn()) + " IS NULL OR " + expired(table, wording);
     }
 
     /**
      * Returns a sentence explaining why an owner name or attempt counter cannot replace an epoch. It is empty if the
      * clauses mention none of these.
      */
-    private static String epochSubstitute(ClaimTable table, List<Tokens> clauses, Wording wording) {
-        String change = ": set " + wording.column(table.epochColumn()) + " = " + wording.column(table.epochColumn())
-                + " + 1 in each claim and compare it afterwards.";
+    private static String epochSubstitute(ClaimTable table, List<Tokens> clauses, String nextEpoch, Wording wording) {
+        String change = ": set " + wording.column(table.epochColumn()) + " = " + nextEpoch
+                + " in each claim and compare it afterwards.";
         if (table.hasTicket()) {
             return "";
         } else if (ClaimWrites.mentionsOwner(clauses)) {
@@ -156,7 +171,8 @@ public final class ClaimMessages {
                         + ", or call the existing one.");
     }
 
-    public static Diagnostic acknowledgement(ClaimTable table, Write write, String reason, Wording wording) {
+    public static Diagnostic acknowledgement(
+            ClaimTable table, Write write, String reason, String nextEpoch, Wording wording) {
         String comparison = wording.column(table.epochColumn()) + " = ";
         String problem = "This write to " + wording.table(table.name())
                 + " may change a row that another worker holds because " + reason + ".";
@@ -166,15 +182,15 @@ public final class ClaimMessages {
                     problem,
                     "Removing or replacing rows restarts their epochs. Keep the rows, and claim or release them with UPDATE.");
         }
-        String onlyFree = "AND (" + free(table, wording) + ")";
+        String onlyFree = "AND (" + free(table, write, wording) + ")";
         if (ClaimWrites.isByNonHolder(table, write)) {
             return Diagnostic.of(
                     Rule.UnfencedAcknowledgement,
                     problem,
-                    "Change only unclaimed rows: " + onlyFree + ". To stop a running job, " + ending(table, wording)
-                            + " in a method with @NonJobWriter.");
+                    "Change only unclaimed rows: " + onlyFree + ". To stop a running job, "
+                            + ending(table, nextEpoch, wording) + " in a method with @NonJobWriter.");
         }
-        String epochSubstitute = epochSubstitute(table, ClaimWrites.condition(write), wording);
+        String epochSubstitute = epochSubstitute(table, ClaimWrites.condition(write), nextEpoch, wording);
         return Diagnostic.of(
                 Rule.UnfencedAcknowledgement,
                 problem
@@ -189,18 +205,18 @@ public final class ClaimMessages {
     }
 
     /** Reports a write by a {@code @NonJobWriter} that changes a claim without its holder noticing. */
-    public static Diagnostic ofNonJobWriter(ClaimTable table, Wording wording) {
+    public static Diagnostic ofNonJobWriter(ClaimTable table, String nextEpoch, Wording wording) {
         return Diagnostic.of(
                 Rule.UnfencedAcknowledgement,
                 "This write of a @NonJobWriter may change a claim in " + wording.table(table.name())
                         + " without fencing its holder out, or grant a new one.",
-                "Leave the key, status, lease and holder as they are. Or, to end the claim, " + ending(table, wording)
-                        + ", and grant no new one.");
+                "Leave the key, status, lease and holder as they are. Or, to end the claim, "
+                        + ending(table, nextEpoch, wording) + ", and grant no new one.");
     }
 
-    private static String ending(ClaimTable table, Wording wording) {
+    private static String ending(ClaimTable table, String nextEpoch, Wording wording) {
         String epoch = wording.column(table.epochColumn());
-        return "also set " + epoch + " = " + (table.hasTicket() ? "NULL" : epoch + " + 1");
+        return "also set " + epoch + " = " + (table.hasTicket() ? "NULL" : nextEpoch);
     }
 
     public static Diagnostic withoutKey(ClaimTable table, Wording wording) {
@@ -229,7 +245,8 @@ public final class ClaimMessages {
         if (!ClaimWrites.setsNumericStatus(table, write) || ClaimWrites.isByNonHolder(table, write)) {
             return diagnostic;
         }
-        String alternative = "-- Or, for a caller without an epoch, add only: AND (" + free(table, wording) + ")";
+        String alternative =
+                "-- Or, for a caller without an epoch, add only: AND (" + free(table, write, wording) + ")";
         return diagnostic.withAlternative(alternative);
     }
 }

@@ -52,12 +52,23 @@ public final class ClaimWrites {
      */
     public static boolean isByNonHolder(ClaimTable table, Write write) {
         List<Tokens> condition = condition(write);
-        boolean cancels = write instanceof Write.Update update
+        return !mentionsOwner(condition)
+                && (cancels(write) || condition.stream().anyMatch(part -> testsExpiry(table, part)));
+    }
+
+    /** Whether the statement may be meant to take a job from a worker that has stopped. */
+    static boolean mayRelease(ClaimTable table, Write write) {
+        return condition(write).stream().anyMatch(part -> testsExpiry(table, part))
+                || (!cancels(write)
+                        && assignedValues(write, table.statusColumn()).findAny().isPresent());
+    }
+
+    private static boolean cancels(Write write) {
+        return write instanceof Write.Update update
                 && update.assignments().stream()
                         .anyMatch(each -> CANCELS.matcher(
                                         each.column() + " " + each.value().asWritten())
                                 .find());
-        return !mentionsOwner(condition) && (cancels || condition.stream().anyMatch(part -> testsExpiry(table, part)));
     }
 
     /** Whether a condition has the lease column directly before {@code <}, as in {@code lease_until < now()}. */
@@ -104,7 +115,11 @@ public final class ClaimWrites {
      * Whether the clauses seem to identify the claim's holder by name or by a random value, as {@code locked_by} does.
      */
     static boolean mentionsOwner(List<Tokens> clauses) {
-        return mentions(clauses, OWNER);
+        return clauses.stream()
+                .anyMatch(clause -> IntStream.range(0, clause.size())
+                        .anyMatch(i -> clause.get(i).isName()
+                                && OWNER.matcher(clause.get(i).value()).find()
+                                && (clause.is(i + 1, "=") || clause.is(i - 1, "="))));
     }
 
     static boolean mentionsAttempts(List<Tokens> clauses) {

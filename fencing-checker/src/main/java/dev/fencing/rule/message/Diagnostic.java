@@ -2,6 +2,7 @@ package dev.fencing.rule.message;
 
 import dev.fencing.rule.Edit;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Interleaving;
 import dev.fencing.rule.Rule;
 import dev.fencing.table.TableName;
 import java.util.List;
@@ -14,8 +15,10 @@ import java.util.Optional;
  * @param advice the corrected statement, or instructions
  * @param edits the source edits that fix it, if they are known
  * @param isSummary whether all violations with this diagnostic are reported together, as one finding
+ * @param order the order of statements that shows it, if it depends on others
  */
-public record Diagnostic(Rule rule, String message, Advice advice, List<Edit> edits, boolean isSummary) {
+public record Diagnostic(
+        Rule rule, String message, Advice advice, List<Edit> edits, boolean isSummary, Optional<Interleaving> order) {
 
     public Diagnostic {
         edits = List.copyOf(edits);
@@ -26,12 +29,12 @@ public record Diagnostic(Rule rule, String message, Advice advice, List<Edit> ed
     }
 
     public static Diagnostic of(Rule rule, String message, Advice advice) {
-        return new Diagnostic(rule, message, advice, List.of(), false);
+        return new Diagnostic(rule, message, advice, List.of(), false, Optional.empty());
     }
 
     /** Creates a diagnostic that several violations share, so that they are reported as one finding. */
     public static Diagnostic summary(Rule rule, String message, String advice) {
-        return new Diagnostic(rule, message, Advice.of(advice), List.of(), true);
+        return new Diagnostic(rule, message, Advice.of(advice), List.of(), true, Optional.empty());
     }
 
     /** Returns a copy with other advice and no edits. */
@@ -52,12 +55,16 @@ public record Diagnostic(Rule rule, String message, Advice advice, List<Edit> ed
      * fix.
      */
     public Diagnostic withAlternative(String alternative) {
-        return new Diagnostic(rule, message, advice.appendLine(Advice.of(alternative)), edits, isSummary);
+        return new Diagnostic(rule, message, advice.appendLine(Advice.of(alternative)), edits, isSummary, order);
     }
 
     /** Returns a copy that shows the corrected statement instead of instructions. */
     public Diagnostic withStatement(String corrected, List<Edit> sourceEdits) {
-        return new Diagnostic(rule, message, Advice.of(corrected), sourceEdits, isSummary);
+        return new Diagnostic(rule, message, Advice.of(corrected), sourceEdits, isSummary, order);
+    }
+
+    Diagnostic shownBy(Interleaving steps) {
+        return new Diagnostic(rule, message, advice, edits, isSummary, Optional.of(steps));
     }
 
     /** Returns the finding for a range of a file. */
@@ -71,6 +78,7 @@ public record Diagnostic(Rule rule, String message, Advice advice, List<Edit> ed
                         message,
                         Optional.of(advice.text(Language.of(path))),
                         edits)
-                .fixedBy(advice.kind());
+                .fixedBy(advice.kind())
+                .shownBy(order);
     }
 }

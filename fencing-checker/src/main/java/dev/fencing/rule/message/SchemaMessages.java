@@ -45,8 +45,8 @@ public final class SchemaMessages {
         return Diagnostic.of(
                 Rule.EpochColumnChanged,
                 "The fenced table " + table.name() + " is dropped, so its stored epochs are lost.",
-                "Create it again in the same script, with " + table.epochColumn()
-                        + " bigint NOT NULL DEFAULT 0, or delete its declaration.");
+                "Create it again in the same script, with " + table.epochColumn() + " " + columnType(table)
+                        + ", or delete its declaration.");
     }
 
     public static Diagnostic tableReplaced(FencedTable table) {
@@ -64,8 +64,8 @@ public final class SchemaMessages {
                 Rule.EpochColumnMissing,
                 "The migrations create the " + kind + " table " + table.name() + " but never add " + table.epochColumn()
                         + ", " + consequence + ".",
-                "In a new migration: ALTER TABLE " + table.name() + " ADD COLUMN " + table.epochColumn()
-                        + " bigint NOT NULL DEFAULT 0;");
+                "In a new migration: ALTER TABLE " + table.name() + " ADD COLUMN " + table.epochColumn() + " "
+                        + columnType(table) + ";");
     }
 
     public static Diagnostic columnNullable(FencedTable table) {
@@ -74,5 +74,11 @@ public final class SchemaMessages {
                 table.name() + "." + table.epochColumn()
                         + " may be NULL, and a row with a NULL epoch rejects every fenced write.",
                 "Declare it as " + table.epochColumn() + " bigint NOT NULL DEFAULT 0");
+    }
+
+    private static String columnType(DeclaredTable table) {
+        return table instanceof DeclaredTable.Claims claims && claims.table().hasTicket()
+                ? "uuid"
+                : "bigint NOT NULL DEFAULT 0";
     }
 }

@@ -35,7 +35,8 @@ public final class ResultMerger {
             Rule.EpochNotAdvanced,
             Rule.EpochReset,
             Rule.UnparsableSql,
-            Rule.UnfencedInsert);
+            Rule.UnfencedInsert,
+            Rule.RevivedJob);
 
     private ResultMerger() {}
 

@@ -16,6 +16,7 @@ import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.NamedWrite;
 import dev.fencing.rule.context.EpochCounters;
+import dev.fencing.rule.context.Protocols;
 import dev.fencing.rule.result.ResultMerger;
 import dev.fencing.schema.Schema;
 import dev.fencing.source.JavaSources;
@@ -29,6 +30,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -67,7 +69,35 @@ public final class ProgramCheck {
         this.progress = progress;
     }
 
+    /** If several programs use the claim tables of one database, collects the statements of them all. */
+    public static Optional<Protocols> sharedProtocols(Build build, String group, LocalDate today, Progress progress) {
+        List<Program> programs = build.programs().stream()
+                .filter(each -> each.tableGroup().equals(group) && !each.servesTests())
+                .filter(each -> each.judged().stream()
+                        .anyMatch(module -> !module.inputs().analysed().isEmpty()))
+                .filter(each -> !build.declarations(each).claims().isEmpty())
+                .toList();
+        if (programs.size() < 2) {
+            return Optional.empty();
+        }
+        Protocols protocols = new Protocols(build.declarations(programs.get(0)), false);
+        for (Program program : programs) {
+            new ProgramCheck(build, program, today, progress).run(protocols);
+            program.close();
+        }
+        protocols.settle();
+        return Optional.of(protocols);
+    }
+
+    /** Checks a program that has all statements of its claim tables. */
     public Map<LoadedModule, Found> run() {
+        Protocols protocols = new Protocols(declarations, false);
+        Map<LoadedModule, Found> found = run(protocols);
+        return protocols.settle() ? run(protocols) : found;
+    }
+
+    /** Makes one pass over a program, whose statements belong to protocols that the caller settles. */
+    public Map<LoadedModule, Found> run(Protocols protocols) {
         FenceChecker checker = InternalAccess.withCounters(new FenceChecker(declarations, today), counters());
         progress.now("reading the schema from migrations");
         for (LoadedModule module : program.judged()) {
@@ -75,7 +105,19 @@ public final class ProgramCheck {
         }
         Schema shared = sharedSchema(checker);
         IndirectCheck indirect = IndirectCheck.of(program.read(), declarations, checker, shared);
-        return checker.acrossStatements(each -> check(each, shared, indirect));
+        ProtocolView view = new ProtocolView(program, group);
+        protocols.locateBy(view::line);
+        Map<LoadedModule, Found> found = InternalAccess.of(
+                        InternalAccess.engine(checker).addingTo(protocols))
+                .acrossStatements(each -> check(each, shared, indirect));
+        if (!declarations.claims().isEmpty()) {
+            view.unreadFile().ifPresent(path -> protocols.addUnread(Optional.empty(), path));
+            found.values()
+                    .forEach(own -> own.result()
+                            .findings()
+                            .forEach(each -> protocols.addIfUnread(each.rule(), each.table(), each.path())));
+        }
+        return found;
     }
 
     /** A module's migrations may change the counter that another module's claims use. */
@@ -171,7 +213,7 @@ public final class ProgramCheck {
                         progress.counting("script", inputs.scripts().size()))));
         progress.now("checking mappers and queries");
         results.add(mappers);
-        results.add(sources.checkQueries(inputs.entityWrites(), declarations, today));
+        results.add(sources.checkQueries(inputs.entityWrites(), declarations, afterwards, today));
         results.add(sources.checkLookedUp(inputs.lookedUp(), declarations, afterwards, today));
         results.add(sources.checkRelations(inputs.mapped(), declarations, today));
         return results;

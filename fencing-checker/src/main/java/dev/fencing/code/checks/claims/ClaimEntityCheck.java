@@ -25,6 +25,7 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.context.Protocols;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
@@ -45,12 +46,15 @@ public final class ClaimEntityCheck {
     private final Declarations declarations;
     private final OrmAnalysis orm;
     private final CallGraph graph;
+    private final Protocols protocols;
     private final List<Claimed> claimed;
     private final GeneratedWrites generated;
     private final Optional<UnexplainedCalls> unexplained;
 
     /** {@code statements} holds the ids of the statements in mapper files. */
-    public ClaimEntityCheck(ProgramIndex module, Declarations declarations, Set<String> statements) {
+    public ClaimEntityCheck(
+            ProgramIndex module, Declarations declarations, Set<String> statements, Protocols protocols) {
+        this.protocols = protocols;
         this.declarations = declarations;
         // The analysis follows the entities of whichever tables it is given.
         this.orm = new OrmAnalysis(
@@ -201,6 +205,9 @@ public final class ClaimEntityCheck {
             // This is the reason why the method seems to claim nothing.
             member.method().annotations().forEach(each -> findings.withdraw(rule, each.span()));
         }
+        // The finding may be allowed, and no other statement can rely on SQL that is not known.
+        protocols.addUnread(
+                Optional.of(table.name().toString()), member.in().file().path());
         WriteSite site = new WriteSite(
                 table.name().toString(),
                 kind,

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Collects the findings of a file, applies allowances and reports invalid or unused ones. */
 public final class FileFindings {
@@ -42,6 +43,7 @@ public final class FileFindings {
     private final Map<String, WriteSite> sites = new LinkedHashMap<>();
     private final Set<String> statements = new HashSet<>();
     private final Set<Allowance> used = new HashSet<>();
+    private final List<Finding> allowed = new ArrayList<>();
 
     /** The findings for which every statement so far is known to write other tables. */
     private final Set<String> ruledOut = new HashSet<>();
@@ -116,6 +118,7 @@ public final class FileFindings {
         for (Allowance allowance : here) {
             if (finding.table().map(Names::table).filter(allowance::covers).isPresent()) {
                 used.add(allowance);
+                allowed.add(finding);
                 return Optional.of(allowance).filter(each -> each.problem().isEmpty());
             }
         }
@@ -142,6 +145,15 @@ public final class FileFindings {
     /** Removes a finding that a more precise one replaces. */
     public void withdraw(Rule rule, Span at) {
         findings.remove(rule + "@" + at.start());
+    }
+
+    /** Returns the findings so far, including those that have an allowance. */
+    public Stream<Finding> withAllowed() {
+        return Stream.concat(
+                findings.entrySet().stream()
+                        .filter(each -> !ruledOut.contains(each.getKey()))
+                        .map(Map.Entry::getValue),
+                allowed.stream());
     }
 
     /** Returns the writes that are listed so far. */

@@ -67,7 +67,8 @@ public record SqlCheck(
             Rule.EpochNotFromClaim,
             Rule.EpochNotAdvanced,
             Rule.UnparsableSql,
-            Rule.UnfencedAcknowledgement);
+            Rule.UnfencedAcknowledgement,
+            Rule.RevivedJob);
 
     SqlCheck inJob() {
         return new SqlCheck(module, file, declarations, checker, queries, transactions, orm, true);

@@ -85,20 +85,21 @@ public final class EntityQueries {
      * Creates a checker for queries on these entities. A JPQL DELETE also writes the tables of an entity's subclasses
      * and collections, whereas an UPDATE does not, so each has its own list of tables.
      */
-    public static EntityQueries of(Entities entities, Declarations declared, IndirectWrites indirect, LocalDate today) {
+    public static EntityQueries of(
+            Entities entities, Declarations declared, IndirectWrites indirect, SqlChecker sql, LocalDate today) {
         IndirectWrites parents = indirect.calling(table -> entities.all().stream()
                 .filter(entity ->
                         entity.tables().stream().anyMatch(each -> each.name().equals(table)))
                 .map(entity -> TableName.of(entity.name()).name()));
         FencedEntities fenced = new FencedEntities(entities.module(), declared);
         return new EntityQueries(
-                entityTables(entities, each -> fenced.fenced(each.rows()), declared, today),
-                entityTables(entities, fenced::ofBulkDelete, declared, today),
+                entityTables(entities, each -> fenced.fenced(each.rows()), declared, sql),
+                entityTables(entities, fenced::ofBulkDelete, declared, sql),
                 parents.isEmpty() ? Optional.empty() : Optional.of(new SqlChecker(declared, today).knowing(parents)));
     }
 
     private static EntityTables entityTables(
-            Entities entities, Function<Entity, List<FencedTable>> tablesOf, Declarations declared, LocalDate today) {
+            Entities entities, Function<Entity, List<FencedTable>> tablesOf, Declarations declared, SqlChecker sql) {
         Map<TableName, FencedTable> tables = new LinkedHashMap<>();
         Map<TableName, String> epochs = new LinkedHashMap<>();
         Map<TableName, Wording> wordings = new HashMap<>();
@@ -135,7 +136,7 @@ public final class EntityQueries {
         claims.forEach((name, claim) -> wordings.put(name, wording(claim.table().name(), claim.attributes())));
         Declarations declarations = new Declarations(
                 asTables, claims.values().stream().map(ClaimEntity::asTable).toList());
-        return new EntityTables(tables, claims, epochs, wordings, declarations, new SqlChecker(declarations, today));
+        return new EntityTables(tables, claims, epochs, wordings, declarations, sql.declaring(declarations));
     }
 
     /**

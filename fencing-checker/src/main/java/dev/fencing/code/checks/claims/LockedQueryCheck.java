@@ -1,0 +1,72 @@
+package dev.fencing.code.checks.claims;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.checks.file.DeclaredSql;
+import dev.fencing.code.checks.file.FileFindings;
+import dev.fencing.code.models.orm.EntityQueries;
+import dev.fencing.code.models.orm.LockedQueries;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.summary.ClaimContext;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.Bindings;
+import dev.fencing.rule.JavaPlace;
+import dev.fencing.rule.WriteContext;
+import dev.fencing.sql.SqlText;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Makes the queries to which JPA adds a lock steps of their claim table's protocol. Their text does not show the lock.
+ */
+public record LockedQueryCheck(DeclaredSql declared, EntityQueries queries) {
+
+    public void check(SourceFile file, List<MethodState> bodies, FileFindings findings) {
+        if (queries.declarations().claims().isEmpty()) {
+            return;
+        }
+        ProgramIndex module = declared.module();
+        for (Member method : CallGraph.of(module).members(file)) {
+            if (LockedQueries.isLocked(method)) {
+                List<SqlUse> uses = declared.uses(module.methods().callee(method.in(), method.method()));
+                Stream<String> texts = uses.isEmpty()
+                        ? LockedQueries.derived(module, method).stream()
+                        : uses.stream().flatMap(this::texts);
+                texts.forEach(text -> check(method, method.method().span(), text, WriteContext.NONE, findings));
+            }
+        }
+        for (MethodState body : bodies) {
+            body.place()
+                    .member()
+                    .filter(any -> !body.place().claims())
+                    .ifPresent(member -> body.callsInOrder().stream()
+                            .filter(LockedQueries::isLocked)
+                            .flatMap(call -> body.executedBy(call).stream().map(MethodState.Execution::use))
+                            .forEach(use -> texts(use)
+                                    .forEach(text -> check(
+                                            member,
+                                            use.at(),
+                                            text,
+                                            ClaimContext.of(body, use, WriteContext.NONE),
+                                            findings))));
+        }
+    }
+
+    private Stream<String> texts(SqlUse use) {
+        return declared.texts(use).map(sql -> sql.text().text());
+    }
+
+    private void check(Member member, Span at, String query, WriteContext context, FileFindings findings) {
+        SqlText locking =
+                SqlText.builder().appendAt(query + " FOR UPDATE", at.start()).build();
+        JavaPlace place = new JavaPlace(
+                new JavaPlace.Permission.None(), false, false, true, Bindings.unknown(), Optional.empty(), context);
+        queries.check(member.in().file().path(), declared.module().sql().parse(locking), place).findings().stream()
+                .filter(finding -> finding.order().isPresent())
+                .forEach(finding -> findings.add(findings.allowances(member), finding));
+    }
+}

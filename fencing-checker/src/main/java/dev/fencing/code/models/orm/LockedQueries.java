@@ -1,0 +1,51 @@
+package dev.fencing.code.models.orm;
+
+import dev.fencing.code.library.EntityLocking;
+import dev.fencing.code.library.StatementApis;
+import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Repositories;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Recognises the queries whose rows JPA locks. */
+public final class LockedQueries {
+
+    private LockedQueries() {}
+
+    /** Whether a repository's method has a {@code @Lock} that locks rows. */
+    public static boolean isLocked(Member method) {
+        return method.method().annotations().stream()
+                .anyMatch(each -> each.is("Lock")
+                        && Attribute.constants(each, "value").stream().anyMatch(EntityLocking::locksRows));
+    }
+
+    /** Whether a chain of calls sets such a lock. */
+    public static boolean isLocked(Expression call) {
+        return Trees.chain(call).stream()
+                .anyMatch(step -> step.name().equals("setLockMode")
+                        && step.arguments().stream().map(Trees::nameOf).anyMatch(EntityLocking::locksRows));
+    }
+
+    /** Returns the query of a repository's method such as {@code findByIdAndEpoch}, if it only tests for equality. */
+    public static Optional<String> derived(ProgramIndex module, Member method) {
+        List<String> attributes =
+                StatementApis.derivedEqualities(method.method().name());
+        String condition = IntStream.range(0, attributes.size())
+                .mapToObj(i -> "e." + attributes.get(i) + " = ?" + (i + 1))
+                .collect(Collectors.joining(" AND "));
+        return new Repositories(module)
+                .entity(StaticType.of(method.className()))
+                .flatMap(type -> Entities.of(module).of(type.name()))
+                .filter(any -> !attributes.isEmpty()
+                        && attributes.size() == method.method().parameters().size())
+                .map(entity -> "SELECT e FROM " + entity.name() + " e WHERE " + condition);
+    }
+}

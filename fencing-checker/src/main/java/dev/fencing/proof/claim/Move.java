@@ -1,0 +1,116 @@
+package dev.fencing.proof.claim;
+
+import dev.fencing.table.ClaimTable;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * What one statement can do to a job, as a step of its table's {@link Protocol}: who runs it, when, and to what effect.
+ */
+public final class Move {
+
+    /** Who makes a move. */
+    public enum Role {
+        CLAIM,
+        /** The worker that has the row's epoch changes the row. */
+        HOLDER,
+        /** That worker locks the row, to fence a write. */
+        CHECK,
+        /** Code without a claim makes a change that is correct by itself, as a reaper does. */
+        OTHER,
+        /** Code without a claim ends a running one and keeps its epoch. Only the whole protocol can accept that. */
+        OVERRULE,
+        /** The statement is wrong by itself, so anyone may run it. */
+        UNFENCED
+    }
+
+    private final Role role;
+    private final ClaimTable table;
+    private final Predicate<RowState> condition;
+    private final RowEffect effect;
+    private final List<String> held;
+    private final boolean waitsForExpiry;
+
+    Move(Role role, ClaimTable table, Predicate<RowState> condition, RowEffect effect) {
+        this.role = role;
+        this.table = table;
+        this.condition = condition;
+        this.effect = effect;
+        this.held = table.claimedStatuses().stream().map(StatusValue::normalize).toList();
+        this.waitsForExpiry = held.stream()
+                .anyMatch(status -> finds(new JobRow(status, RowState.Lease.EXPIRED))
+                        && !finds(new JobRow(status, RowState.Lease.RUNNING)));
+    }
+
+    public Role role() {
+        return role;
+    }
+
+    /** Returns the same move for a statement of which more is known than its SQL shows. */
+    public Move by(Role other) {
+        return new Move(other, table, condition, effect);
+    }
+
+    /** Returns the status that it stores, as it is written; empty if there is none or it is unknown. */
+    public String status() {
+        return effect.spelling();
+    }
+
+    public boolean deletes() {
+        return effect.deletes();
+    }
+
+    /** Whether it ends the claim, if the holder makes it. */
+    public boolean endsClaim() {
+        return effect.deletes()
+                || (table.hasStatus()
+                        ? effect.status()
+                                .filter(status -> !held.contains(status))
+                                .isPresent()
+                        : effect.lease()
+                                .filter(lease -> lease != RowState.Lease.RUNNING)
+                                .isPresent());
+    }
+
+    /** Whether it leaves the status, the lease and the epoch as they are. */
+    public boolean keepsClaim() {
+        return effect.status().isEmpty() && effect.lease().isEmpty() && !effect.dropsEpoch();
+    }
+
+    public boolean renews() {
+        return effect.lease().equals(Optional.of(RowState.Lease.RUNNING));
+    }
+
+    ClaimTable table() {
+        return table;
+    }
+
+    RowEffect effect() {
+        return effect;
+    }
+
+    /** Whether it can find a row, if a parameter that it compares the status with is a held status. */
+    boolean finds(JobRow row) {
+        return finds(row, countsAsHeld(row));
+    }
+
+    /** Whether it can find a row, whatever its parameters are. */
+    boolean mayFind(JobRow row) {
+        return finds(row, true);
+    }
+
+    private boolean finds(JobRow row, boolean isExpected) {
+        Optional<String> status = Optional.of(row.status()).filter(any -> countsAsHeld(row));
+        return condition.test(new RowState(status, row.lease(), isExpected, true, true, Optional.of(row)));
+    }
+
+    /** Whether it takes a job from its holder only after the lease has expired. */
+    boolean waitsForExpiry() {
+        return waitsForExpiry;
+    }
+
+    boolean countsAsHeld(JobRow row) {
+        return held.contains(row.status());
+    }
+}

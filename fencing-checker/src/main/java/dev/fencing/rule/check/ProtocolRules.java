@@ -1,0 +1,124 @@
+package dev.fencing.rule.check;
+
+import dev.fencing.proof.claim.ClaimSetting;
+import dev.fencing.proof.claim.Move;
+import dev.fencing.proof.claim.Protocol;
+import dev.fencing.rule.context.Protocols;
+import dev.fencing.rule.fix.FixAdvisor;
+import dev.fencing.rule.message.ClaimMessages;
+import dev.fencing.rule.message.Diagnostic;
+import dev.fencing.rule.message.ProtocolMessages;
+import dev.fencing.rule.parse.ParsedScript;
+import dev.fencing.sql.BoundValue;
+import dev.fencing.sql.StatementDigest;
+import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Tokens;
+import dev.fencing.table.ClaimTable;
+import dev.fencing.table.TableName;
+import dev.fencing.table.Wording;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Makes one statement a step of its claim table's protocol, and reports if it does not fit the others.
+ *
+ * @param table the table as it is declared
+ */
+record ProtocolRules(Protocols protocols, ClaimTable table, Wording wording) {
+
+    /** Adds the moves of a statement, or of a query in it. */
+    void add(ParsedScript script, Tokens at, ClaimSetting setting, List<Move> moves) {
+        if (moves.isEmpty()) {
+            return;
+        }
+        List<String> literals = at.list().stream()
+                .flatMap(token -> token.kind() == TokenKind.PARAMETER
+                        ? setting
+                                .bound()
+                                .apply(token)
+                                .flatMap(BoundValue::constant)
+                                .map(BoundValue.Constant::value)
+                                .stream()
+                        : Stream.of(token.value())
+                                .filter(any -> token.kind() == TokenKind.STRING || token.kind() == TokenKind.NUMBER))
+                .toList();
+        StatementDigest sql = StatementDigest.of(at.text(), at.start(), at.end(), script.fingerprintDialect());
+        int line = protocols.line(script.path(), ParsedScript.start(at));
+        protocols.add(name(), new Protocols.Statement(script.path(), line, sql, literals), moves);
+    }
+
+    /** Reports the first fault of moves that are correct by themselves. A query has no {@code advisor}. */
+    Optional<Diagnostic> check(List<Move> moves, Optional<FixAdvisor> advisor) {
+        return protocols
+                .of(name())
+                .flatMap(protocol -> moves.stream()
+                        .filter(move -> move.role() != Move.Role.OVERRULE)
+                        .flatMap(move -> protocol.faultOf(move).stream().map(fault -> {
+                            String condition = statusTest(protocol, move);
+                            Diagnostic found = messages().of(move, fault, condition);
+                            return advisor.map(each -> each.withCondition(found, condition))
+                                    .orElse(found);
+                        }))
+                        .findFirst());
+    }
+
+    /**
+     * Returns {@code alone}, the verdict on a move that overrules a holder, unless all statements are seen to notice
+     * it.
+     */
+    Optional<Diagnostic> checkOverruling(List<Move> moves, Diagnostic alone) {
+        List<Move> overruling =
+                moves.stream().filter(move -> move.role() == Move.Role.OVERRULE).toList();
+        return protocols
+                .of(name())
+                .filter(any -> !overruling.isEmpty())
+                .flatMap(protocol -> overruling.stream()
+                        .flatMap(move -> protocol.faultOf(move).stream())
+                        .findFirst()
+                        .map(fault -> messages().unnoticed(alone, fault))
+                        .or(() -> protocols
+                                .unreadFile(name().toString())
+                                .map(path -> ProtocolMessages.besideUnread(alone, path)))
+                        .or(() -> Optional.of(
+                                        protocols.isOfOneModule() ? messages().outOfView(alone) : alone)
+                                .filter(any -> !protocol.hasWorker())));
+    }
+
+    /** Returns the test that a statement without the epoch needs as well, if the epoch alone would not do. */
+    Optional<String> missingTest(List<Move> moves) {
+        return protocols
+                .of(name())
+                .flatMap(protocol -> moves.stream()
+                        .filter(move ->
+                                protocol.faultOf(move.by(Move.Role.HOLDER)).isPresent())
+                        .map(move -> statusTest(protocol, move))
+                        .findFirst());
+    }
+
+    private String statusTest(Protocol protocol, Move move) {
+        List<String> held =
+                table.claimedStatuses().stream().map(protocol::spelling).toList();
+        if (move.role() != Move.Role.CLAIM) {
+            return ClaimMessages.statusIn(table, held, wording);
+        }
+        List<String> waiting = protocols.statementOf(move).literals().stream()
+                .filter(protocol::claimsFrom)
+                .toList();
+        return ClaimMessages.statusIn(
+                table,
+                Stream.concat(waiting.isEmpty() ? Stream.of("<the waiting status>") : waiting.stream(), held.stream())
+                        .distinct()
+                        .toList(),
+                wording);
+    }
+
+    /** A query on an entity belongs to the protocol of the entity's table. */
+    private TableName name() {
+        return wording.mappedTable().orElse(table.name());
+    }
+
+    private ProtocolMessages messages() {
+        return new ProtocolMessages(protocols, table, wording);
+    }
+}

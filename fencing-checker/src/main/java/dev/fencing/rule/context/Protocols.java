@@ -1,0 +1,124 @@
+package dev.fencing.rule.context;
+
+import dev.fencing.proof.claim.Move;
+import dev.fencing.proof.claim.Protocol;
+import dev.fencing.rule.Rule;
+import dev.fencing.sql.StatementDigest;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.TableName;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToIntBiFunction;
+
+/**
+ * Collects the statements of each claim table, so that they can be judged together. A first pass over a program adds
+ * them, and assumes that they fit. Only if {@link #settle} finds that they do not, a second pass reports why.
+ */
+public final class Protocols {
+
+    private static final Set<Rule> OF_UNREAD_SQL =
+            Set.of(Rule.UnverifiableSql, Rule.UnverifiableWrite, Rule.UnparsableSql, Rule.UnreadInput);
+
+    /**
+     * A statement at one place. The line is 0 if it is unknown.
+     *
+     * @param literals the literals in it, and the constants that are bound to it
+     */
+    public record Statement(String path, int line, StatementDigest sql, List<String> literals) {}
+
+    private final Declarations declarations;
+    private final boolean isOfOneModule;
+    private final Map<String, Map<Statement, List<Move>>> statements = new HashMap<>();
+    private final Map<Move, Statement> places = new HashMap<>();
+    private final Map<String, String> unread = new HashMap<>();
+    private final Map<String, Protocol> settled = new HashMap<>();
+    private ToIntBiFunction<String, Integer> lines = (path, offset) -> 0;
+    private boolean isSettled;
+
+    /** @param isOfOneModule whether mapper files and other modules are out of view, as they are under javac */
+    public Protocols(Declarations declarations, boolean isOfOneModule) {
+        this.declarations = declarations;
+        this.isOfOneModule = isOfOneModule;
+    }
+
+    /** Sets how the line of an offset in a file is found, for the statements that follow. */
+    public void locateBy(ToIntBiFunction<String, Integer> lineOfOffset) {
+        lines = lineOfOffset;
+    }
+
+    public int line(String path, int offset) {
+        return lines.applyAsInt(path, offset);
+    }
+
+    /** Adds a statement. If it is checked again, the later result counts, because more was known for it. */
+    public void add(TableName table, Statement statement, List<Move> moves) {
+        moves.forEach(move -> places.put(move, statement));
+        if (!isSettled) {
+            statements
+                    .computeIfAbsent(table.toString(), name -> new LinkedHashMap<>())
+                    .put(statement, moves);
+        }
+    }
+
+    /** Notes that a file may have a statement that was not read: on one table, or else on any. */
+    public void addUnread(Optional<String> table, String path) {
+        if (!isSettled) {
+            unread.putIfAbsent(table.orElse(""), path);
+        }
+    }
+
+    /** Notes the SQL that a finding is about, if its rule says that it could not be read. */
+    public void addIfUnread(Rule rule, Optional<String> table, String path) {
+        if (OF_UNREAD_SQL.contains(rule)) {
+            addUnread(table, path);
+        }
+    }
+
+    /** Ends the first pass, and returns whether a second one would give another result. */
+    public boolean settle() {
+        isSettled = true;
+        boolean hasCheckedWrites = declarations.fenced().stream().anyMatch(table -> !table.hasEpochColumn());
+        boolean differs = false;
+        for (Map.Entry<String, Map<Statement, List<Move>>> table : statements.entrySet()) {
+            List<Move> moves =
+                    table.getValue().values().stream().flatMap(List::stream).toList();
+            List<String> literals = moves.stream()
+                    .filter(move -> move.role() == Move.Role.CLAIM)
+                    .flatMap(claim -> statementOf(claim).literals().stream())
+                    .toList();
+            Protocol protocol = new Protocol(moves, literals, hasCheckedWrites);
+            settled.put(table.getKey(), protocol);
+            boolean isWhole = protocol.hasWorker() && unreadFile(table.getKey()).isEmpty();
+            differs |= moves.stream()
+                    .anyMatch(move -> (move.role() == Move.Role.OVERRULE && !isWhole)
+                            || protocol.faultOf(move).isPresent());
+        }
+        return differs;
+    }
+
+    /** Returns the protocol of a table; empty during the first pass. */
+    public Optional<Protocol> of(TableName table) {
+        return isSettled
+                ? Optional.of(
+                        settled.computeIfAbsent(table.toString(), name -> new Protocol(List.of(), List.of(), false)))
+                : Optional.empty();
+    }
+
+    public Statement statementOf(Move move) {
+        return Objects.requireNonNull(places.get(move));
+    }
+
+    /** Returns a file that may have a statement on the table which was not read. */
+    public Optional<String> unreadFile(String table) {
+        return Optional.ofNullable(unread.getOrDefault(table, unread.get("")));
+    }
+
+    public boolean isOfOneModule() {
+        return isOfOneModule;
+    }
+}

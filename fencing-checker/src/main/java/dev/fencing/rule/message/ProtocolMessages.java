@@ -1,0 +1,102 @@
+package dev.fencing.rule.message;
+
+import dev.fencing.proof.claim.Move;
+import dev.fencing.proof.claim.Protocol;
+import dev.fencing.rule.Interleaving;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.context.Protocols;
+import dev.fencing.table.ClaimTable;
+import dev.fencing.table.Wording;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The messages for statements of a claim table that do not fit together. */
+public record ProtocolMessages(Protocols protocols, ClaimTable table, Wording wording) {
+
+    /** Reports a move's fault. {@code condition} is what its statement should also require. */
+    public Diagnostic of(Move move, Protocol.Fault fault, String condition) {
+        String name = wording.table(table.name());
+        boolean revives = move.role() == Move.Role.CLAIM || move.role() == Move.Role.OTHER;
+        return withOrder(
+                revives ? Rule.RevivedJob : Rule.UnfencedAcknowledgement,
+                revives
+                        ? "This statement is meant for expired leases, but it also takes a job of " + name
+                                + " that has finished, which may then run again."
+                        : "This statement still finds its job in " + name + " after other code has given the job up.",
+                Advice.of("Add to its whole condition: AND " + condition),
+                fault);
+    }
+
+    /** Adds the order in which a holder does not notice that its claim has ended. */
+    public Diagnostic unnoticed(Diagnostic alone, Protocol.Fault fault) {
+        return withOrder(alone.rule(), alone.message(), alone.advice(), fault);
+    }
+
+    /** Explains why a statement cannot rely on the conditions of the holder's statements. */
+    public static Diagnostic besideUnread(Diagnostic alone, String path) {
+        return Diagnostic.of(
+                alone.rule(),
+                alone.message() + " The holder may have a statement in " + fileName(path) + " that was not read.",
+                alone.advice());
+    }
+
+    /** Leaves a statement to the plugin, because javac does not see the worker. */
+    public Diagnostic outOfView(Diagnostic alone) {
+        return Diagnostic.of(
+                Rule.UnverifiableSql,
+                "This write ends a claim in " + wording.table(table.name())
+                        + " only if each statement of the holder notices it. Those are not in this compilation, so the build plugin decides.",
+                alone.advice());
+    }
+
+    private Diagnostic withOrder(Rule rule, String problem, Advice advice, Protocol.Fault fault) {
+        List<Interleaving.Step> steps = new ArrayList<>();
+        Move leasing = fault.order().get(0).orElseThrow();
+        for (Optional<Move> move : fault.order()) {
+            leasing = move.filter(Move::renews).orElse(leasing);
+            // An expiry is shown at the statement that has set the lease.
+            Protocols.Statement at = protocols.statementOf(move.orElse(leasing));
+            String what = steps.isEmpty()
+                    ? "worker A claims the job"
+                    : move.map(ProtocolMessages::describe).orElse("the lease expires");
+            steps.add(new Interleaving.Step(what, at.path(), at.line()));
+        }
+        String order = steps.stream()
+                .map(step ->
+                        step.what() + (step.line() == 0 ? "" : " (" + fileName(step.path()) + ":" + step.line() + ")"))
+                .collect(Collectors.joining(" -> "));
+        return Diagnostic.of(rule, problem + " In this order: " + order + ".", advice)
+                .shownBy(new Interleaving(
+                        steps,
+                        fault.partners().stream()
+                                .map(each -> protocols.statementOf(each).sql())
+                                .distinct()
+                                .toList()));
+    }
+
+    private static String describe(Move move) {
+        return switch (move.role()) {
+            case CLAIM -> "worker B claims it";
+            case CHECK -> "A passes its claim check";
+            case HOLDER, UNFENCED -> "A " + change(move);
+            case OTHER, OVERRULE -> "other code " + change(move);
+        };
+    }
+
+    private static String change(Move move) {
+        if (move.deletes()) {
+            return "deletes it";
+        } else if (!move.status().isEmpty()) {
+            return "sets it to " + move.status();
+        } else if (move.endsClaim()) {
+            return "ends the claim";
+        }
+        return move.renews() ? "renews the lease" : "updates it";
+    }
+
+    private static String fileName(String path) {
+        return path.substring(path.lastIndexOf('/') + 1);
+    }
+}
