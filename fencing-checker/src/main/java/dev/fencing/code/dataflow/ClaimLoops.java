@@ -33,7 +33,14 @@ record ClaimLoops(MethodState body) {
                     own.add(variable.declaration());
                     values.add(assignment.value());
                 }));
-        boolean claims = own.stream()
+        boolean claims = Trees.find(iteration, Statement.Loop.class)
+                        .flatMap(inner -> inner.over().stream())
+                        .anyMatch(jobs -> jobs instanceof Expression.Call
+                                && body.callees()
+                                        .of(jobs)
+                                        .filter(Callee::claims)
+                                        .isPresent())
+                || own.stream()
                         .map(syntax::declaredBy)
                         .anyMatch(variable -> holdsClaim(
                                         Optional.of(body.types().type(variable).name()))
