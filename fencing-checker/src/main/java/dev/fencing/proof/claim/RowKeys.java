@@ -21,6 +21,7 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -59,10 +60,11 @@ public record RowKeys(
                 : new RowKeys(table, Map.of(), false, Set.of(List.of(UNKNOWN)));
     }
 
-    /** Whether a query locks the rows that it selects from the table. */
+    /** Whether a query locks rows of the table, and joins no other. */
     public static boolean areLocked(Tokens query, ClaimTable table) {
         List<Select> branches = Query.of(query).branches();
         return branches.size() == 1
+                && branches.get(0).from().sources().size() == 1
                 && branches.get(0).from().sources().stream()
                         .map(QuerySource::new)
                         .anyMatch(source ->
@@ -87,7 +89,10 @@ public record RowKeys(
                 values.put(test.get().column(), valuesIn(test.get().value(), statement));
                 isList |= part.list().stream().anyMatch(token -> token.is("IN") || token.is("ANY") || token.is("SOME"));
             } else {
-                conditions.add(part.list().stream()
+                // Each statement has its own alias for the table.
+                conditions.add(IntStream.range(0, part.size())
+                        .filter(at -> !part.is(at, ".") && !part.is(at + 1, "."))
+                        .mapToObj(part::get)
                         .map(token -> valueOf(token, statement).orElseGet(() -> part.nameOf(token)))
                         .toList());
             }

@@ -2,6 +2,7 @@ package dev.fencing.rule.check;
 
 import dev.fencing.proof.ProofRules;
 import dev.fencing.proof.claim.ClaimEnd;
+import dev.fencing.proof.claim.ClaimOutput;
 import dev.fencing.proof.claim.ClaimProof;
 import dev.fencing.proof.claim.ClaimSetting;
 import dev.fencing.proof.claim.ClaimVerdict;
@@ -38,7 +39,7 @@ public record ClaimStatements(Declarations declarations) {
      * @param tickets the values that it stores as a ticket
      */
     public record Claim(
-            Grant grant, Map<String, BoundValue> stored, List<BoundValue> tickets, RowKeys keys, boolean returnsRows) {}
+            Grant grant, Map<String, BoundValue> stored, List<BoundValue> tickets, RowKeys keys, ClaimOutput output) {}
 
     /**
      * A query that reads the epoch from a claim table.
@@ -72,8 +73,9 @@ public record ClaimStatements(Declarations declarations) {
                                         write,
                                         text.tokens(),
                                         declarations.claim(known.table()).orElseThrow()),
-                                StatementRole.of(text, declarations, false).returnsRows()
-                                        || text.tokens().is(0, "SELECT"))));
+                                ClaimOutput.of(
+                                        text.tokens(),
+                                        declarations.claim(known.table()).orElseThrow()))));
             }
         }
         return claims;

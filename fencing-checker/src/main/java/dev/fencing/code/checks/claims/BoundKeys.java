@@ -27,6 +27,10 @@ record BoundKeys(DeclaredSql declared, SqlUse use) {
         return keys.bound((name, ordinal) -> forms.stream()
                 .map(form -> use.bound(name, ordinal, form)
                         .flatMap(bound -> values.argumentAt(bound.at()))
+                        .map(value -> value instanceof Expression.Array all
+                                        && all.elements().size() == form.count()
+                                ? all.elements().get(ordinal)
+                                : value)
                         .map(new KeyNames(body)::of)
                         .orElse(RowKeys.UNKNOWN))
                 .reduce((one, other) -> one.equals(other) ? one : RowKeys.UNKNOWN)
@@ -61,11 +65,13 @@ record BoundKeys(DeclaredSql declared, SqlUse use) {
     /** For a call that loads entities by their id, or by the attributes in its name. */
     static RowKeys ofFinder(MethodState body, Expression.Call call, ClaimTable table) {
         List<String> criteria = criteria(call);
-        boolean isList = KeyNames.isCollection(body.types().type(call).name());
+        boolean isList = call.arguments().stream()
+                .anyMatch(each -> KeyNames.isCollection(body.types().type(each).name()));
         boolean hasKey = !call.name().contains("By")
                 || criteria.contains("id")
                 || criteria.containsAll(table.keyColumns())
-                || (table.declaredKey().isEmpty() && !isList);
+                || (table.declaredKey().isEmpty()
+                        && !KeyNames.isCollection(body.types().type(call).name()));
         List<String> names = call.arguments().stream()
                 .flatMap(each -> body.types().syntax().initialValue(each).orElse(each) instanceof Expression.New id
                         ? Stream.concat(Stream.of(each), id.arguments().stream())
@@ -73,7 +79,10 @@ record BoundKeys(DeclaredSql declared, SqlUse use) {
                 .map(new KeyNames(body)::of)
                 .toList();
         return new RowKeys(
-                table, hasKey ? Map.of(RowKeys.ANY_COLUMN, names) : Map.of(), isList, Set.of(List.of(RowKeys.UNKNOWN)));
+                table,
+                hasKey && !names.isEmpty() ? Map.of(RowKeys.ANY_COLUMN, names) : Map.of(),
+                isList,
+                Set.of(List.of(RowKeys.UNKNOWN)));
     }
 
     /** Returns the columns that a derived query such as {@code findByIdInAndStatus} requires to have given values. */

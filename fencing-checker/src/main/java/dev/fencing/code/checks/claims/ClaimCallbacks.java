@@ -152,6 +152,11 @@ record ClaimCallbacks(WonClaims method) {
         Expression callback = call.arguments().get(0);
         boolean claims = method.claimIn(callback.span()).isPresent();
         ClaimValue all = path.value();
+        boolean isStream = method.body()
+                .types()
+                .syntax()
+                .pipeline(call)
+                .anyMatch(stage -> stage.name().equals("stream"));
         List<ClaimPath> visited = run(callback, (claims ? path.unclaimed() : path).giving(all.element()));
         return ClaimPath.then(visited, each -> {
             ClaimValue kept = claims && each.hasWon() ? Plain.WON : all;
@@ -166,7 +171,8 @@ record ClaimCallbacks(WonClaims method) {
                 case FILTER ->
                     Stream.of(true, false)
                             .filter(each.value()::mayBe)
-                            .map(passes -> each.giving(passes ? kept : Plain.EMPTY))
+                            .map(passes ->
+                                    (claims && isStream ? each.partly() : each).giving(passes ? kept : Plain.EMPTY))
                             .toList();
                 case PEEK -> List.of(each.giving(kept));
                 case CONSUME -> List.of(claims ? method.claimedAll(receiver, each.nextElement()) : each.nextElement());

@@ -42,6 +42,11 @@ record ClaimPath(Optional<Span> claim, Outcome outcome, Map<String, ClaimValue> 
         return new ClaimPath(claim, Outcome.NONE, variables, value);
     }
 
+    /** Notes that the claims of other elements may have been lost. */
+    ClaimPath partly() {
+        return new ClaimPath(claim, hasWon() ? Outcome.SOME : outcome, variables, value);
+    }
+
     ClaimPath giving(ClaimValue result) {
         return new ClaimPath(claim, outcome, variables, result);
     }

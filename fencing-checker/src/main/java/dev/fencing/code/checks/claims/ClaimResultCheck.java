@@ -97,7 +97,7 @@ final class ClaimResultCheck {
                     Rule.UnfencedClaim,
                     query.get(),
                     "This query may return a row that the claim did not change, so two workers can get the same epoch.",
-                    "Let the claim return its rows, as with RETURNING. Or store a new UUID.randomUUID() in the claim, and select by it."
+                    "Let the claim return only the rows that it changes, as with WHERE ... RETURNING. Or store a new UUID.randomUUID() in the claim, and select by it."
                             + " Or claim one row by its key, and read it by the same key if the update count is 1.");
             return;
         }

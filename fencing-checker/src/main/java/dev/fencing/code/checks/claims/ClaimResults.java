@@ -9,6 +9,7 @@ import dev.fencing.code.library.QueryResults;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.value.Callee;
+import dev.fencing.proof.claim.ClaimOutput;
 import dev.fencing.proof.claim.RowKeys;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +25,9 @@ record ClaimResults(MethodState body, ClaimSteps.Claim claim) {
         List<Operation.Outcome> kinds = body.executedBy(claim.call()).stream()
                 .map(MethodState.Execution::outcome)
                 .toList();
-        if (kinds.contains(Operation.Outcome.ROWS)) {
+        if (claim.output() == ClaimOutput.ANY_ROWS) {
+            return Optional.of(new ClaimValue.OtherRows(claim.call().span()));
+        } else if (kinds.contains(Operation.Outcome.ROWS)) {
             ClaimValue none = QueryResults.executesForRowOrNull(method) ? Plain.NULL : Plain.EMPTY;
             return isLost && QueryResults.executesForOneRow(method)
                     ? Optional.empty()
@@ -33,7 +36,7 @@ record ClaimResults(MethodState body, ClaimSteps.Claim claim) {
             return Optional.of(Plain.UNKNOWN);
         } else if (Names.unboxed(type).equals("boolean")) {
             return Optional.of(ClaimValue.of(!isLost));
-        } else if (!claim.returnsRows()) {
+        } else if (claim.output() == ClaimOutput.COUNT) {
             return Optional.of(count(outcome));
         }
         return Optional.of(!isLost ? Plain.WON : Containers.isContainer(type) ? Plain.EMPTY : Plain.NULL);

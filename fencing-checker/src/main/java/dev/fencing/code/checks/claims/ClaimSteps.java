@@ -20,6 +20,7 @@ import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
+import dev.fencing.proof.claim.ClaimOutput;
 import dev.fencing.proof.claim.EpochQuery;
 import dev.fencing.proof.claim.Grant;
 import dev.fencing.proof.claim.RowKeys;
@@ -59,7 +60,7 @@ final class ClaimSteps {
             List<SqlUse> uses,
             Set<String> tickets,
             RowKeys keys,
-            boolean returnsRows) {}
+            ClaimOutput output) {}
 
     /**
      * A call that reads the epoch, itself or in its callee.
@@ -164,6 +165,11 @@ final class ClaimSteps {
         }
         callee(body, code).filter(any -> body.executedBy(code).isEmpty()).ifPresent(callee -> {
             for (Steps inner : inCallee(body, call, callee)) {
+                Budget.spend(100L
+                        * (inner.claims().size()
+                                + inner.reads().size()
+                                + inner.locks().size()
+                                + inner.acknowledgements().size()));
                 for (Claim claim : inner.claims()) {
                     found.claims()
                             .add(new Claim(
@@ -172,7 +178,7 @@ final class ClaimSteps {
                                     List.of(),
                                     tickets(arguments(call, values)),
                                     names.at(call, claim.keys()),
-                                    claim.returnsRows()));
+                                    claim.output()));
                 }
                 for (Read read : mayReturnEpoch(callee) ? inner.reads() : List.<Read>of()) {
                     found.reads()
@@ -238,7 +244,7 @@ final class ClaimSteps {
                                 uses,
                                 tickets(claim.stored().values().stream()),
                                 bound.apply(claim.keys()),
-                                claim.returnsRows())));
+                                claim.output())));
         Search<Boolean> ends = (statements, text, values) -> List.of(statements.endsClaim(text, values));
         in(use, context, ClaimStatements::acknowledgementsIn)
                 .forEach(keys -> found.acknowledgements()
@@ -318,7 +324,7 @@ final class ClaimSteps {
 
     private Optional<ClaimTable> loadedTable(MethodState body, Expression.Call call) {
         boolean loads = call.name().matches("(find|get|read|query)([A-Z].*)?")
-                && !call.arguments().isEmpty()
+                && (!call.arguments().isEmpty() || call.name().startsWith("find"))
                 && call.receiver()
                         .filter(each -> body.types().type(each).isContainer())
                         .isEmpty();

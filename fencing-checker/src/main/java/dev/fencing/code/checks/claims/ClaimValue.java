@@ -93,6 +93,9 @@ sealed interface ClaimValue {
     }
 
     default ClaimValue plus(ClaimValue other) {
+        if ((is(Plain.WON) && other instanceof Range) || (this instanceof Range && other.is(Plain.WON))) {
+            return Plain.WON;
+        }
         return this instanceof Range one && other instanceof Range two ? one.plus(two) : with(other);
     }
 

@@ -219,7 +219,9 @@ record KeyNames(MethodState body) {
         } else if (body.types().isStatic(call) || receiver == null) {
             // A conversion of a key gives the same value each time, but a generator does not.
             return arguments.isEmpty() ? unique(call.span()) : method + ofAll(arguments);
-        } else if (Containers.collects(method) || method.matches("stream|list|toArray|toString|orElseThrow")) {
+        } else if (Containers.collects(method)
+                || (method.equals("get") && arguments.isEmpty())
+                || method.matches("stream|list|toArray|toString|orElseThrow")) {
             return of(receiver);
         } else if (method.equals("map") && arguments.size() == 1) {
             if (arguments.get(0) instanceof Expression.Reference getter) {

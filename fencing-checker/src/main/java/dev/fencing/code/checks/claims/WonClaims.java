@@ -132,7 +132,11 @@ final class WonClaims {
 
     /** Notes that a container has turned out to be empty or null. */
     ClaimPath without(Expression container, ClaimValue nothing, ClaimPath path) {
-        ClaimPath known = container instanceof Expression.Name name ? path.set(name.name(), nothing) : path;
+        // Remembering each empty string would only multiply the paths.
+        ClaimPath known = container instanceof Expression.Name name
+                        && (path.value().isUnproved() || !Containers.isValue(typeOf(name)))
+                ? path.set(name.name(), nothing)
+                : path;
         boolean hasKeys = nothing.is(Plain.EMPTY)
                 && container instanceof Expression.Name
                 && path.get(Trees.nameOf(container)).is(Plain.UNKNOWN);
@@ -181,15 +185,17 @@ final class WonClaims {
         return ClaimPath.map(paths, each -> each.giving(path.value()));
     }
 
-    /** Follows a count into a method of the application, which may test it. */
+    /** Follows a count into a method of the application, which may test it or throw. */
     Optional<List<ClaimPath>> helper(Expression.Call call, ClaimPath path) {
-        if (call.arguments().stream().anyMatch(ClaimCallbacks::isCallback)
-                || call.arguments().stream()
-                        .noneMatch(each -> claimIn(each.span()).isPresent()
-                                || Trees.find(each, Expression.Name.class)
-                                        .map(name -> path.get(name.name()))
-                                        .anyMatch(value -> value.is(Plain.FALSE)
-                                                || (value instanceof Range count && count.isShort())))) {
+        boolean takesCount = call.arguments().stream()
+                .anyMatch(each -> claimIn(each.span()).isPresent()
+                        || Trees.find(each, Expression.Name.class)
+                                .map(name -> path.get(name.name()))
+                                .anyMatch(value ->
+                                        value.is(Plain.FALSE) || (value instanceof Range count && count.isShort())));
+        if (!takesCount && path.claim().isPresent() && !path.hasWon() && alwaysThrows(call)) {
+            return Optional.of(List.of());
+        } else if (!takesCount || call.arguments().stream().anyMatch(ClaimCallbacks::isCallback)) {
             return Optional.empty();
         }
         return callees(call)
@@ -197,6 +203,13 @@ final class WonClaims {
                 .filter(callee -> MethodSummaries.parameterNames(callee.body).size()
                         == call.arguments().size())
                 .map(callee -> pass(call, 0, path, callee, ClaimPath.START));
+    }
+
+    private boolean alwaysThrows(Expression.Call call) {
+        return callees(call)
+                .map(callee -> callee.results(ClaimPath.START).isEmpty())
+                .reduce(Boolean::logicalAnd)
+                .orElse(false);
     }
 
     private List<ClaimPath> pass(Expression.Call call, int index, ClaimPath path, WonClaims callee, ClaimPath entry) {
