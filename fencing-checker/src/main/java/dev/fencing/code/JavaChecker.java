@@ -7,6 +7,7 @@ import dev.fencing.code.checks.MemberChecker;
 import dev.fencing.code.checks.advice.RequestAdvice;
 import dev.fencing.code.checks.claims.ClaimEntityCheck;
 import dev.fencing.code.checks.claims.LockedQueryCheck;
+import dev.fencing.code.checks.claims.TicketFinders;
 import dev.fencing.code.checks.claims.WorkerCallCheck;
 import dev.fencing.code.checks.entities.OrmRules;
 import dev.fencing.code.checks.file.DeclaredSql;
@@ -190,6 +191,7 @@ public final class JavaChecker {
         this.queries =
                 EntityQueries.of(Entities.of(module), declarations, this.checker.indirect(), this.checker, today);
         DeclaredSql declaredSql = new DeclaredSql(module, mapperSql, surroundings.unreliable());
+        new TicketFinders(declaredSql, queries.declarations()).declare();
         this.summaries = new MethodSummaries(
                 module,
                 new WriteClassifier(

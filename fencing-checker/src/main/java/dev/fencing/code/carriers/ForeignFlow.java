@@ -54,9 +54,9 @@ public final class ForeignFlow {
         this.stores = new Stores(this);
     }
 
-    /** Returns a member that presents the epoch. */
-    public Optional<Member> presenter() {
-        holders.addForeign(start.type());
+    /** Returns a member that presents the epoch of the object, which has this type. */
+    public Optional<Member> presenter(StaticType type) {
+        holders.addForeign(type);
         // A field or call that is found late may matter at a place that was visited early.
         for (int known = -1; presenter.isEmpty() && known < holders.size() + frames.size(); ) {
             known = holders.size() + frames.size();

@@ -4,7 +4,9 @@ import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.QueryResults;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.StaticType;
@@ -70,6 +72,10 @@ record LibrarySteps(ForeignFlow flow, Place site) {
 
     /** The value analysis knows which rows a query returns, whatever its row mapper is. */
     private boolean isDatabaseOrLog() {
+        if (QueryResults.maps(site.call().name())
+                && Libraries.ALL.accessesDatabase(site.frame().body().owner(site.call()))) {
+            return true;
+        }
         return site.frame().body().operations(site.call()).stream()
                 .anyMatch(each -> each instanceof Operation.Runs || each instanceof Operation.Logs);
     }

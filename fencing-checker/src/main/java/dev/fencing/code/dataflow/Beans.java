@@ -8,6 +8,7 @@ import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.NullDefaults;
 import dev.fencing.code.spi.LibraryModel;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Receiver;
@@ -61,7 +62,12 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
                 .flatMap(each -> Stream.concat(
                         each.initializers().stream(),
                         each.methods().stream().filter(method -> method.name().equals("<init>"))))
-                .flatMap(code -> Trees.find(code, Expression.class))
+                .flatMap(code -> {
+                    BodySyntax syntax = new BodySyntax(List.of(code));
+                    return syntax.expressions().stream()
+                            .filter(each -> !(each instanceof Expression.Assignment write
+                                    && new NullDefaults(syntax).keeps(write)));
+                })
                 .flatMap(each -> Trees.changedBy(each).stream())
                 .filter(Expression.Name.class::isInstance)
                 .forEach(target -> merge(object, Trees.nameOf(target), evaluator.bound(Value.unknown(), made.span())));

@@ -2,6 +2,7 @@ package dev.fencing.code.dataflow;
 
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.scope.NullDefaults;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
@@ -47,7 +48,10 @@ final class CallOrigins {
         if (!types.areInUse()) {
             return evaluated;
         }
-        Value value = body.assumed().getOrDefault(expression.span(), evaluated);
+        Value value = body.assumed()
+                .getOrDefault(
+                        expression.span(),
+                        types.hasTickets() ? defaulted(expression).orElse(evaluated) : evaluated);
         values.put(expression, value);
         objects.foreign(value).ifPresent(origin -> body.foreign().put(expression, origin));
         return value;
@@ -68,6 +72,9 @@ final class CallOrigins {
         return remember(
                 call,
                 sameValue(call)
+                        .or(() -> types.hasTickets()
+                                ? new TicketRows(body, evaluator).of(call, arguments)
+                                : Optional.empty())
                         .or(() -> callee.flatMap(known -> results.ofCallee(call, known, object, arguments, result)))
                         .or(() -> object.flatMap(each -> fields().ofGetter(call, each, result)))
                         .or(() -> types.hasTickets()
@@ -151,6 +158,13 @@ final class CallOrigins {
                                 body.types().of(each).map(types::isTicket).orElse(true))
                         .map(this::valueOf)
                         .filter(value -> value.isClaim() || value.isForeign()));
+    }
+
+    private Optional<Value> defaulted(Expression ticket) {
+        return new NullDefaults(body.types().syntax())
+                .defaulted(ticket)
+                .map(this::valueOf)
+                .filter(value -> value.isClaim() || value.isForeign());
     }
 
     /** No epoch is negative, so the greater of it and 0 is the epoch. */

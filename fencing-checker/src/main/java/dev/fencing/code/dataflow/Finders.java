@@ -12,8 +12,11 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
+import dev.fencing.proof.claim.EpochQuery;
 import dev.fencing.rule.Bindings.Source;
+import dev.fencing.text.Expansion;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -58,6 +61,7 @@ record Finders(MethodState body) {
                 .anyMatch(each -> each instanceof Expression.ClassLiteral type
                         && new EpochObjects(body.module()).carries(body.qualified(type.type())));
         if (queries.stream()
+                .filter(each -> !readsAnyEpoch(each.use()))
                 .flatMap(each -> each.use().allBound(body.module().sql()))
                 .anyMatch(each -> each.source() instanceof Source.Claim)) {
             return false;
@@ -95,6 +99,18 @@ record Finders(MethodState body) {
         return Optional.of(EpochObjects.asForeign(arguments.get(0).origin(""), type)
                 .<Value>map(Value.Plain::new)
                 .orElseGet(Value::unknown));
+    }
+
+    /** A query such as {@code WHERE lease_epoch >= ?} is given the claim's epoch, and still returns others. */
+    private boolean readsAnyEpoch(SqlUse use) {
+        return EpochTypes.of(body.module()).tables().stream()
+                .anyMatch(table -> Expansion.of(use.text()).stream()
+                        .flatMap(
+                                text -> EpochQuery.of(
+                                        body.module().sql().parse(text.atUse()).tokens(), table)
+                                        .stream())
+                        .anyMatch(query ->
+                                !query.labels().isEmpty() && !query.equalities().containsKey(table.epochColumn())));
     }
 
     private boolean isRepository(Expression.Call call) {

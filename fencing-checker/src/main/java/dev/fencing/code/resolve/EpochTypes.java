@@ -6,12 +6,16 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Callee;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -29,6 +33,7 @@ public final class EpochTypes {
     private final boolean inUse;
     private final Set<String> returned = new HashSet<>();
     private final Set<String> claiming = new HashSet<>();
+    private final Map<Callee, Integer> finders = new HashMap<>();
     private List<ClaimTable> tables = List.of();
     private Set<String> mapperMethods = Set.of();
 
@@ -68,6 +73,21 @@ public final class EpochTypes {
     /** Sets the qualified names of the methods that have a statement in a mapper file. */
     public void declareMappers(Set<String> methods) {
         mapperMethods = methods;
+    }
+
+    /** Adds a method whose rows have the ticket that one of its parameters takes. Their class becomes a row type. */
+    public void declareFinder(Callee finder, int ticket, String row) {
+        finders.put(finder, ticket);
+        returned.add(row);
+    }
+
+    /** Returns the position of that parameter. */
+    public Optional<Integer> ticketOf(Callee finder) {
+        return Optional.ofNullable(finders.get(finder));
+    }
+
+    public List<ClaimTable> tables() {
+        return tables;
     }
 
     /** Whether the program passes epochs of its own. Other programs pay nothing for following them. */

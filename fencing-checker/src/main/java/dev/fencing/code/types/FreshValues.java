@@ -1,16 +1,15 @@
 package dev.fencing.code.types;
 
 import dev.fencing.budget.Budget;
-import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.JavaTime;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Trees;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -25,16 +24,22 @@ public final class FreshValues {
     /** An expression whose value may be used twice, and the reason, worded to follow that expression. */
     public record Repeated(Mention value, String why) {}
 
+    private interface Judge {
+        Optional<Repeated> of(Mention value);
+    }
+
     private static final Set<String> PRINTING = Set.of("toString", "replace", "toLowerCase", "toUpperCase");
     private static final Set<String> PARSING = Set.of("valueOf", "fromString");
     private static final String UNPROVED =
             "is not known to be a new random UUID, and a name is the same for each claim";
 
     private final ProgramIndex module;
+    private final FinalFields fields;
     private final Set<Expression> active = Collections.newSetFromMap(new IdentityHashMap<>());
 
     public FreshValues(ProgramIndex module) {
         this.module = module;
+        this.fields = new FinalFields(module);
     }
 
     /** Returns the operand of a call that gives the same UUID in another form. */
@@ -59,96 +64,154 @@ public final class FreshValues {
 
     /** Returns why an expression may have the same value twice; nothing if it cannot. */
     public Optional<Repeated> repeated(Mention use) {
-        Budget.spend(50);
-        // A cycle of calls adds no value of its own.
-        if (!active.add(use.at())) {
-            return Optional.empty();
-        }
-        BodyTypes types = BodyTypes.in(module, use.member());
-        Optional<Repeated> found =
-                first(types.syntax().sources().ends(use.at()).stream().map(end -> {
-                    Mention made = new Mention(use.member(), end);
-                    return ofEnd(types, made)
-                            .or(() -> Optional.of(new Repeated(use, "is made once for several claims"))
-                                    .filter(any -> isUsedRepeatedly(types.syntax(), use.at(), end)));
-                }));
-        active.remove(use.at());
-        return found;
+        return trace(use, List.of());
     }
 
     /** Returns why a caller may pass the same value twice for a parameter. */
     public Optional<Repeated> ofCallers(Member method, int index) {
-        return first(new Usages(module)
-                .calls(method).stream()
-                        .map(use -> use.at() instanceof Expression.Call call
-                                        && index < call.arguments().size()
-                                ? repeated(new Mention(
-                                        use.member(), call.arguments().get(index)))
-                                : Optional.of(new Repeated(use, UNPROVED))));
+        return ofArguments(new Usages(module).calls(method), index, this::repeated);
     }
 
-    private Optional<Repeated> ofEnd(BodyTypes types, Mention end) {
+    /** Judges the value that some fields lead to. The object that has them must be new for each use, like a ticket. */
+    private Optional<Repeated> trace(Mention use, List<KnownField> path) {
+        Budget.spend(50);
+        // A cycle of calls adds no value of its own.
+        if (!active.add(use.at())) {
+            return path.isEmpty() ? Optional.empty() : unproved(use);
+        }
+        BodyTypes types = BodyTypes.in(module, use.member());
+        Optional<Repeated> found = first(types.syntax().sources().ends(use.at()).stream()
+                .map(end -> ofEnd(types, new Mention(use.member(), end), path)
+                        .or(() -> Optional.of(new Repeated(use, "is made once for several claims"))
+                                .filter(any -> new Repetition(types).repeats(use.at(), end)))));
+        active.remove(use.at());
+        return found;
+    }
+
+    private Optional<Repeated> ofEnd(BodyTypes types, Mention end, List<KnownField> path) {
         Member member = end.member();
-        Optional<Repeated> unproved = Optional.of(new Repeated(end, UNPROVED));
-        if (end.at() instanceof Expression.Concatenation text) {
+        Optional<KnownField> field = fields.readBy(types, end.at());
+        Expression object = types.receiver(end.at());
+        if (field.isPresent() && !Trees.isItself(object) && types.named(object).isEmpty()) {
+            return trace(
+                    new Mention(member, object),
+                    Stream.concat(field.stream(), path.stream()).toList());
+        } else if (end.at() instanceof Expression.New made && !path.isEmpty()) {
+            return all(
+                    end, fields.values(path.get(0), member, made), each -> trace(each, path.subList(1, path.size())));
+        } else if (end.at() instanceof Expression.Concatenation text) {
             return text.parts().stream()
                             .anyMatch(
                                     part -> repeated(new Mention(member, part)).isEmpty())
                     ? Optional.empty()
-                    : unproved;
+                    : unproved(end);
         } else if (end.at() instanceof Expression.Call call) {
-            return ofCall(types, member, call);
+            return ofCall(types, member, call, path);
         } else if (types.field(end.at()).isPresent()) {
             return Optional.of(new Repeated(end, "is a field, which keeps its value from one claim to the next"));
         }
-        int index = types.syntax()
-                .variable(end.at())
-                .filter(any -> !types.syntax().isReassigned(end.at()))
-                .map(variable -> BodySyntax.position(member.method().parameters(), variable.declaration()))
-                .orElse(-1);
         // The callers of a claim method may be in a later module. Any other method may be called by a framework.
-        boolean hasCallers = index >= 0
-                && (module.methods().callee(member.in(), member.method()).claims()
-                        || !new Usages(module).calls(member).isEmpty());
-        return hasCallers ? ofCallers(member, index) : unproved;
+        return ofParameter(
+                end,
+                path.isEmpty()
+                        && module.methods().callee(member.in(), member.method()).claims(),
+                each -> trace(each, path));
     }
 
-    private Optional<Repeated> ofCall(BodyTypes types, Member member, Expression.Call call) {
+    private Optional<Repeated> ofParameter(Mention name, boolean mayLackCallers, Judge judge) {
+        BodyTypes types = BodyTypes.in(module, name.member());
+        BodySyntax syntax = types.syntax();
+        Object declaration =
+                syntax.variable(name.at()).map(LocalVariable::declaration).orElse(null);
+        if (!(declaration instanceof Parameter parameter) || parameter.many() || syntax.isReassigned(name.at())) {
+            return unproved(name);
+        }
+        if (syntax.inputOf(name.at()).orElse(null) instanceof Expression.Lambda lambda) {
+            return new Repetition(types)
+                    .invocations(lambda)
+                    .filter(calls -> calls.size() == 1)
+                    .map(calls -> ofArguments(calls, BodySyntax.position(lambda.parameters(), parameter), judge))
+                    .orElseGet(() -> unproved(name));
+        }
+        int index = BodySyntax.position(name.member().method().parameters(), parameter);
+        List<Mention> calls = fields.calls(name.member());
+        return index < 0 || (calls.isEmpty() && !mayLackCallers) ? unproved(name) : ofArguments(calls, index, judge);
+    }
+
+    private Optional<Repeated> ofArguments(List<Mention> calls, int index, Judge judge) {
+        return first(calls.stream().map(use -> {
+            List<Expression> arguments =
+                    BodyTypes.in(module, use.member()).syntax().asCall(use.at()).arguments();
+            return use.at() instanceof Expression.Reference || index >= arguments.size()
+                    ? unproved(use)
+                    : judge.of(new Mention(use.member(), arguments.get(index)));
+        }));
+    }
+
+    private Optional<Repeated> ofCall(BodyTypes types, Member member, Expression.Call call, List<KnownField> path) {
         Optional<Expression> operand = converted(types, call);
-        if (operand.isPresent()) {
+        if (operand.isPresent() && path.isEmpty() && !types.syntax().isReference(call)) {
             return repeated(new Mention(member, operand.get()));
         }
-        List<Member> bodies = types.callees().of(call).stream()
-                .flatMap(callee -> module.methods().bodies(callee).stream())
-                .toList();
+        List<Member> bodies =
+                types.callees().of(call).map(Lambdas.of(module)::allBodies).orElse(List.of());
         if (!bodies.isEmpty()) {
             return first(bodies.stream()
-                    .flatMap(each -> BodyTypes.in(module, each).syntax().results(each.method()).stream()
-                            .map(result -> repeated(new Mention(each, result)))));
+                    .flatMap(each -> results(each, each.method()).stream())
+                    .map(each -> trace(each, path)));
+        } else if (Lambdas.of(module).isInvocation(types, call)) {
+            return ofSupplier(new Mention(member, types.receiver(call)), path);
         }
         boolean isTime = Trees.chain(call).stream().anyMatch(each -> JavaTime.readsClock(each.name()));
-        return call.name().equals("randomUUID")
+        return call.name().equals("randomUUID") && path.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Repeated(
                         new Mention(member, call), isTime ? "is a time, which two claims can share" : UNPROVED));
     }
 
-    /** Whether a loop, or a callback that may run many times, is around a use and not around its value. */
-    private static boolean isUsedRepeatedly(BodySyntax syntax, Expression use, Expression value) {
-        Span made = syntax.variable(value).map(LocalVariable::span).orElse(value.span());
-        Stream<Span> closures = Stream.iterate(
-                        syntax.enclosingClosure(use),
-                        Optional::isPresent,
-                        each -> syntax.enclosingClosure(each.orElseThrow()))
-                .map(Optional::orElseThrow)
-                .filter(closure -> syntax.consumer(closure)
-                        .filter(call -> Callbacks.runsOnce(call.name()))
-                        .isEmpty())
-                .map(Expression::span);
-        // The initializer of a "for" loop runs once, so its body counts by itself too.
-        Stream<Span> loops = syntax.nodes(Statement.Loop.class)
-                .flatMap(loop -> Stream.of(loop.span(), loop.body().span()));
-        return Stream.concat(loops, closures).anyMatch(around -> around.contains(use.span()) && !around.contains(made));
+    /** A supplier may be kept and shared, as long as each closure that it can be makes a new value in each call. */
+    private Optional<Repeated> ofSupplier(Mention supplier, List<KnownField> path) {
+        Budget.spend(50);
+        if (!active.add(supplier.at())) {
+            return unproved(supplier);
+        }
+        BodyTypes types = BodyTypes.in(module, supplier.member());
+        Judge next = each -> ofSupplier(each, path);
+        Optional<Repeated> found =
+                first(types.syntax().sources().ends(supplier.at()).stream().map(end -> {
+                    Mention value = new Mention(supplier.member(), end);
+                    if (end instanceof Expression.Lambda || end instanceof Expression.Reference) {
+                        // What the closure has captured is the same in each call.
+                        boolean captures = Trees.expressionsIn(end).stream()
+                                .flatMap(each -> types.syntax().variable(each).stream())
+                                .anyMatch(each -> !end.span().contains(each.span()));
+                        boolean bindsValue = end instanceof Expression.Reference reference
+                                && Trees.expressionsIn(reference.target()).stream()
+                                        .anyMatch(each -> Trees.nameOf(each).isEmpty());
+                        return captures || bindsValue
+                                ? unproved(value)
+                                : all(value, results(supplier.member(), end), each -> trace(each, path));
+                    }
+                    return fields.readBy(types, end)
+                            .map(field -> all(value, fields.values(field), next))
+                            .orElseGet(() -> ofParameter(value, false, next));
+                }));
+        active.remove(supplier.at());
+        return found;
+    }
+
+    private List<Mention> results(Member member, Object code) {
+        return BodyTypes.in(module, member).syntax().results(code).stream()
+                .map(each -> new Mention(member, each))
+                .toList();
+    }
+
+    private static Optional<Repeated> all(Mention use, List<Mention> values, Judge judge) {
+        return values.isEmpty() ? unproved(use) : first(values.stream().map(judge::of));
+    }
+
+    private static Optional<Repeated> unproved(Mention value) {
+        return Optional.of(new Repeated(value, UNPROVED));
     }
 
     private static Optional<Repeated> first(Stream<Optional<Repeated>> all) {

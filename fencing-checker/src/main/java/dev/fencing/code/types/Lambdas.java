@@ -10,6 +10,7 @@ import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.value.Callee;
@@ -54,6 +55,18 @@ public final class Lambdas {
 
     public List<Mention> implementing(String type) {
         return byType.computeIfAbsent(type, key -> isFunctional(type) ? search(type) : List.of());
+    }
+
+    /** Whether a call runs the one abstract method of a functional interface. */
+    boolean isInvocation(BodyTypes types, Expression.Call call) {
+        return isFunctional(types.callees().receiverType(call))
+                && (types.callees().hasSource(call)
+                        ? types.callees()
+                                .of(call)
+                                .flatMap(module.methods()::declaration)
+                                .flatMap(Method::body)
+                                .isEmpty()
+                        : call.name().matches("get(As.*)?|apply.*|accept|test|run"));
     }
 
     private boolean isFunctional(String type) {

@@ -88,10 +88,14 @@ public record EpochQuery(Kind kind, Set<String> labels, Map<String, Token> equal
             if (BooleanExpression.of(part, true) instanceof BooleanExpression.Comparison each
                     && each.operator() == BooleanExpression.Operator.EQUAL
                     && TermParser.parse(each.left()) instanceof Term.Column column
-                    && TermParser.parse(each.right()) instanceof Term.Parameter value) {
+                    && withoutCast(TermParser.parse(each.right())) instanceof Term.Parameter value) {
                 found.put(column.name(), value.token());
             }
         }
         return found;
+    }
+
+    private static Term withoutCast(Term value) {
+        return value instanceof Term.Cast cast ? cast.value() : value;
     }
 }

@@ -10,10 +10,13 @@ import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.BodyTypes;
 import dev.fencing.code.types.Lambdas;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.Bindings.Source;
@@ -26,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reports a foreign object that carriers take to where its epoch is presented. The finding is where it enters them. */
 public final class CarriedEpochs implements Fences {
@@ -88,8 +92,7 @@ public final class CarriedEpochs implements Fences {
     private List<MethodState.Passed> search(Member member, MethodState body, List<Span> reported) {
         List<MethodState.Passed> found = new ArrayList<>();
         List<Expression> foreign = body.foreignInOrder().stream()
-                .filter(each -> !Lambdas.isClosure(each)
-                        && new EpochObjects(module).carries(body.types().type(each)))
+                .filter(each -> !Lambdas.isClosure(each) && typeOf(body, each).isPresent())
                 .toList();
         Set<Span> starts = foreign.stream()
                 .filter(each -> body.foreign().get(each) instanceof Source.Other)
@@ -103,7 +106,8 @@ public final class CarriedEpochs implements Fences {
             ForeignFlow flow =
                     new ForeignFlow(module, this, new Mention(member, start), isReported.or(starts::contains));
             Source origin = Objects.requireNonNull(body.foreign().get(start));
-            Budget.separately(() -> flow.presenter().map(to -> new MethodState.Passed(name(to), start.span(), origin)))
+            Budget.separately(() -> flow.presenter(typeOf(body, start).orElseThrow())
+                            .map(to -> new MethodState.Passed(name(to), start.span(), origin)))
                     .orElse(Optional.of(new MethodState.Passed(name(member), start.span(), new Source.Unknown())))
                     .ifPresent(found::add);
         }
@@ -120,6 +124,22 @@ public final class CarriedEpochs implements Fences {
     @Override
     public boolean presents(Callee callee, int position) {
         return presented.presents(callee, position);
+    }
+
+    /** Without a class path, only its row mapper may tell the type of a query's result. */
+    private Optional<StaticType> typeOf(MethodState body, Expression value) {
+        BodyTypes types = body.types();
+        StaticType own = types.type(value);
+        Stream<StaticType> mapped = (own.content().isKnown() && !own.content().isAny())
+                        || body.executedBy(value).isEmpty()
+                ? Stream.empty()
+                : Trees.expressionsIn(value).stream()
+                        .flatMap(each -> Stream.concat(Stream.of(each), types.syntax().results(each).stream()))
+                        .filter(each -> !types.syntax().isQualifier(each))
+                        .map(types::type);
+        return Stream.concat(Stream.of(own), mapped)
+                .filter(new EpochObjects(module)::carries)
+                .findFirst();
     }
 
     private Use evaluate(Assumption key) {

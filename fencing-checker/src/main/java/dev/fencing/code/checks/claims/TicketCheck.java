@@ -45,8 +45,11 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps) {
                                             why -> body.report(
                                                     Rule.UnfencedClaim,
                                                     ticket.map(SqlUse.Bound::at)
-                                                            .filter(member.method()
-                                                                    .span()::contains)
+                                                            .filter(at -> member.method()
+                                                                            .span()
+                                                                            .contains(at)
+                                                                    || valueAt(body, at)
+                                                                            .isPresent())
                                                             .orElse(use.at()),
                                                     "This claim may store a ticket that an earlier claim had, so its stale holder would pass: "
                                                             + why + ".",
@@ -87,9 +90,28 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps) {
                 return fresh.ofCallers(member, i).map(TicketCheck::describe);
             }
         }
-        return at.flatMap(span -> new ClaimValues(body).traced().flatMap(values -> values.argumentAt(span)))
-                .map(value -> fresh.repeated(new Mention(member, value)).map(TicketCheck::describe))
+        return at.flatMap(span -> valueAt(body, span))
+                .map(value -> fresh.repeated(value).map(TicketCheck::describe))
                 .orElse(Optional.of("its value cannot be traced"));
+    }
+
+    /**
+     * The statement, or the value that it binds, may be in a helper that has been evaluated as a part of the method.
+     */
+    private Optional<Mention> valueAt(MethodState in, Span at) {
+        Optional<Member> member = in.place()
+                .member()
+                .filter(each -> each.in().file().path().equals(body.file().path())
+                        && each.method().span().contains(at));
+        if (member.isPresent()) {
+            return new ClaimValues(in)
+                    .traced()
+                    .flatMap(values -> values.argumentAt(at))
+                    .map(value -> new Mention(member.get(), value));
+        }
+        return in.inlined().values().stream()
+                .flatMap(helper -> valueAt(helper, at).stream())
+                .findFirst();
     }
 
     private static String describe(FreshValues.Repeated repeated) {

@@ -5,6 +5,7 @@ import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.Operation.Values;
 import dev.fencing.code.models.jdk.NamedParameterModel;
 import dev.fencing.code.models.jdk.ValueListModel;
+import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.scope.BodySyntax;
@@ -49,6 +50,13 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
                     use.complete();
                 } else if (each && body.variables().valueOf(argument) instanceof Value.Closure) {
                     bindNext(use, argument, true);
+                } else if (rows
+                        && argument instanceof Expression.Lambda mapper
+                        && mapper.parameters().size() == 2
+                        && EpochTypes.of(body.module()).hasTickets()
+                        && !body.place().claims()) {
+                    // A row mapper gets the result set, and so cannot replace the ticket that selects the rows.
+                    evaluator.closures().lambda(mapper, Optional.empty());
                 } else if (!binder(argument, use) && !(rows && i == inOrder.from() && isMapper(argument)) && !each) {
                     bindNext(use, argument, batch);
                 }

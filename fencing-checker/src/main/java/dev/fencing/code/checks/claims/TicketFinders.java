@@ -1,0 +1,117 @@
+package dev.fencing.code.checks.claims;
+
+import dev.fencing.code.checks.file.DeclaredSql;
+import dev.fencing.code.dataflow.EpochObjects;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.StatementApis;
+import dev.fencing.code.resolve.EpochTypes;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.resolve.TypeScope;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.types.Repositories;
+import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.proof.claim.TicketQuery;
+import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.rule.parse.Placeholders;
+import dev.fencing.table.ClaimTable;
+import dev.fencing.table.Declarations;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Finds the methods of repositories and mappers that select rows by their ticket.
+ *
+ * @param entities the declarations in the names that entity queries use
+ */
+public record TicketFinders(DeclaredSql declared, Declarations entities) {
+
+    /** Call it before any method is evaluated. */
+    public void declare() {
+        ProgramIndex module = declared.module();
+        EpochTypes types = EpochTypes.of(module);
+        if (!types.hasTickets()) {
+            return;
+        }
+        module.allTypes()
+                .filter(in -> in.type().kind() == TypeDeclaration.Kind.INTERFACE)
+                .flatMap(in -> Member.of(in).stream())
+                .forEach(member -> {
+                    Method method = member.method();
+                    Callee callee = module.methods().callee(member.in(), method);
+                    String row = new TypeScope(module, member)
+                            .resolve(method.result(), method.resultArguments(), method.span())
+                            .content()
+                            .name();
+                    if (callee.parameterTypes().stream().anyMatch(types::isTicket)
+                            && new EpochObjects(module).fields(row).anyMatch(each -> types.isEpochColumn(each.field()))
+                            && module.methods().namedBodies(callee).isEmpty()) {
+                        position(member, callee, row).ifPresent(ticket -> types.declareFinder(callee, ticket, row));
+                    }
+                });
+    }
+
+    private Optional<Integer> position(Member member, Callee callee, String row) {
+        List<Optional<Integer>> all = declared.uses(callee).stream()
+                .flatMap(use -> declared.texts(use).map(text -> position(member, use, text)))
+                .distinct()
+                .toList();
+        if (all.isEmpty()) {
+            return derived(member, row);
+        }
+        return all.size() == 1 ? all.get(0) : Optional.empty();
+    }
+
+    private Optional<Integer> position(Member member, SqlUse use, ParsedSql text) {
+        List<ClaimTable> tables = use.language() == Operation.Language.ENTITIES
+                ? entities.claims()
+                : EpochTypes.of(declared.module()).tables();
+        List<Span> parameters =
+                member.method().parameters().stream().map(Parameter::span).toList();
+        return tables.stream()
+                .flatMap(table -> TicketQuery.of(text.tokens(), table).stream())
+                .filter(query -> !query.parameter().contains("."))
+                .flatMap(query -> use.bound(query.parameter(), query.ordinal(), Placeholders.in(text)).stream())
+                .map(bound -> parameters.indexOf(bound.at()))
+                .filter(position -> position >= 0)
+                .findFirst();
+    }
+
+    /** {@code findByStatusAndTicket}. An operator, as in {@code IdBetween}, would shift the parameters. */
+    private Optional<Integer> derived(Member member, String row) {
+        ProgramIndex module = declared.module();
+        List<Optional<KnownField>> attributes =
+                StatementApis.derivedEqualities(member.method().name().split("OrderBy", -1)[0]).stream()
+                        .map(each -> module.fieldSignature(row, Names.property("get" + each)))
+                        .toList();
+        boolean isDerived = new Repositories(module)
+                        .entity(StaticType.of(member.className()))
+                        .filter(entity -> entity.name().equals(row))
+                        .isPresent()
+                && member.method().annotations().stream()
+                        .noneMatch(each -> each.type().endsWith("Query"))
+                // A named query of that name takes precedence.
+                && module.type(row)
+                        .filter(in -> Trees.find(in.type(), Expression.Text.class)
+                                .noneMatch(each -> each.text()
+                                        .text()
+                                        .endsWith("." + member.method().name())))
+                        .isPresent();
+        return IntStream.range(0, isDerived ? attributes.size() : 0)
+                .takeWhile(i -> attributes.get(i).isPresent())
+                .filter(i -> EpochTypes.of(module)
+                        .isEpochColumn(attributes.get(i).orElseThrow().field()))
+                .boxed()
+                .findFirst();
+    }
+}

@@ -1,0 +1,116 @@
+package dev.fencing.code.types;
+
+import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.QueryResults;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.LocalVariable;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Decides whether one value may be used several times at one place. */
+record Repetition(BodyTypes types) {
+
+    /** Whether a loop, or a callback that may run many times, is around a use and not around its value. */
+    boolean repeats(Expression use, Expression value) {
+        BodySyntax syntax = types.syntax();
+        Span made = syntax.variable(value).map(LocalVariable::span).orElse(value.span());
+        Stream<Span> closures =
+                closuresAround(use).filter(closure -> !runsOnce(closure)).map(Expression::span);
+        return Stream.concat(loops(), closures)
+                .anyMatch(around -> around.contains(use.span()) && !around.contains(made));
+    }
+
+    /** Returns the calls by which the sources run a closure that is passed to them; nothing if it may go elsewhere. */
+    Optional<List<Mention>> invocations(Expression closure) {
+        Optional<Expression.Call> call =
+                types.syntax().consumer(closure).filter(each -> !each.name().equals(BodySyntax.CONSTRUCTOR));
+        List<Member> bodies = call.flatMap(types.callees()::of)
+                .map(Lambdas.of(types.module)::allBodies)
+                .orElse(List.of());
+        List<Mention> found = new ArrayList<>();
+        for (Member helper : bodies) {
+            int position = BodySyntax.position(call.orElseThrow().arguments(), closure);
+            List<Parameter> parameters = helper.method().parameters();
+            // Advice, such as a retry, may run the helper again.
+            if (position >= parameters.size()
+                    || parameters.get(position).many()
+                    || helper.method().annotations().stream()
+                            .anyMatch(each -> !each.is("Override") && !each.is("Transactional"))) {
+                return Optional.empty();
+            }
+            BodyTypes inside = BodyTypes.in(types.module, helper);
+            for (Expression use : inside.syntax().uses(parameters.get(position))) {
+                if (!(inside.syntax().parent(use).orElse(null) instanceof Expression.Call run)
+                        || inside.syntax().consumer(use).isPresent()
+                        || !Lambdas.of(types.module).isInvocation(inside, run)) {
+                    return Optional.empty();
+                }
+                found.add(new Mention(helper, run));
+            }
+        }
+        return Optional.of(found).filter(all -> !all.isEmpty());
+    }
+
+    private boolean runsOnce(Expression closure) {
+        return libraryRunsOnce(closure)
+                || invocations(closure)
+                        .filter(all -> all.size() == 1)
+                        .map(all -> all.get(0))
+                        .filter(run -> new Repetition(BodyTypes.in(types.module, run.member())).isReachedOnce(run.at()))
+                        .isPresent();
+    }
+
+    private boolean isReachedOnce(Expression code) {
+        return loops().noneMatch(loop -> loop.contains(code.span()))
+                && closuresAround(code).allMatch(this::libraryRunsOnce);
+    }
+
+    private boolean libraryRunsOnce(Expression closure) {
+        return types.syntax()
+                .consumer(closure)
+                .filter(call -> Callbacks.runsOnce(call.name())
+                        || (types.callees().receiverType(call).equals("java.util.Optional") && !types.isStatic(call))
+                        || preparesStatement(call, closure))
+                .isPresent();
+    }
+
+    /** In {@code query(sql, setter, mapper)}, only the last callback runs for each row. */
+    private boolean preparesStatement(Expression.Call call, Expression closure) {
+        boolean isLast = BodySyntax.position(call.arguments(), closure)
+                == call.arguments().size() - 1;
+        return closure instanceof Expression.Lambda lambda
+                && lambda.parameters().size() == 1
+                && !QueryResults.bindsEach(call.name())
+                && types.callees().operations(call).stream()
+                        .anyMatch(each -> each instanceof Operation.Runs runs
+                                && (runs.outcome() == Operation.Outcome.COUNT
+                                        || (!isLast
+                                                && Lambdas.isClosure(call.arguments()
+                                                        .get(call.arguments().size() - 1)))));
+    }
+
+    private Stream<Expression> closuresAround(Expression code) {
+        BodySyntax syntax = types.syntax();
+        return Stream.iterate(
+                        syntax.enclosingClosure(code),
+                        Optional::isPresent,
+                        each -> syntax.enclosingClosure(each.orElseThrow()))
+                .map(Optional::orElseThrow);
+    }
+
+    /** The initializer of a "for" loop runs once, so its body counts by itself too. */
+    private Stream<Span> loops() {
+        return types.syntax()
+                .nodes(Statement.Loop.class)
+                .flatMap(loop -> Stream.of(loop.span(), loop.body().span()));
+    }
+}
