@@ -2,6 +2,8 @@ package dev.fencing.code.carriers;
 
 import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.dataflow.EpochObjects;
+import dev.fencing.code.library.Brokers;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Libraries;
@@ -47,9 +49,11 @@ record LibrarySteps(ForeignFlow flow, Place site) {
         boolean isContainer = site.receiver().type().isContainer();
         if (ThreadTransactions.publishesEvent(call.name())) {
             FrameworkCalls.of(flow.graph).receivers(site.frame().body(), call).forEach(new Steps(flow)::deliver);
+        } else if (Brokers.maySend(call.name())) {
+            subscribers(argument.type()).forEach(new Steps(flow)::deliver);
         } else if (isContainer && !isStatic && Containers.looksUp(call.name(), position)) {
             return;
-        } else if (Containers.keepsArgument(call.name())) {
+        } else if (Containers.keepsArgument(call.name()) || (!isStatic && !isContainer && isDeclaredForIt())) {
             // Collections.addAll(list, job)
             Stream<Place> changed = isStatic && call.receiver().isPresent()
                     ? site.arguments()
@@ -78,6 +82,25 @@ record LibrarySteps(ForeignFlow flow, Place site) {
         }
         return site.frame().body().operations(site.call()).stream()
                 .anyMatch(each -> each instanceof Operation.Runs || each instanceof Operation.Logs);
+    }
+
+    /** Whether the receiver is an unknown kind of container, such as a {@code SubmissionPublisher<Job>}. */
+    private boolean isDeclaredForIt() {
+        return !Lambdas.of(flow.module).isInvocation(site.frame().types(), site.call())
+                && site.receiver().type().arguments().stream().anyMatch(new EpochObjects(flow.module)::carries);
+    }
+
+    /** A message may come back to any listener of its class. */
+    private List<Member> subscribers(StaticType message) {
+        List<String> types = flow.holders.classesOf(message);
+        return flow.graph
+                .members()
+                .filter(each -> !each.method().annotations().isEmpty()
+                        && !FrameworkCalls.of(flow.graph).isListener(each)
+                        && flow.graph.methodAnnotations(each).anyMatch(Brokers::subscribes))
+                .filter(each ->
+                        flow.callee(each).parameterTypes().stream().limit(1).anyMatch(types::contains))
+                .toList();
     }
 
     private void returnIt() {

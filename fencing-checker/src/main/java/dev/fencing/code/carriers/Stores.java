@@ -42,6 +42,7 @@ final class Stores {
             everywhere(field);
         } else {
             change(object, Optional.of(field));
+            inInnerClasses(field);
         }
     }
 
@@ -76,9 +77,29 @@ final class Stores {
         }
     }
 
+    /** The object of an inner class reads the fields of its outer one without naming that. */
+    private void inInnerClasses(KnownField field) {
+        flow.module
+                .mentions()
+                .find(field.field().name(), field.in().file())
+                .filter(use ->
+                        use.member().className().startsWith(field.in().type().qualifiedName() + "."))
+                .map(flow.frames::open)
+                .filter(use -> use.frame()
+                        .types()
+                        .ownField(use.at())
+                        .filter(found -> found.in().isSame(field.in()))
+                        .isPresent())
+                .forEach(flow::reach);
+    }
+
     private void apply(Place object, Optional<KnownField> inner) {
         Frame frame = object.frame();
         Optional<KnownField> field = object.field();
+        if (inner.isEmpty() && flow.module.type(object.type().name()).isPresent()) {
+            // The class extends a library's container.
+            flow.holders.add(object.type().name());
+        }
         if (Trees.isItself(object.at())) {
             ofSelf(frame, inner);
         } else if (object.at() instanceof Expression.New || object.at() instanceof Expression.Array) {

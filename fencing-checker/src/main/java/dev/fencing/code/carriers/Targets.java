@@ -10,6 +10,7 @@ import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.Lambdas;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -33,18 +34,28 @@ record Targets(ForeignFlow flow) {
     Found of(Place value) {
         Set<Place> closures = new LinkedHashSet<>();
         Set<String> classes = new LinkedHashSet<>();
-        StaticType type = value.type();
+        StaticType type = typeOf(value);
         if (!Lambdas.isClosure(value.at())
                 && (Containers.isValue(type.name())
                         || (Containers.isSynchronous(type.name()) && !(value.at() instanceof Expression.Call)))) {
             return new Found(closures, classes, false);
         }
         boolean isComplete = true;
+        boolean isResult = false;
         Set<Place> seen = new HashSet<>(Set.of(value));
         for (Deque<Place> pending = new ArrayDeque<>(seen); !pending.isEmpty(); ) {
             Place next = pending.remove();
             if (Lambdas.isClosure(next.at()) || isLocalClass(next)) {
                 closures.add(next);
+            }
+            // In factory.get().accept(job), the closure behind the factory only makes the one that is called.
+            isResult |= next.at() instanceof Expression.Call call
+                    && Lambdas.of(flow.module).isInvocation(next.frame().types(), call);
+            if (isResult && Lambdas.isClosure(next.at())) {
+                next.frame().syntax().results(next.at()).stream()
+                        .map(next::to)
+                        .filter(seen::add)
+                        .forEach(pending::add);
             }
             if (next.at() instanceof Expression.New && !next.type().isContainer()) {
                 classes.addAll(flow.module.withSupertypes(next.frame().body().owner(next.call())));
@@ -113,6 +124,25 @@ record Targets(ForeignFlow flow) {
                 .filter(each -> overridden.contains(each.receiver().type().name())
                         && of(each.receiver()).classes().contains(member.className()));
         return Stream.concat(made, called);
+    }
+
+    /** The methods {@code valueOf} and {@code values} of an enum have no declaration. */
+    private StaticType typeOf(Place value) {
+        if (value.type().isKnown()) {
+            return value.type();
+        }
+        return value.frame()
+                .syntax()
+                .ingredients(value.at())
+                .flatMap(each -> value.frame().types().named(each).stream())
+                .filter(name -> flow.module
+                        .type(name)
+                        .filter(in -> in.type().kind() == TypeDeclaration.Kind.ENUM)
+                        .isPresent())
+                .sorted()
+                .findFirst()
+                .map(StaticType::of)
+                .orElse(value.type());
     }
 
     private Stream<String> libraryTypes(String type) {

@@ -2,7 +2,10 @@ package dev.fencing.code.library;
 
 import java.util.regex.Pattern;
 
-/** How a listener acknowledges by hand. The runtime's {@code ManualAcknowledgement} knows the same types and calls. */
+/**
+ * How messages are sent and received, and how a listener acknowledges by hand. The runtime's
+ * {@code ManualAcknowledgement} knows the same types and calls.
+ */
 public final class Brokers {
 
     private static final Pattern TYPE = Pattern.compile(
@@ -19,6 +22,15 @@ public final class Brokers {
 
     public static boolean acknowledges(String type, String method) {
         return TYPE.matcher(type).matches() && mayAcknowledge(method);
+    }
+
+    /** Whether a library's method may send its argument to a broker or an event bus. */
+    public static boolean maySend(String method) {
+        return method.matches("send\\w*|convertAndSend|post|publish");
+    }
+
+    public static boolean subscribes(String annotation) {
+        return annotation.matches("\\w+Listener|(Kafka|Rabbit)Handler|Subscribe|ConsumeEvent|Incoming");
     }
 
     public static boolean mayAcknowledge(String method) {

@@ -58,7 +58,7 @@ public final class Lambdas {
     }
 
     /** Whether a call runs the one abstract method of a functional interface. */
-    boolean isInvocation(BodyTypes types, Expression.Call call) {
+    public boolean isInvocation(BodyTypes types, Expression.Call call) {
         return isFunctional(types.callees().receiverType(call))
                 && (types.callees().hasSource(call)
                         ? types.callees()
