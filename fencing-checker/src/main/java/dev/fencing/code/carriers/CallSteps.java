@@ -92,17 +92,24 @@ record CallSteps(ForeignFlow flow, Place site) {
         int parameters = targets.stream()
                 .mapToInt(each -> each.method().parameters().size())
                 .max()
-                .orElseGet(() -> site.frame()
-                        .types()
-                        .callees()
-                        .of(call)
-                        .map(Callee::parameters)
-                        .orElse(2));
+                .orElseGet(this::referencedParameters);
         int shift = isUnbound ? 1 : 0;
         IntStream.range(0, Math.max(1, parameters + shift))
                 .filter(inputs)
                 .filter(input -> flow.isFirstInput(site, input))
                 .forEach(input -> given(input - shift));
+    }
+
+    /** Counts the parameters of a generated constructor. A library's function passes at most two arguments. */
+    private int referencedParameters() {
+        return flow.module
+                .type(site.frame().body().owner(site.call()))
+                .filter(any -> site.call().name().equals(BodySyntax.CONSTRUCTOR))
+                .flatMap(in -> IntStream.rangeClosed(1, in.type().fields().size())
+                        .filter(count -> !Methods.components(in.type(), count).isEmpty())
+                        .boxed()
+                        .findFirst())
+                .orElse(2);
     }
 
     private void dispatch(List<Member> targets, int position) {
@@ -180,7 +187,7 @@ record CallSteps(ForeignFlow flow, Place site) {
             return;
         }
         int count = frame.syntax().isReference(site.call())
-                ? frame.types().callees().of(site.at()).map(Callee::parameters).orElse(1)
+                ? referencedParameters()
                 : site.call().arguments().size();
         flow.stores.component(type, count, position).ifPresent(flow.holders::add);
         frame.syntax().localType(Trees.nameOf(site.receiver().at())).ifPresent(local -> {

@@ -80,12 +80,10 @@ final class Holders {
                 .orElseGet(() -> type.arguments().isEmpty() || !Containers.isSynchronous(type.name()));
     }
 
-    /** Whether a value that leads to the object may be that object, or a container of it, rather than a wrapper. */
+    /** Whether a type is the object's, or a container of it. No epoch is believed before the value has such a type. */
     boolean mayBeObject(StaticType type) {
         StaticType content = type.content();
-        return !content.isKnown()
-                || content.isAny()
-                || foreign.stream().anyMatch(each -> areRelated(each, content.name()));
+        return !content.isAny() && foreign.stream().anyMatch(each -> areRelated(each, content.name()));
     }
 
     /** Returns the classes seen so far that a value of a type may have. */

@@ -76,8 +76,9 @@ record LibrarySteps(ForeignFlow flow, Place site) {
 
     /** The value analysis knows which rows a query returns, whatever its row mapper is. */
     private boolean isDatabaseOrLog() {
-        if (QueryResults.maps(site.call().name())
-                && Libraries.ALL.accessesDatabase(site.frame().body().owner(site.call()))) {
+        if (site.call().name().endsWith("Mapper")
+                || (QueryResults.maps(site.call().name())
+                        && Libraries.ALL.accessesDatabase(site.frame().body().owner(site.call())))) {
             return true;
         }
         return site.frame().body().operations(site.call()).stream()

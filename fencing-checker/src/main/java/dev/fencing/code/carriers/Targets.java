@@ -104,7 +104,9 @@ record Targets(ForeignFlow flow) {
     /** Returns the expressions that may stand for the result of such a method: {@code new Finder()} for a supplier. */
     Stream<Place> callsThroughLibrary(Member member) {
         List<String> overridden = libraryTypes(member.className())
-                .filter(each -> mayOverride(member, each))
+
+                // The value analysis judges the result of a row mapper at each query.
+                .filter(each -> each.startsWith("java.") && mayOverride(member, each))
                 .toList();
         if (overridden.isEmpty()) {
             return Stream.empty();
