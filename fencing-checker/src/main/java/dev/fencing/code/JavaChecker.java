@@ -6,6 +6,7 @@ import dev.fencing.code.checks.FileEvaluator;
 import dev.fencing.code.checks.MemberChecker;
 import dev.fencing.code.checks.advice.RequestAdvice;
 import dev.fencing.code.checks.claims.ClaimEntityCheck;
+import dev.fencing.code.checks.claims.HeldEntities;
 import dev.fencing.code.checks.claims.LockedQueryCheck;
 import dev.fencing.code.checks.claims.TicketFinders;
 import dev.fencing.code.checks.claims.WorkerCallCheck;
@@ -19,6 +20,7 @@ import dev.fencing.code.checks.jobs.JobStartCheck;
 import dev.fencing.code.checks.paths.PathCheck;
 import dev.fencing.code.checks.paths.UnreadCodeCheck;
 import dev.fencing.code.commit.CheckedWrites;
+import dev.fencing.code.commit.HeldRows;
 import dev.fencing.code.commit.LockProofs;
 import dev.fencing.code.commit.TransactionModel;
 import dev.fencing.code.counters.SharedCounters;
@@ -199,7 +201,8 @@ public final class JavaChecker {
                 declaredSql::of);
         TransactionModel transactions =
                 new TransactionModel(declarations, queries.declarations(), summaries, declaredSql);
-        new LockProofs(transactions).applyTo(module);
+        HeldRows heldRows = new HeldRows(transactions);
+        new LockProofs(transactions, heldRows).applyTo(module);
         this.checkedWrites = new CheckedWrites(transactions, declarations, this::writesOf, this::reachesWrite);
         this.demand = new Demand(module, summaries, answering, declarations);
         this.orm = new OrmAnalysis(module, declarations, this.checker.indirect(), surroundings.otherFiles());
@@ -211,7 +214,8 @@ public final class JavaChecker {
         this.pathCheck = new PathCheck(orm, paths, checkedWrites, followsPaths, seesBuild);
         this.unreadCode = new UnreadCodeCheck(orm.graph(), paths, demand);
         this.jobStarts = new JobStartCheck(orm, paths);
-        this.claimEntities = new ClaimEntityCheck(module, declarations, mapperSql.keySet(), protocols);
+        this.claimEntities = new ClaimEntityCheck(
+                module, declarations, mapperSql.keySet(), protocols, new HeldEntities(module, heldRows, queries));
         this.lockedQueries = new LockedQueryCheck(declaredSql, queries);
         this.workerCalls = new WorkerCallCheck(declaredSql, declarations, queries, summaries);
         this.requestAdvice = new RequestAdvice(orm.graph(), declarations);

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * @param fixKind what the remedy asks for, for internal use; {@link #equals} ignores it
  * @param code the Java code that it is about, for internal use; {@link #equals} ignores it
  * @param order the order of statements that shows it, for internal use; {@link #equals} ignores it
+ * @param related another place that its message names, for internal use; {@link #equals} ignores it
  */
 public record Finding(
         Rule rule,
@@ -41,7 +42,8 @@ public record Finding(
         Optional<Indirection> indirection,
         FixKind fixKind,
         Optional<CodeSummary> code,
-        Optional<Interleaving> order) {
+        Optional<Interleaving> order,
+        Optional<Interleaving.Step> related) {
 
     public Finding {
         edits = List.copyOf(edits);
@@ -76,6 +78,7 @@ public record Finding(
                 indirection,
                 fixKind,
                 code,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -263,6 +266,11 @@ public record Finding(
         return with(copy -> copy.order = other);
     }
 
+    /** Returns a copy with another place that its message names. For internal use. */
+    public Finding relatedTo(Optional<Interleaving.Step> other) {
+        return with(copy -> copy.related = other);
+    }
+
     /** Returns a copy with a summary of its code. For internal use. */
     public Finding in(CodeSummary summary) {
         return with(copy -> copy.code = Optional.of(summary));
@@ -326,7 +334,8 @@ public record Finding(
                 copy.indirection,
                 copy.fixKind,
                 copy.code,
-                copy.order);
+                copy.order,
+                copy.related);
     }
 
     /** A mutable copy, so that each method names only the components that it changes. */
@@ -344,5 +353,6 @@ public record Finding(
         private FixKind fixKind = Finding.this.fixKind;
         private Optional<CodeSummary> code = Finding.this.code;
         private Optional<Interleaving> order = Finding.this.order;
+        private Optional<Interleaving.Step> related = Finding.this.related;
     }
 }

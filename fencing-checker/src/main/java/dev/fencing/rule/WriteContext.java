@@ -1,6 +1,7 @@
 package dev.fencing.rule;
 
 import dev.fencing.sql.BoundValue;
+import dev.fencing.table.RowLock;
 import dev.fencing.table.TableName;
 import java.util.Comparator;
 import java.util.List;
@@ -40,6 +41,16 @@ public record WriteContext(
     @FunctionalInterface
     public interface Values {
         Optional<BoundValue> boundTo(String name, int ordinal);
+
+        /** Whether these values select the row that a claim check of the transaction holds. For internal use. */
+        default RowLock selectHeldRow() {
+            return RowLock.NONE;
+        }
+
+        /** Whether they commit only together with a successful check of their claim. For internal use. */
+        default boolean commitWithCheck() {
+            return false;
+        }
     }
 
     public WriteContext with(List<TableName> configured, Values bound) {

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -28,7 +29,8 @@ record FindingRow(
         String excerpt,
         String fingerprint,
         String legacyFingerprint,
-        List<CallChain> chains) {
+        List<CallChain> chains,
+        Optional<CallChain.Call> related) {
 
     static final Comparator<FindingRow> BY_POSITION = Comparator.comparing(FindingRow::path)
             .thenComparingInt(FindingRow::line)
@@ -68,7 +70,8 @@ record FindingRow(
                 finding.order()
                         .map(each -> List.of(CallChain.of(each, paths)))
                         .or(() -> finding.paths().map(each -> CallChain.of(each, paths, lines)))
-                        .orElse(List.of()));
+                        .orElse(List.of()),
+                finding.related().map(each -> new CallChain.Call(each.what(), paths.apply(each.path()), each.line())));
     }
 
     /**

@@ -147,6 +147,9 @@ public final class SarifReport {
                                 : reported.chains().stream()
                                         .map(chain -> flow(chain, options.pathPrefix()))
                                         .toList())
+                .withRelatedLocations(reported.related()
+                        .map(each -> Set.of(location(each, options.pathPrefix())))
+                        .orElse(null))
                 .withSuppressions(reported.baselined() ? Set.of(suppression()) : null)
                 .withPartialFingerprints(new PartialFingerprints()
                         .withAdditionalProperty(LEGACY_FINGERPRINT, reported.legacyFingerprint() + ":" + legacyNumber)
@@ -155,13 +158,17 @@ public final class SarifReport {
 
     private static CodeFlow flow(CallChain chain, String prefix) {
         List<ThreadFlowLocation> steps = chain.calls().stream()
-                .map(call -> (call.path().isEmpty()
-                                ? new Location()
-                                : location(call.path(), new Region().withStartLine(call.line()), prefix))
-                        .withMessage(new Message().withText(call.member())))
+                .map(call -> location(call, prefix))
                 .map(location -> new ThreadFlowLocation().withLocation(location))
                 .toList();
         return new CodeFlow().withThreadFlows(List.of(new ThreadFlow().withLocations(steps)));
+    }
+
+    private static Location location(CallChain.Call call, String prefix) {
+        return (call.path().isEmpty()
+                        ? new Location()
+                        : location(call.path(), new Region().withStartLine(call.line()), prefix))
+                .withMessage(new Message().withText(call.member()));
     }
 
     private static Location location(FindingRow place, String prefix) {

@@ -28,7 +28,7 @@ record CheckResults(TransactionModel model) {
             return giving(state, Constant.count(found));
         } else if (sql.outcome() != Operation.Outcome.ROWS || !role.returnsRows()) {
             return giving(state, Constant.UNKNOWN);
-        } else if (role.check().orElseThrow().counts()) {
+        } else if (role.check().filter(StatementRole.Check::counts).isPresent()) {
             boolean isNumber = call.name().equals("queryForObject")
                     && call.call().arguments().stream().anyMatch(Expression.ClassLiteral.class::isInstance);
             return giving(state, isNumber ? Constant.count(found) : Constant.UNKNOWN);
@@ -65,7 +65,8 @@ record CheckResults(TransactionModel model) {
     private Constant declared(Member method, StatementRole role, boolean found) {
         String type = model.callee(method).result();
         Constant count = isFlag(type) ? Constant.of(found) : Constant.count(found);
-        if (!role.returnsRows() || role.check().orElseThrow().counts()) {
+        if (!role.returnsRows()
+                || role.check().filter(StatementRole.Check::counts).isPresent()) {
             return isCount(type) ? count : Constant.UNKNOWN;
         } else if (StatementApis.holdsRows(type)) {
             return Constant.rows(found);

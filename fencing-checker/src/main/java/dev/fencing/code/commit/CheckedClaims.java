@@ -37,13 +37,20 @@ record CheckedClaims(Interpreter run) {
         if (epoch.claim().isEmpty() || !epoch.exact() || !epoch.epoch()) {
             return flawed(call, "is not known to compare the epoch of one claim");
         }
+        if (!check.hasKey() && !run.model.claimMethods().giveEachRowItsTicket(check.table())) {
+            return flawed(
+                    call,
+                    "does not select one job by its key ("
+                            + String.join(", ", check.table().keyColumns())
+                            + "), and a claim may give several jobs the same ticket");
+        }
         Set<ClaimId> claims = new HashSet<>(epoch.claims());
         for (Map.Entry<String, StatementRole.Bind> each : check.key().entrySet()) {
             Tracked key = valueOf(sql, each.getValue(), call, state);
             claims.addAll(run.keys.rowsOf(key));
             boolean isKey = run.keys.isKey(
                     new ClaimKeys.Column(each.getKey(), check.table().hasTicket()), key, epoch);
-            if (!check.table().keyColumns().isEmpty()
+            if (check.hasKey()
                     && !(isKey
                             && claims.containsAll(key.claims())
                             && (key.exact() || !check.table().hasTicket()))) {

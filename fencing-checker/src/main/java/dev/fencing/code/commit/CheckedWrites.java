@@ -74,7 +74,8 @@ public final class CheckedWrites implements Paths.ClaimChecks {
             return Reach.Check.PROVED;
         }
         boolean mayProve =
-                model.has(member, Effect.CHECKS) && (reach.check() == Reach.Check.PROVED || addsTransaction(member));
+                (model.has(member, Effect.CHECKS) || model.claimMethods().areReachedFrom(member))
+                        && (reach.check() == Reach.Check.PROVED || addsTransaction(member));
         return verdicts.computeIfAbsent(List.of(member, code.span(), reach.table(), mayProve), key -> {
             List<Site> unproved = mayProve ? unproved(member, code, reach.table()) : null;
             if (unproved != null && unproved.isEmpty()) {
@@ -98,7 +99,10 @@ public final class CheckedWrites implements Paths.ClaimChecks {
 
     @Override
     public boolean mayCheck(Member member) {
-        return isNeeded && (model.has(member, Effect.CHECKS) || model.has(member, Effect.UNSEEN));
+        return isNeeded
+                && (model.has(member, Effect.CHECKS)
+                        || claimsInTransaction(member)
+                        || model.has(member, Effect.UNSEEN));
     }
 
     @Override
@@ -118,6 +122,10 @@ public final class CheckedWrites implements Paths.ClaimChecks {
                                 || (each.span().contains(call.span())
                                         && model.wiring().isTemplateCall(body, each)));
         return hasBoundary(callee) && !isInTransaction && isOnlyFence();
+    }
+
+    private boolean claimsInTransaction(Member member) {
+        return model.claimMethods().areReachedFrom(member) && hasBoundary(member);
     }
 
     private boolean hasBoundary(Member member) {

@@ -1,10 +1,12 @@
 package dev.fencing.code.commit;
 
+import java.util.Optional;
+
 /**
  * What is known about a value by which code can learn whether a check has found its row.
  *
  * @param number the value of a {@code NUMBER}
- * @param name the name of an {@code ENUM} constant
+ * @param name the name of an {@code ENUM} constant, or the value of a {@code TEXT}
  */
 record Constant(Kind kind, long number, String name) {
 
@@ -15,6 +17,7 @@ record Constant(Kind kind, long number, String name) {
         FALSE,
         NUMBER,
         ENUM,
+        TEXT,
         NOT_NULL,
         ROWS,
         NO_ROWS,
@@ -58,6 +61,26 @@ record Constant(Kind kind, long number, String name) {
 
     static Constant rows(boolean found) {
         return found ? ROWS : NO_ROWS;
+    }
+
+    static Constant ofText(String text) {
+        return new Constant(Kind.TEXT, 0, text);
+    }
+
+    /** Returns the value as a literal of JPQL. */
+    Optional<String> asSql(String type) {
+        return switch (kind) {
+            case NULL, TRUE, FALSE -> Optional.of(kind.name());
+            case NUMBER -> Optional.of(String.valueOf(number));
+            case ENUM -> Optional.of(type + "." + name);
+            case TEXT -> Optional.of("'" + name.replace("'", "''") + "'");
+            case UNKNOWN, NOT_NULL, ROWS, NO_ROWS, EMPTY_CURSOR -> Optional.empty();
+        };
+    }
+
+    /** Whether it may be the result of a claim check, or be derived from one. */
+    boolean mayTellResult() {
+        return isKnown() && kind != Kind.NOT_NULL && kind != Kind.TEXT;
     }
 
     boolean isKnown() {

@@ -8,7 +8,9 @@ import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.check.StatementRole;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -71,6 +73,14 @@ record DatabaseCalls(Interpreter run) {
         Set<Site> sites = run.goal.sitesAt(run.root(frame, change), frame.body(), Optional.of(change)).stream()
                 .filter(site -> run.model.changesEntity(frame.body(), change, site))
                 .collect(Collectors.toSet());
+        if (!sites.isEmpty()) {
+            run.goal.changed(frame, change, operands, state);
+        }
+        if (operands.size() == 2) {
+            frame.body()
+                    .field(Trees.changedBy(change).orElse(change))
+                    .ifPresent(field -> run.goal.stored(frame, change, field, operands.get(1)));
+        }
         ConnectionId context = entity.handle().context().or(ConnectionId.THREAD);
         return sites.isEmpty()
                 ? state
@@ -222,13 +232,20 @@ record DatabaseCalls(Interpreter run) {
         Set<ClaimId> claims = new CheckedClaims(run).of(call, connection, sql, state);
         StaticType type = frame.body().type(call.call());
         Tracked result = Containers.isValue(type.name()) ? value.with(Tracked.Handle.NONE) : value;
+        Sent statement = new Sent(run, call, connection, sql);
         if (claims.isEmpty()) {
-            return List.of(state.giving(result));
+            return run.ownClaims.isClaim(statement, state)
+                    ? run.ownClaims.send(statement, state.giving(result), answer)
+                    : List.of(run.goal.answered(statement, claims, state.giving(result)));
         }
-        return Stream.concat(
-                        answer.apply(state.update(connection, each -> each.check(claims)), true).stream(),
-                        answer.apply(state, false).stream())
-                .map(each -> each.with(result.is(each.value().constant())))
-                .toList();
+        State found = state.update(connection, each -> each.check(claims));
+        List<State.Result> results = new ArrayList<>();
+        answer.apply(found, true)
+                .forEach(each -> results.add(run.goal.answered(
+                        statement, claims, each.with(result.is(each.value().constant())))));
+        answer.apply(state, false)
+                .forEach(each -> results.add(run.goal.answered(
+                        statement, Set.of(), each.with(result.is(each.value().constant())))));
+        return results;
     }
 }

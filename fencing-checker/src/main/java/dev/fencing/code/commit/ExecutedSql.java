@@ -6,13 +6,12 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.DataSources;
-import dev.fencing.code.library.EntityLocking;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.Operation.Language;
 import dev.fencing.code.library.StatementApis;
-import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mybatis.MapperInterfaces;
+import dev.fencing.code.models.orm.LockedQueries;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -34,7 +33,9 @@ import dev.fencing.rule.parse.Commits;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.sql.SqlText;
+import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
+import dev.fencing.table.TableName;
 import dev.fencing.text.Expansion;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -46,8 +47,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the statements that calls send to the database, and the operands that are bound to their parameters. */
@@ -126,6 +125,40 @@ final class ExecutedSql {
         return body(member).bound().contains(operand);
     }
 
+    /** Returns the name of a claim table, also if a query names it by its entity. */
+    TableName tableOf(ClaimTable table) {
+        return declarations.claims().contains(table)
+                ? table.name()
+                : Entities.of(module).all().stream()
+                        .filter(each ->
+                                each.name().equalsIgnoreCase(table.name().name()))
+                        .flatMap(each -> each.rows().stream())
+                        .flatMap(each -> declarations.claim(each).stream())
+                        .findFirst()
+                        .orElse(table)
+                        .name();
+    }
+
+    /** Returns the claim table to which a class is mapped. */
+    Optional<TableName> jobTableOf(String type) {
+        return Entities.of(module).below(type).stream()
+                .flatMap(each -> each.rows().stream())
+                .flatMap(each -> declarations.claim(each).stream())
+                .map(ClaimTable::name)
+                .findFirst();
+    }
+
+    /** Whether a value is the entity of a job, or has one in a field. */
+    boolean mayLeadToJob(StaticType type) {
+        return jobTableOf(type.content().name()).isPresent()
+                || module.type(type.content().name()).stream()
+                        .flatMap(in -> module.hierarchy(in).stream())
+                        .anyMatch(in -> in.type().fields().stream()
+                                .flatMap(field -> Stream.concat(Stream.of(field.type()), field.arguments().stream()))
+                                .anyMatch(each ->
+                                        jobTableOf(module.qualified(each, in)).isPresent()));
+    }
+
     boolean logs(TypedBody body, Expression.Call call) {
         return body.operations(call).contains(new Operation.Logs())
                 || body(body.member()).logs().contains(call.span());
@@ -172,9 +205,7 @@ final class ExecutedSql {
         summaries.body(module.methods().callee(member.in(), member.method())).ifPresent(body -> {
             ClaimValues values = new ClaimValues(body);
             for (Expression call : body.callsInOrder()) {
-                boolean isLocked = Trees.chain(call).stream()
-                        .anyMatch(step -> step.name().equals("setLockMode")
-                                && step.arguments().stream().map(Trees::nameOf).anyMatch(EntityLocking::locksRows));
+                boolean isLocked = LockedQueries.isLocked(call);
                 for (MethodState.Execution each : body.executedBy(call)) {
                     declaredSql
                             .texts(each.use())
@@ -319,13 +350,11 @@ final class ExecutedSql {
         if (annotations(method).anyMatch(StatementApis::callsProcedure)) {
             return List.of(new Sql(StatementRole.UNKNOWN));
         }
-        boolean isLocked = method.method().annotations().stream()
-                .anyMatch(each -> each.is("Lock")
-                        && Attribute.constants(each, "value").stream().anyMatch(EntityLocking::locksRows));
+        boolean isLocked = LockedQueries.isLocked(method);
         boolean isCached = isUnreliable(method);
         List<Text> texts = new ArrayList<>(texts(method));
         if (texts.isEmpty() && isLocked) {
-            derivedQuery(method)
+            LockedQueries.derived(module, method)
                     .ifPresent(query -> texts(declaredSql.bound(method, SqlText.of(query), Language.ENTITIES))
                             .forEach(texts::add));
         }
@@ -411,21 +440,6 @@ final class ExecutedSql {
                         bind,
                         bound))
                 : Optional.empty();
-    }
-
-    /** Returns the query of a repository's method such as {@code findByIdAndEpoch}, if it only tests for equality. */
-    private Optional<String> derivedQuery(Member method) {
-        List<String> attributes =
-                StatementApis.derivedEqualities(method.method().name());
-        String condition = IntStream.range(0, attributes.size())
-                .mapToObj(i -> "e." + attributes.get(i) + " = ?" + (i + 1))
-                .collect(Collectors.joining(" AND "));
-        return graph.body(method)
-                .stored(StaticType.of(method.className()))
-                .flatMap(type -> Entities.of(module).of(type.name()))
-                .filter(any -> !attributes.isEmpty()
-                        && attributes.size() == method.method().parameters().size())
-                .map(entity -> "SELECT e FROM " + entity.name() + " e WHERE " + condition);
     }
 
     private Stream<String> annotations(Member method) {

@@ -82,8 +82,11 @@ record ExpressionInterpreter(Interpreter run) {
             return List.of(state.giving(
                     Tracked.of(KnownValues.of(literal)).named(Optional.of(Identity.fixed(literal.asWritten())))));
         } else if (code instanceof Expression.Text || code instanceof Expression.ClassLiteral) {
-            return List.of(state.giving(Tracked.INPUT.named(
-                    Optional.of(Identity.fixed(frame.member().in().file().written(code.span()))))));
+            return List.of(state.giving(Tracked.of(
+                            code instanceof Expression.Text text
+                                    ? Constant.ofText(text.text().text())
+                                    : Constant.UNKNOWN)
+                    .named(Optional.of(Identity.fixed(frame.member().in().file().written(code.span()))))));
         } else if (code instanceof Expression.Name || code instanceof Expression.Select) {
             return name(frame, code, state).stream()
                     .map(each -> run.model.buffers().isRead(frame.body(), code)
@@ -325,7 +328,7 @@ record ExpressionInterpreter(Interpreter run) {
     private static State.Result closure(Frame frame, Expression code, Optional<Tracked> receiver, State state) {
         List<Tracked> captured = Trees.find(code, Expression.Name.class)
                 .flatMap(name -> frame.variable(name).stream())
-                .filter(slot -> slot.call() < 0 || !code.span().contains(slot.at()))
+                .filter(slot -> slot.call() == State.Slot.SHARED || !code.span().contains(slot.at()))
                 .map(state::get)
                 .toList();
         return state.giving(Tracked.from(captured).asExact(true).holding(new Closure(code, frame, receiver)));

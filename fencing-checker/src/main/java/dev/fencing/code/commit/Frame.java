@@ -110,7 +110,8 @@ record Frame(Call call, int context, Scope scope, List<String> checked, Exits ex
                 .map(this::slot)
                 .or(() -> body().types()
                         .ownField(name)
-                        .map(field -> new State.Slot(-1, field.field().span(), field.qualifiedName())));
+                        .map(field ->
+                                new State.Slot(State.Slot.SHARED, field.field().span(), field.qualifiedName())));
     }
 
     /** Returns the name of the method for a message. */

@@ -2,12 +2,16 @@ package dev.fencing.code.commit;
 
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.check.StatementRole;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What an {@link Interpreter} is to prove. */
 interface Goal {
@@ -28,6 +32,27 @@ interface Goal {
     /** Returns the state after a statement has been sent. */
     default State execute(Execution execution, State state) {
         return state;
+    }
+
+    /** Returns the result of a statement. {@code checked} holds the claims whose check has just succeeded. */
+    default State.Result answered(Sent statement, Set<ClaimId> checked, State.Result result) {
+        return result;
+    }
+
+    /** Notes that an expression of interest changes an entity. */
+    default void changed(Frame frame, Expression change, List<Tracked> operands, State state) {}
+
+    /** Notes that a field is assigned, also by a generated setter. */
+    default void stored(Frame frame, Expression change, KnownField field, Tracked value) {}
+
+    /** Whether all methods below an expression of interest are followed, to see what they store. */
+    default boolean needsStores() {
+        return false;
+    }
+
+    /** Whether a claim that has found its row counts as a check; see {@link OwnClaims}. */
+    default boolean countsClaims() {
+        return false;
     }
 
     /** Notes that a write may commit without its check. */
@@ -67,5 +92,26 @@ interface Goal {
             ConnectionId connection,
             Set<Site> sites,
             Set<ClaimId> claims,
-            List<StatementRole> roles) {}
+            List<StatementRole> roles) {
+
+        /** A write that takes no value from a claim belongs to that of its loop, or else to any that the code has. */
+        Set<ClaimId> claimsIn(State state) {
+            if (!claims.isEmpty()) {
+                return claims;
+            }
+            Set<ClaimId> all = frame.scope()
+                    .element()
+                    .map(Set::of)
+                    .orElseGet(() -> Stream.concat(
+                                    Stream.of(frame.call().self()),
+                                    state.values().entrySet().stream()
+                                            .filter(each ->
+                                                    !each.getKey().name().isEmpty())
+                                            .map(Map.Entry::getValue))
+                            .flatMap(value -> value.claims().stream())
+                            .filter(claim -> !claim.equals(ClaimId.EARLIER))
+                            .collect(Collectors.toSet()));
+            return all.isEmpty() ? Set.of(ClaimId.EARLIER) : all;
+        }
+    }
 }

@@ -50,6 +50,7 @@ final class Interpreter {
     final Failures failures = new Failures(this);
     final Identities identities = new Identities(this);
     final ClaimKeys keys = new ClaimKeys(this);
+    final OwnClaims ownClaims = new OwnClaims(this);
     final Boundaries boundaries = new Boundaries(this);
 
     private final Map<List<Object>, Integer> places = new HashMap<>();
@@ -129,8 +130,8 @@ final class Interpreter {
         return places.computeIfAbsent(List.of(frame.context(), at), key -> places.size() + 1);
     }
 
-    /** The same for one of the methods that a call may run. */
-    int place(Frame frame, Span at, Member target) {
+    /** The same for one of several things at that place, such as the methods that a call may run. */
+    int place(Frame frame, Span at, Object target) {
         return places.computeIfAbsent(List.of(frame.context(), at, target), key -> places.size() + 1);
     }
 
@@ -143,6 +144,11 @@ final class Interpreter {
      */
     boolean isTooDeep(Member member) {
         return active.size() > MAX_DEPTH || Collections.frequency(active, member) > 1;
+    }
+
+    /** Returns the methods that are running, outermost first. */
+    List<Member> active() {
+        return active;
     }
 
     List<State.Result> method(Frame caller, Frame.Call call, List<Tracked> arguments, State state) {
@@ -304,7 +310,11 @@ final class Interpreter {
         ClaimId claim = new ClaimId(place(frame, at), many);
         keys.taken(claim, result.value().claims());
         return identities.named(
-                frame, at, result.state().retire(claim).giving(result.value().with(Set.of(claim))));
+                frame,
+                at,
+                ownClaims
+                        .taken(claim, result.value().claims(), result.state().retire(claim))
+                        .giving(result.value().with(Set.of(claim))));
     }
 
     /** Repeats some code any number of times, and returns the states before each further round. */

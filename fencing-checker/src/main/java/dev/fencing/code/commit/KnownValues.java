@@ -46,6 +46,8 @@ final class KnownValues {
         Expression value = known.field().initializer().orElse(null);
         if (value instanceof Expression.Value literal) {
             return of(literal);
+        } else if (value instanceof Expression.Text text) {
+            return Constant.ofText(text.text().text());
         }
         TypeDeclaration owner = known.in().type();
         boolean isEnumConstant = owner.kind() == TypeDeclaration.Kind.ENUM

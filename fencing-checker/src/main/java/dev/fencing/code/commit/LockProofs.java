@@ -12,6 +12,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.check.StatementRole;
 import dev.fencing.sql.BoundValue;
+import dev.fencing.table.RowLock;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -37,8 +38,21 @@ public final class LockProofs implements Locks {
 
     private final Map<List<Object>, Optional<BoundValue>> arguments = new HashMap<>();
 
-    public LockProofs(TransactionModel model) {
+    private final HeldRows rows;
+
+    public LockProofs(TransactionModel model, HeldRows rows) {
+        this.rows = rows;
         this.model = model;
+    }
+
+    @Override
+    public RowLock onRowOf(Member member, Set<Span> calls) {
+        return rows.ofStatement(member, calls);
+    }
+
+    @Override
+    public boolean commitsWithCheck(Member member, Set<Span> calls) {
+        return rows.commitsWithCheck(member, calls);
     }
 
     @Override

@@ -8,4 +8,7 @@ sealed interface Mark {
 
     /** The first statement of a {@linkplain LockProofs lock proof} has run. */
     record Locked(ConnectionId connection) implements Mark {}
+
+    /** The persistence context may have loaded a job's row before its claim. This ends with the transaction. */
+    record MayHoldOldEntity(ConnectionId connection) implements Mark {}
 }

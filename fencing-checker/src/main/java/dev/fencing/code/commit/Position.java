@@ -3,17 +3,26 @@ package dev.fencing.code.commit;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
+import java.util.Optional;
 
 /** A place in the code that a path has reached. */
 public record Position(Member member, Span span) {
 
-    /** Returns the file and the line. Decompiled Kotlin has other lines than its source, so it gets the method. */
-    String describe() {
+    /** Returns the line, except in decompiled code, whose lines are not those of its source. */
+    public Optional<Integer> line() {
         SourceFile file = member.in().file();
-        if (file.isKotlin() || member.isCompiled()) {
-            return Gap.name(member);
-        }
-        String name = file.path().substring(file.path().replace('\\', '/').lastIndexOf('/') + 1);
-        return name + ":" + file.text().substring(0, span.start() + 1).lines().count();
+        return file.isKotlin() || member.isCompiled()
+                ? Optional.empty()
+                : Optional.of(
+                        (int) file.text().substring(0, span.start() + 1).lines().count());
+    }
+
+    public String path() {
+        return member.in().file().path();
+    }
+
+    String describe() {
+        String name = path().substring(path().replace('\\', '/').lastIndexOf('/') + 1);
+        return line().map(line -> name + ":" + line).orElseGet(() -> Gap.name(member));
     }
 }

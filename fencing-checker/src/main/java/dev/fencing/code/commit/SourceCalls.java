@@ -4,6 +4,7 @@ import dev.fencing.code.execution.Passage;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.PlainCalls;
 import dev.fencing.code.library.StatementApis;
+import dev.fencing.code.library.Transactions;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
@@ -101,7 +102,9 @@ record SourceCalls(Interpreter run) {
             Tracked value = frame.variable(operand).map(before::get).orElse(Tracked.UNKNOWN);
             boolean isData =
                     type.isContainer() || stores || (hasSource && !run.model.reachesDatabase(frame.body(), call));
+            // A template gives each statement an object of its own, and keeps none of its values.
             if (isData
+                    && !Transactions.joins(type.name())
                     && !Containers.isValue(type.name())
                     && run.model.types().of(type) != ClaimTypes.Count.ONE
                     && (value.connection().isNone() || !StatementApis.keepsConnection(type.name()))
@@ -204,8 +207,7 @@ record SourceCalls(Interpreter run) {
                         Math.min(
                                 invocation.arguments().size(),
                                 invocation.call().arguments().size()))
-                .anyMatch(i -> !Set.of(Constant.UNKNOWN, Constant.NOT_NULL)
-                                .contains(invocation.arguments().get(i).constant())
+                .anyMatch(i -> invocation.arguments().get(i).constant().mayTellResult()
                         && !(invocation.call().arguments().get(i) instanceof Expression.Value));
         boolean givesClaim = !model.claims(target)
                 && !invocation.name().equals(BodySyntax.CONSTRUCTOR)
@@ -219,6 +221,13 @@ record SourceCalls(Interpreter run) {
                 || (run.goal.followsDatabase()
                         && ((isInUse && model.has(target, Effect.DATABASE))
                                 || (isInUse && isTested)
+                                || ((!invocation.sites().isEmpty()
+                                                || !invocation
+                                                        .frame()
+                                                        .call()
+                                                        .sites()
+                                                        .isEmpty())
+                                        && run.goal.needsStores())
                                 || (!code.isEmpty() && code.get(code.size() - 1) instanceof Statement.Throw)
                                 || StatementApis.keepsConnection(
                                         model.callee(target).result())
@@ -309,10 +318,13 @@ record SourceCalls(Interpreter run) {
                         frame,
                         invocation.call().span(),
                         many,
-                        each.with(Tracked.INPUT.asEpoch(count == ClaimTypes.Count.NONE))))
+                        each.with(Tracked.INPUT
+                                .asEpoch(count == ClaimTypes.Count.NONE)
+                                .is(each.value().constant()))))
                 .map(each -> {
                     run.keys.claimed(each.value().claims(), invocation.arguments());
-                    State state = each.state();
+                    State state = run.ownClaims.returned(
+                            each.value().claims().iterator().next(), each.state());
                     for (Expression key :
                             count == ClaimTypes.Count.NONE ? invocation.call().arguments() : List.<Expression>of()) {
                         for (LocalVariable variable :

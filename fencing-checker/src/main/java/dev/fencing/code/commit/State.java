@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * The values and open transactions on some paths. Paths are joined only if their transactions agree, so a value that
@@ -32,6 +33,9 @@ record State(
 
     /** A variable in one call of its method, or, without a name, the last value of an operand. */
     record Slot(int call, Span at, String name) {
+
+        /** Takes the place of the call for a field, which all calls share. */
+        static final int SHARED = -1;
 
         /** Slots are hashed whenever a state is copied. */
         @Override
@@ -108,18 +112,19 @@ record State(
 
     /** Takes from some values the names that no longer identify them. */
     State unnamed(Predicate<Identity> isStale) {
-        Predicate<Tracked> isAffected =
-                value -> value.identity().filter(isStale).isPresent();
+        return replacing(value -> value.identity().filter(isStale).isPresent(), value -> value.named(Optional.empty()));
+    }
+
+    State replacing(Predicate<Tracked> isAffected, UnaryOperator<Tracked> change) {
         return values.values().stream().noneMatch(isAffected)
                 ? this
-                : changed(all -> all.replaceAll(
-                        (slot, value) -> isAffected.test(value) ? value.named(Optional.empty()) : value));
+                : changed(all -> all.replaceAll((slot, value) -> isAffected.test(value) ? change.apply(value) : value));
     }
 
     /** Adds to each variable the claims on which it depends in another state. */
     State absorb(State other) {
         return changed(all -> other.values.forEach((slot, value) -> {
-            if (all.containsKey(slot) || slot.call() < 0) {
+            if (all.containsKey(slot) || slot.call() == Slot.SHARED) {
                 Tracked own = all.getOrDefault(slot, Tracked.UNKNOWN);
                 all.put(slot, own.claims().containsAll(value.claims()) ? own : own.join(value));
             }
@@ -146,7 +151,17 @@ record State(
         Map<ConnectionId, Transaction> all = new LinkedHashMap<>(transactions);
         all.compute(
                 connection, (key, old) -> connection.equals(ConnectionId.UNKNOWN) ? null : transaction.orElse(null));
-        return new State(values, all, marks, position);
+        Mark ofTransaction = new Mark.MayHoldOldEntity(connection);
+        boolean endsMark = transaction.isEmpty() && marks.contains(ofTransaction);
+        return new State(
+                values,
+                all,
+                endsMark
+                        ? marks.stream()
+                                .filter(each -> !each.equals(ofTransaction))
+                                .collect(Collectors.toSet())
+                        : marks,
+                position);
     }
 
     State update(ConnectionId connection, UnaryOperator<Transaction> change) {

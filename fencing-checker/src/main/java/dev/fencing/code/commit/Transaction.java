@@ -70,6 +70,10 @@ record Transaction(boolean manual, Set<ClaimId> held, Set<Pending> writes, boole
         return new Transaction(manual, held, writes, true, failed);
     }
 
+    Transaction forget(Set<ClaimId> claims) {
+        return with(held.stream().filter(each -> !claims.contains(each)).collect(Collectors.toSet()), writes.stream());
+    }
+
     Transaction retire(ClaimId claim) {
         return with(
                 held.stream().filter(each -> !each.equals(claim)).collect(Collectors.toSet()),

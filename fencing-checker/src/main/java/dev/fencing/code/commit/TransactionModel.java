@@ -23,7 +23,6 @@ import dev.fencing.code.tree.TypeParameter;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.check.StatementRole;
 import dev.fencing.table.Declarations;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -48,6 +47,7 @@ public final class TransactionModel {
     private final Map<Member, Boolean> inTransaction = new HashMap<>();
     private final Map<Member, Boolean> beginning = new HashMap<>();
     private @Nullable Wiring wiring;
+    private @Nullable ClaimMethods claimMethods;
 
     /** {@code entities} declares the entities of the tables in {@code declarations}. */
     public TransactionModel(
@@ -111,6 +111,27 @@ public final class TransactionModel {
 
     Buffers buffers() {
         return buffers;
+    }
+
+    ClaimMethods claimMethods() {
+        if (claimMethods == null) {
+            claimMethods = new ClaimMethods(this);
+        }
+        return claimMethods;
+    }
+
+    /** Returns the roles of the statements that a method sends itself. */
+    List<StatementRole> statementsIn(Member member) {
+        TypedBody body = graph.body(member);
+        return Stream.concat(
+                        sql.isDeclaration(member) ? sql.of(member).stream() : Stream.empty(),
+                        body.syntax().calls().stream()
+                                .filter(call -> !member.isCompiled()
+                                        && body.targets(call).isEmpty()
+                                        && usesDatabase(body, call))
+                                .flatMap(call -> sql.of(body, call, List.of()).stream()))
+                .map(ExecutedSql.Sql::role)
+                .toList();
     }
 
     Proxies proxies() {
@@ -229,20 +250,19 @@ public final class TransactionModel {
     private Set<Effect> ownEffects(Member member) {
         Set<Effect> found = EnumSet.noneOf(Effect.class);
         TypedBody body = graph.body(member);
-        List<ExecutedSql.Sql> statements = new ArrayList<>();
+        List<StatementRole> statements = statementsIn(member);
         if (sql.isDeclaration(member)) {
             found.add(Effect.DATABASE);
-            statements.addAll(sql.of(member));
         }
         for (Expression.Call call : body.syntax().calls()) {
             if (body.targets(call).isEmpty() && usesDatabase(body, call)) {
                 found.add(Effect.DATABASE);
-                statements.addAll(member.isCompiled() ? List.of() : sql.of(body, call, List.of()));
+
             } else if (PlainCalls.throwsSneakily(call.name())) {
                 found.add(Effect.SNEAKS);
             }
         }
-        for (StatementRole role : statements.stream().map(ExecutedSql.Sql::role).toList()) {
+        for (StatementRole role : statements) {
             if (role.check().isPresent() || role.flaw().isPresent()) {
                 found.add(Effect.CHECKS);
             } else if (role.checkedTable().isPresent()) {

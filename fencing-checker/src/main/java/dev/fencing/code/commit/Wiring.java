@@ -2,6 +2,7 @@ package dev.fencing.code.commit;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.Proxies;
 import dev.fencing.code.execution.TemplateSettings;
 import dev.fencing.code.library.DataSources;
 import dev.fencing.code.library.SpringTransactions;
@@ -79,7 +80,8 @@ final class Wiring {
                         && body.targets(call).stream()
                                 .filter(each -> !sql.isDeclaration(each))
                                 .anyMatch(each -> isOverriddenLocally(each)
-                                        || (each.method().body().isEmpty() && mayBeLambda(each.className()))));
+                                        || (each.method().body().isEmpty()
+                                                && mayBeLambda(body, call, each.className()))));
     }
 
     private boolean isOverriddenLocally(Member method) {
@@ -92,8 +94,14 @@ final class Wiring {
                         .anyMatch(each -> each.name().equals(method.method().name()));
     }
 
-    private boolean mayBeLambda(String type) {
-        return !Lambdas.of(module).implementing(type).isEmpty();
+    /** Spring can inject a lambda only if a bean method returns one. */
+    private boolean mayBeLambda(TypedBody body, Expression.Call call, String type) {
+        boolean isComponent = Proxies.of(graph).isOnInjectedBean(body.member(), call)
+                && beans.stream()
+                        .noneMatch(each -> module.withSupertypes(
+                                        module.qualified(each.method().result(), each.in()))
+                                .contains(type));
+        return !isComponent && !Lambdas.of(module).implementing(type).isEmpty();
     }
 
     /** Whether a statement runs on the connection that Spring has bound to the thread. */

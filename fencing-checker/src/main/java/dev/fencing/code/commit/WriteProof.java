@@ -15,8 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** What one run of a method finds out about the writes that it reaches. */
 final class WriteProof implements Goal {
@@ -37,6 +35,11 @@ final class WriteProof implements Goal {
         this.model = model;
         this.writes = writes;
         this.reachesWrite = reachesWrite;
+    }
+
+    @Override
+    public boolean countsClaims() {
+        return true;
     }
 
     @Override
@@ -95,7 +98,7 @@ final class WriteProof implements Goal {
         for (Site site : execution.sites()) {
             met.add(site);
             if (state.on(execution.connection()).isPresent()) {
-                state = state.update(execution.connection(), each -> each.write(site, claims(execution, before)));
+                state = state.update(execution.connection(), each -> each.write(site, execution.claimsIn(before)));
             } else {
                 boolean isElsewhere =
                         !execution.connection().equals(frame.scope().thread())
@@ -110,27 +113,6 @@ final class WriteProof implements Goal {
             }
         }
         return state;
-    }
-
-    /** A write that takes no value from a claim belongs to that of its loop, or else to any that the code has. */
-    private Set<ClaimId> claims(Execution execution, State state) {
-        if (!execution.claims().isEmpty()) {
-            return execution.claims();
-        }
-        Set<ClaimId> all = execution
-                .frame()
-                .scope()
-                .element()
-                .map(Set::of)
-                .orElseGet(() -> Stream.concat(
-                                Stream.of(execution.frame().call().self()),
-                                state.values().entrySet().stream()
-                                        .filter(each -> !each.getKey().name().isEmpty())
-                                        .map(Map.Entry::getValue))
-                        .flatMap(value -> value.claims().stream())
-                        .filter(claim -> !claim.equals(ClaimId.EARLIER))
-                        .collect(Collectors.toSet()));
-        return all.isEmpty() ? Set.of(ClaimId.EARLIER) : all;
     }
 
     @Override

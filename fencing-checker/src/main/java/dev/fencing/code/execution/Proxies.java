@@ -117,6 +117,11 @@ public final class Proxies {
                 .findFirst();
     }
 
+    /** Whether the receiver of a call is always one that Spring has injected. */
+    public boolean isOnInjectedBean(Member caller, Expression.Call call) {
+        return origins(caller, graph.body(caller).receiver(call)).stream().allMatch(this::isInjected);
+    }
+
     /** Whether the sources create objects of a class for their own use. If not, its objects are taken for beans. */
     public boolean isCreatedByHand(String type) {
         return objects.areCreated(type);
@@ -134,9 +139,11 @@ public final class Proxies {
             String made = graph.body(origin.member()).type(origin.at()).name();
             return module.type(made).isPresent() && !graph.mayBe(made, type);
         }
-        return Trees.isLiteral(origin.at(), "null")
-                || isInjected(origin)
-                || ((Components.of(graph).contains(type) || mayWeave()) && !objects.mayExist(type));
+        // If no code creates the object or assigns the field, only a container can have done both.
+        boolean isOfContainer = Components.of(graph).contains(type)
+                || mayWeave()
+                || graph.body(origin.member()).types().ownField(origin.at()).isPresent();
+        return Trees.isLiteral(origin.at(), "null") || isInjected(origin) || (isOfContainer && !objects.mayExist(type));
     }
 
     private boolean isInjected(Mention origin) {

@@ -148,4 +148,9 @@ public final class ManagedEntities {
     public static boolean isWriteCallback(String annotation) {
         return annotation.matches("(Pre|Post)(Persist|Update|Remove)");
     }
+
+    /** Whether a method of a repository or session loads the one entity whose id it is given. */
+    public static boolean findsById(String method) {
+        return method.equals("findById") || method.equals("find");
+    }
 }

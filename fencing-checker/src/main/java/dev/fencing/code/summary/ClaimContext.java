@@ -1,15 +1,24 @@
 package dev.fencing.code.summary;
 
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.MethodState;
+import dev.fencing.code.transaction.Locks;
+import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.WriteContext;
+import dev.fencing.sql.BoundValue;
+import dev.fencing.table.RowLock;
 import dev.fencing.table.TableName;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Adds to the context of a statement its configured table and the origin of its bound values. */
@@ -21,13 +30,19 @@ public final class ClaimContext {
         ClaimValues values = new ClaimValues(body);
         return context.with(
                 tables(body.module(), body.place().in(), body.place().method()),
-                (name, ordinal) -> values.boundTo(use, name, ordinal));
+                new InTransaction(
+                        body.module(),
+                        body.place().member(),
+                        () -> executing(body, use),
+                        (name, ordinal) -> values.boundTo(use, name, ordinal)));
     }
 
-    /** Adds only the configured table, for a method that has no body. */
+    /** The same for a method that has no body, and so binds no values itself. */
     public static WriteContext configured(
             ProgramIndex module, Known in, Optional<Method> method, WriteContext context) {
-        return context.with(tables(module, in, method), context.values());
+        return context.with(
+                tables(module, in, method),
+                new InTransaction(module, method.map(each -> new Member(in, each)), Set::of, context.values()));
     }
 
     /** Returns the tables of the innermost {@code @ConfiguredTable}. */
@@ -41,5 +56,38 @@ public final class ClaimContext {
                 .flatMap(annotation -> module.strings(annotation, "value", in).stream())
                 .map(Names::table)
                 .toList();
+    }
+
+    /** A statement that its method also returns may be executed anywhere. */
+    private static Set<Span> executing(MethodState body, SqlUse use) {
+        return body.callsInOrder().stream()
+                .filter(call -> !use.is(SqlUse.Trait.RETURNED)
+                        && body.executedBy(call).stream()
+                                .anyMatch(each -> each.use().equals(use)))
+                .map(Expression::span)
+                .collect(Collectors.toSet());
+    }
+
+    /** The values of a statement, whose transaction is followed only if a rule asks. */
+    private record InTransaction(
+            ProgramIndex module, Optional<Member> member, Supplier<Set<Span>> calls, WriteContext.Values bound)
+            implements WriteContext.Values {
+
+        @Override
+        public Optional<BoundValue> boundTo(String name, int ordinal) {
+            return bound.boundTo(name, ordinal);
+        }
+
+        @Override
+        public RowLock selectHeldRow() {
+            return member.map(each -> Locks.of(module).onRowOf(each, calls.get()))
+                    .orElse(RowLock.NONE);
+        }
+
+        @Override
+        public boolean commitWithCheck() {
+            return member.filter(each -> Locks.of(module).commitsWithCheck(each, calls.get()))
+                    .isPresent();
+        }
     }
 }

@@ -5,8 +5,10 @@ import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.sql.BoundValue;
+import dev.fencing.table.RowLock;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -40,6 +42,18 @@ public interface Locks {
     /** The same for a bind parameter of the statement in a method's annotation. */
     default Optional<BoundValue> boundIn(Member method, String name, int ordinal) {
         return Optional.empty();
+    }
+
+    /**
+     * Whether a statement changes the row that a claim check holds. It has no calls if a library implements the method.
+     */
+    default RowLock onRowOf(Member member, Set<Span> calls) {
+        return RowLock.NONE;
+    }
+
+    /** Whether such a statement, on any table, commits only together with a successful claim check. */
+    default boolean commitsWithCheck(Member member, Set<Span> calls) {
+        return false;
     }
 
     /** Makes this the analysis of a program. */

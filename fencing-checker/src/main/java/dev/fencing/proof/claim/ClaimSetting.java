@@ -6,6 +6,7 @@ import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.table.ClaimTable;
+import dev.fencing.table.RowLock;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -18,12 +19,14 @@ import java.util.regex.Pattern;
  * @param assignsInOrder whether {@code SET a = 1, b = a} may give {@code b} the new value of {@code a}, as in MySQL
  * @param bound returns the value that the program binds to a SQL parameter, if known
  * @param locks the queries that the enclosing stored routine runs before the write, in the same transaction
+ * @param held whether a claim check in Java code holds the written row
  */
 public record ClaimSetting(
         boolean inClaimMethod,
         boolean assignsInOrder,
         Function<Token, Optional<BoundValue>> bound,
-        List<RoutineLock> locks) {
+        List<RoutineLock> locks,
+        RowLock held) {
 
     /**
      * Matches the usual names of a parameter that holds the current time, such as {@code :now} or
@@ -39,12 +42,24 @@ public record ClaimSetting(
     public static final ClaimSetting NONE =
             new ClaimSetting(false, true, token -> Optional.of(BoundValue.named(token.value())), List.of());
 
+    public ClaimSetting(
+            boolean inClaimMethod,
+            boolean assignsInOrder,
+            Function<Token, Optional<BoundValue>> bound,
+            List<RoutineLock> locks) {
+        this(inClaimMethod, assignsInOrder, bound, locks, RowLock.NONE);
+    }
+
     public ClaimSetting with(List<RoutineLock> earlier) {
-        return new ClaimSetting(inClaimMethod, assignsInOrder, bound, earlier);
+        return new ClaimSetting(inClaimMethod, assignsInOrder, bound, earlier, held);
+    }
+
+    public ClaimSetting with(RowLock lock) {
+        return new ClaimSetting(inClaimMethod, assignsInOrder, bound, locks, lock);
     }
 
     public ClaimSetting asClaimMethod() {
-        return new ClaimSetting(true, assignsInOrder, bound, locks);
+        return new ClaimSetting(true, assignsInOrder, bound, locks, held);
     }
 
     Optional<BoundValue> boundTo(Term term) {

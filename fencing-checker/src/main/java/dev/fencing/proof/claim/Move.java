@@ -78,6 +78,11 @@ public final class Move {
         return effect.status().isEmpty() && effect.lease().isEmpty() && !effect.dropsEpoch();
     }
 
+    /** Whether its condition requires a held status, or a lease if the table has no status. */
+    public boolean needsHeldJob() {
+        return RowState.all(table).stream().filter(condition).allMatch(row -> row.isClaimed(table));
+    }
+
     public boolean renews() {
         return effect.lease().equals(Optional.of(RowState.Lease.RUNNING));
     }

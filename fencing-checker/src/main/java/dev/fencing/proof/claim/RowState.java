@@ -1,6 +1,7 @@
 package dev.fencing.proof.claim;
 
 import dev.fencing.table.ClaimTable;
+import dev.fencing.table.RowLock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,6 +58,16 @@ record RowState(
     boolean mayHaveNullStatus() {
         return status.isEmpty()
                 && job.map(each -> each.status().equals(JobRow.NULL)).orElse(true);
+    }
+
+    /** Whether the job has not been freed or ended. Its lease may have expired. */
+    boolean isClaimed(ClaimTable table) {
+        return table.hasStatus() ? status.isPresent() : lease != Lease.NULL;
+    }
+
+    /** Whether a row that its transaction holds in this way can be in this state. */
+    boolean fits(RowLock lock, ClaimTable table) {
+        return lock == RowLock.NONE || (ownEpoch && (lock == RowLock.BY_EPOCH || isClaimed(table)));
     }
 
     boolean hasFreeStatus(ClaimTable table) {

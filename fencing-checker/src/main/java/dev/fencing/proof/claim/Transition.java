@@ -70,7 +70,8 @@ final class Transition {
                                 condition.stream().map(conditions::where),
                                 excluded.stream().map(conditions::whereNot))
                         .toList())
-                .and(locked.inRoutine());
+                .and(locked.inRoutine())
+                .and(row -> row.fits(setting.held(), table));
         this.before = RowState.all(table).stream().filter(admitted).toList();
         this.epoch = new EpochChange(
                 scope, new EpochBoundsInference(scope).where(new Condition(condition)), setting, locked::isEpoch);

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Recognises a claim check that is a statement of its own. It updates, deletes or locks one row of a claim table, which
@@ -31,10 +32,11 @@ public final class JobRowCheck {
     /**
      * It does, if the parameters are bound to the key and the epoch of one claim.
      *
-     * @param key the parameter of each key column. For a ticket without a declared key, that of each other column.
-     * @param counts whether it returns the number of rows, rather than the rows
+     * @param key the parameter of each key column. For a ticket that is compared without the key, that of each other
+     *     column.
      */
-    public record Checked(ClaimTable table, Map<String, Token> key, Token epoch, boolean counts) implements Result {}
+    public record Checked(ClaimTable table, Map<String, Token> key, boolean hasKey, Token epoch, Returned returned)
+            implements Result {}
 
     /** It compares the epoch, but a stale worker can pass it. {@code why} follows "the claim check". */
     public record Flawed(String why) implements Result {}
@@ -42,20 +44,25 @@ public final class JobRowCheck {
     /** It does not compare the epoch of a claim table. */
     public record Absent() implements Result {}
 
+    /** What the result of a query is. */
+    public enum Returned {
+        COUNT,
+        WHOLE_ROW,
+        OTHER
+    }
+
     private JobRowCheck() {}
 
     /** Judges an {@code UPDATE} or {@code DELETE}. */
     public static Result of(Write write, Declarations declarations) {
-        List<Tokens> where = write instanceof Write.Update update
-                ? update.condition().parts()
-                : write instanceof Write.Delete delete ? delete.condition().parts() : List.of();
+        List<Tokens> where = conditionOf(write);
         if (!(write instanceof Write.ToTable toTable && toTable.target().name() instanceof Target.Name.Known known)) {
             return new Absent();
         }
         String name = toTable.target().alias().orElse(known.table().name());
         return declarations
                 .claim(known.table())
-                .map(table -> of(table, name, where, false))
+                .map(table -> of(table, name, where, Returned.OTHER))
                 .orElseGet(Absent::new);
     }
 
@@ -77,7 +84,7 @@ public final class JobRowCheck {
         String name = source.exposedName().orElseThrow();
         boolean counts =
                 select.items().size() == 1 && isCount(select.items().get(0).value());
-        Result result = of(table, name, List.of(select.where()), counts);
+        Result result = of(table, name, List.of(select.where()), counts ? Returned.COUNT : returned(select, name));
         if (!(result instanceof Checked)) {
             return result;
         }
@@ -99,15 +106,54 @@ public final class JobRowCheck {
                 : new Flawed("does not lock the job's row, so the job can be taken over before the commit");
     }
 
+    private static Returned returned(Select select, String name) {
+        String items =
+                select.items().stream().map(each -> each.value().asWritten()).collect(Collectors.joining(","));
+        boolean isWhole = items.equalsIgnoreCase(name)
+                || items.equalsIgnoreCase(name + ".*")
+                || ((items.equals("*") || items.isEmpty())
+                        && select.from().sources().size() == 1);
+        return isWhole ? Returned.WHOLE_ROW : Returned.OTHER;
+    }
+
     private static boolean isCount(Tokens item) {
         return item.size() == 4 && item.is(0, "COUNT") && item.is(1, "(") && item.is(3, ")");
     }
 
-    private static Result of(ClaimTable table, String name, List<Tokens> where, boolean counts) {
+    private static Result of(ClaimTable table, String name, List<Tokens> where, Returned returned) {
         if (where.stream()
                 .noneMatch(part -> part.list().stream().map(part::nameOf).anyMatch(table.epochColumn()::equals))) {
             return new Absent();
         }
+        Map<String, Term> required = required(name, where);
+        if (where.stream().anyMatch(part -> part.has(TokenKind.HOLE))) {
+            return new Flawed("has a condition that is computed at run time");
+        } else if (!(required.get(table.epochColumn()) instanceof Term.Parameter epoch)) {
+            return new Flawed("does not require " + table.epochColumn() + " to equal the claim's epoch");
+        } else if (!required.keySet().containsAll(table.keyColumns()) && !table.hasTicket()) {
+            return new Flawed("does not select one job by its key (" + String.join(", ", table.keyColumns()) + ")");
+        } else {
+            boolean hasKey = required.keySet().containsAll(table.keyColumns());
+            Map<String, Token> key = new TreeMap<>();
+            required.forEach((column, value) -> {
+                boolean selects = table.keyColumns().contains(column)
+                        || (table.hasTicket() && !hasKey && !column.equals(table.epochColumn()));
+                if (selects && value instanceof Term.Parameter parameter) {
+                    key.put(column, parameter.token());
+                }
+            });
+            return new Checked(table, key, hasKey, epoch.token(), returned);
+        }
+    }
+
+    static List<Tokens> conditionOf(Write write) {
+        return write instanceof Write.Update update
+                ? update.condition().parts()
+                : write instanceof Write.Delete delete ? delete.condition().parts() : List.of();
+    }
+
+    /** Returns the values that a condition requires of the columns of the table with this name or alias. */
+    static Map<String, Term> required(String name, List<Tokens> where) {
         Map<String, Term> required = new HashMap<>();
         where.stream().flatMap(ClaimCheck::equalities).forEach(sides -> {
             Term value = sides.get(1) instanceof Term.Cast cast ? cast.value() : sides.get(1);
@@ -122,22 +168,6 @@ public final class JobRowCheck {
                 required.putIfAbsent(column.name(), value);
             }
         });
-        if (where.stream().anyMatch(part -> part.has(TokenKind.HOLE))) {
-            return new Flawed("has a condition that is computed at run time");
-        } else if (!(required.get(table.epochColumn()) instanceof Term.Parameter epoch)) {
-            return new Flawed("does not require " + table.epochColumn() + " to equal the claim's epoch");
-        } else if (!required.keySet().containsAll(table.keyColumns())) {
-            return new Flawed("does not select one job by its key (" + String.join(", ", table.keyColumns()) + ")");
-        } else {
-            Map<String, Token> key = new TreeMap<>();
-            required.forEach((column, value) -> {
-                boolean selects = table.keyColumns().contains(column)
-                        || (table.hasTicket() && table.keyColumns().isEmpty() && !column.equals(table.epochColumn()));
-                if (selects && value instanceof Term.Parameter parameter) {
-                    key.put(column, parameter.token());
-                }
-            });
-            return new Checked(table, key, epoch.token(), counts);
-        }
+        return required;
     }
 }

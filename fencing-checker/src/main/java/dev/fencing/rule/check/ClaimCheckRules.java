@@ -93,11 +93,14 @@ final class ClaimCheckRules {
                         result instanceof ClaimCheck.Flawed flawed
                                 ? "its claim check " + flawed.why()
                                 : "it does not check the claim");
-        return problem.map(reason -> Diagnostic.of(
-                Rule.UnfencedInsert,
-                "A stale worker can add a row to " + declared.tableInMessages() + " with this "
-                        + WriteKindNames.of(write) + ": " + reason + ".",
-                advice(write)));
+        return problem.filter(any -> declarations.claims().isEmpty()
+                        || !declared.isTopLevel()
+                        || !origin.context().values().commitWithCheck())
+                .map(reason -> Diagnostic.of(
+                        Rule.UnfencedInsert,
+                        "A stale worker can add a row to " + declared.tableInMessages() + " with this "
+                                + WriteKindNames.of(write) + ": " + reason + ".",
+                        advice(write)));
     }
 
     /**

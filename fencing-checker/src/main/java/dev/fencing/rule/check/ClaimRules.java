@@ -84,13 +84,19 @@ final class ClaimRules {
     WriteOutcome check(DeclaredWrite declared, ClaimTable declaration, DeclaredTables tables) {
         Write.ToTable write = declared.write();
         ClaimTable exposed = declared.target().rename(declaration);
-        ClaimSetting setting = withNewJob(
+        ClaimSetting ofStatement = withNewJob(
                 write,
                 exposed,
                 setting(declared.step(), write.at(), tables).with(locks(declared.step(), write, declared.dialect())));
         ClaimTable table =
-                declaration.withLease(leaseKind(write, declaration, exposed, declared.proofRules(), setting));
+                declaration.withLease(leaseKind(write, declaration, exposed, declared.proofRules(), ofStatement));
         ClaimTable target = exposed.withLease(table.leaseKind());
+        // The transaction is followed only for a statement that is not correct by itself.
+        ClaimSetting setting = declared.isTopLevel()
+                        && !(ClaimProof.check(write, target, declared.proofRules(), ofStatement)
+                                instanceof ClaimVerdict.Sound)
+                ? ofStatement.with(origin.context().values().selectHeldRow())
+                : ofStatement;
         ClaimVerdict verdict = ClaimProof.check(write, target, declared.proofRules(), setting);
         Wording wording = declared.wording();
         boolean isPlain = declared.isTopLevel() && (write instanceof Write.Update || write instanceof Write.Delete);

@@ -1,8 +1,13 @@
 package dev.fencing.rule.check;
 
 import dev.fencing.proof.ProofRules;
+import dev.fencing.proof.claim.ClaimProof;
+import dev.fencing.proof.claim.ClaimSetting;
+import dev.fencing.proof.claim.ClaimVerdict;
+import dev.fencing.proof.claim.Move;
 import dev.fencing.proof.fence.ClaimCheck;
 import dev.fencing.proof.fence.JobRowCheck;
+import dev.fencing.proof.fence.JobRowWrite;
 import dev.fencing.rule.parse.Commits;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.TableReads;
@@ -29,6 +34,7 @@ import java.util.stream.Stream;
  * @param returnsRows whether its result is rows rather than an update count
  * @param locksClaims whether it may lock rows of a claim table
  * @param checkedTable the {@code Fence.TRANSACTION} table that it writes with a claim check in its own condition
+ * @param rowWrite how it writes a claim table
  */
 public record StatementRole(
         Optional<Check> check,
@@ -37,17 +43,38 @@ public record StatementRole(
         boolean returnsRows,
         boolean mayCommit,
         boolean locksClaims,
-        Optional<TableName> checkedTable) {
+        Optional<TableName> checkedTable,
+        Optional<RowWrite> rowWrite) {
 
     /** The role of SQL that is not known. */
-    public static final StatementRole UNKNOWN =
-            new StatementRole(Optional.empty(), Optional.empty(), false, false, true, false, Optional.empty());
+    public static final StatementRole UNKNOWN = new StatementRole(
+            Optional.empty(), Optional.empty(), false, false, true, false, Optional.empty(), Optional.empty());
 
     /** A bind parameter, as {@link dev.fencing.rule.Bindings#boundTo} identifies it. */
     public record Bind(String name, int ordinal) {}
 
-    /** A claim check; see {@link JobRowCheck.Checked}. */
-    public record Check(ClaimTable table, Map<String, Bind> key, Bind epoch, boolean counts) {}
+    /**
+     * A claim check; see {@link JobRowCheck.Checked}.
+     *
+     * @param needsHeldJob whether the code after it can rely on the job not having been given up
+     */
+    public record Check(
+            ClaimTable table,
+            Map<String, Bind> key,
+            boolean hasKey,
+            Bind epoch,
+            boolean counts,
+            boolean returnsWholeRow,
+            boolean needsHeldJob) {}
+
+    /** A write to a claim table; see {@link JobRowWrite}. It {@code grants} if it is a correct claim. */
+    public record RowWrite(
+            ClaimTable table,
+            List<Bind> key,
+            boolean isOneRow,
+            boolean alwaysWrites,
+            boolean grants,
+            boolean sharesEpoch) {}
 
     /** {@code isLocked} is set if the library adds a locking clause to a query. */
     public static StatementRole of(ParsedSql sql, Declarations declarations, boolean isLocked) {
@@ -69,8 +96,11 @@ public record StatementRole(
                         ? Optional.of(new Check(
                                 checked.table(),
                                 binds(tokens, checked.key()),
+                                checked.hasKey(),
                                 bind(tokens, checked.epoch()),
-                                checked.counts()))
+                                checked.returned() == JobRowCheck.Returned.COUNT,
+                                checked.returned() == JobRowCheck.Returned.WHOLE_ROW,
+                                needsHeldJob(writes, checked.table())))
                         : Optional.empty(),
                 result instanceof JobRowCheck.Flawed flawed ? Optional.of(flawed.why()) : Optional.empty(),
                 isQuery,
@@ -79,13 +109,40 @@ public record StatementRole(
                 namesClaims && (!isQuery || isLocked || TableReads.locksRows(sql)),
                 writes.stream()
                         .flatMap(write -> checkedTable(write, declarations).stream())
-                        .findFirst());
+                        .findFirst(),
+                writes.stream()
+                        .flatMap(write -> JobRowWrite.of(write, declarations).stream())
+                        .findFirst()
+                        .map(each -> isOne && writes.size() == 1
+                                ? new RowWrite(
+                                        each.table(),
+                                        each.key().stream()
+                                                .map(key -> bind(tokens, key))
+                                                .toList(),
+                                        each.rows() != JobRowWrite.Rows.ANY,
+                                        each.rows() == JobRowWrite.Rows.ONE,
+                                        grants(writes.get(0), each.table()),
+                                        each.sharesEpoch())
+                                : new RowWrite(each.table(), List.of(), false, false, false, true)));
+    }
+
+    /**
+     * The table's protocol reports a locking query that passes on a job which was given up, but not every such update.
+     */
+    private static boolean needsHeldJob(List<Write> writes, ClaimTable table) {
+        return writes.stream()
+                .flatMap(write ->
+                        ClaimProof.moves((Write.ToTable) write, table, ProofRules.CODE, ClaimSetting.NONE, false)
+                                .stream())
+                .allMatch(Move::needsHeldJob);
     }
 
     /** Returns the parameters whose values a proof needs. */
     public List<Bind> binds() {
-        return check.stream()
-                .flatMap(each -> Stream.concat(each.key().values().stream(), Stream.of(each.epoch())))
+        return Stream.concat(
+                        check.stream()
+                                .flatMap(each -> Stream.concat(each.key().values().stream(), Stream.of(each.epoch()))),
+                        rowWrite.stream().flatMap(each -> each.key().stream()))
                 .toList();
     }
 
@@ -98,7 +155,8 @@ public record StatementRole(
                 returnsRows,
                 mayCommit,
                 locksClaims,
-                checkedTable);
+                checkedTable,
+                rowWrite.map(each -> new RowWrite(each.table(), List.of(), false, false, false, each.sharesEpoch())));
     }
 
     private static Optional<TableName> checkedTable(Write write, Declarations declarations) {
@@ -109,6 +167,12 @@ public record StatementRole(
                                 && ClaimCheck.of(toTable, ProofRules.CODE, declarations) instanceof ClaimCheck.Checked)
                         .map(FencedTable::name)
                 : Optional.empty();
+    }
+
+    private static boolean grants(Write write, ClaimTable table) {
+        return ClaimProof.check((Write.ToTable) write, table, ProofRules.CODE, ClaimSetting.NONE.asClaimMethod())
+                        instanceof ClaimVerdict.Sound sound
+                && sound.claims();
     }
 
     private static Map<String, Bind> binds(Tokens statement, Map<String, Token> parameters) {

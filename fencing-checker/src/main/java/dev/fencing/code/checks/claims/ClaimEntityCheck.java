@@ -7,6 +7,7 @@ import dev.fencing.code.entity.Change;
 import dev.fencing.code.entity.EntityChanges;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mybatis.InheritedWrites;
@@ -30,14 +31,18 @@ import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Reports the writes that a library generates for a claim table. They select the row by its id, so they also hit a row
- * that another worker holds. Inserting a new entity enqueues a job, and is accepted.
+ * that another worker holds. Inserting a new entity enqueues a job, and is accepted. So is a write of
+ * {@linkplain HeldEntities a held row}.
  */
 public final class ClaimEntityCheck {
 
@@ -47,13 +52,19 @@ public final class ClaimEntityCheck {
     private final OrmAnalysis orm;
     private final CallGraph graph;
     private final Protocols protocols;
+    private final HeldEntities held;
     private final List<Claimed> claimed;
     private final GeneratedWrites generated;
     private final Optional<UnexplainedCalls> unexplained;
 
     /** {@code statements} holds the ids of the statements in mapper files. */
     public ClaimEntityCheck(
-            ProgramIndex module, Declarations declarations, Set<String> statements, Protocols protocols) {
+            ProgramIndex module,
+            Declarations declarations,
+            Set<String> statements,
+            Protocols protocols,
+            HeldEntities held) {
+        this.held = held;
         this.protocols = protocols;
         this.declarations = declarations;
         // The analysis follows the entities of whichever tables it is given.
@@ -98,22 +109,8 @@ public final class ClaimEntityCheck {
         }
         Set<Member> changing = new HashSet<>();
         for (Member member : graph.members(file)) {
-            for (EntityChanges.Site site : orm.changesIn(member)) {
-                Change change = site.origin().change();
-                // An entity that this code has just saved is checked where it is saved.
-                if (site.origin().source() != Change.Source.SAVED) {
-                    claimed.stream()
-                            .filter(each -> each.entity().tracked()
-                                    && orm.changes().affected(change).contains(each.entity())
-                                    && !orm.entities()
-                                            .changed(each.entity(), change.attribute())
-                                            .isEmpty())
-                            .findFirst()
-                            .ifPresent(each -> {
-                                changing.add(member);
-                                report(member, site.at().span(), each.table(), "DIRTY CHECK", findings);
-                            });
-                }
+            if (!areChangesProved(member, findings)) {
+                changing.add(member);
             }
         }
         FileWrites places = new FileWrites(orm, file);
@@ -143,13 +140,58 @@ public final class ClaimEntityCheck {
         }
     }
 
+    /** Checks what dirty checking writes for a method. */
+    private boolean areChangesProved(Member member, FileFindings findings) {
+        boolean areProved = true;
+        for (Claimed each : claimed) {
+            Map<Span, List<EntityChanges.Site>> changes = orm.changesIn(member).stream()
+                    .filter(site -> writes(site.origin(), each.entity()))
+                    .collect(Collectors.groupingBy(site -> site.at().span(), LinkedHashMap::new, Collectors.toList()));
+            for (List<EntityChanges.Site> sites : changes.values()) {
+                Mention at = new Mention(member, sites.get(0).at());
+                List<String> attributes = sites.stream()
+                        .flatMap(site -> site.origin().change().attribute().stream())
+                        .map(Attribute::name)
+                        .toList();
+                if (attributes.size() < sites.size()
+                        || !held.checkChange(at, each.entity(), each.table(), Set.copyOf(attributes), findings)) {
+                    areProved = false;
+                    report(member, at.at().span(), each.table(), "DIRTY CHECK", findings);
+                }
+            }
+        }
+        return areProved;
+    }
+
+    /** An entity that the code has just saved is checked where it is saved. */
+    private boolean writes(Change.Origin origin, Entity entity) {
+        return origin.source() != Change.Source.SAVED
+                && entity.tracked()
+                && orm.changes().affected(origin.change()).contains(entity)
+                && !orm.entities().changed(entity, origin.change().attribute()).isEmpty();
+    }
+
+    private boolean isOfHeldEntity(Mention at, String method, ClaimTable table, FileFindings findings) {
+        // The result of a save is managed too, and its changes are not followed.
+        return (!graph.body(at.member()).syntax().isUsed(at.at())
+                        || orm.changesIn(at.member()).stream()
+                                .noneMatch(each -> each.origin().source() == Change.Source.SAVED))
+                && claimed.stream()
+                        .filter(each ->
+                                each.table().equals(table) && each.entity().tracked())
+                        .limit(1)
+                        .anyMatch(each -> held.checkCall(at, each.entity(), ManagedEntities.deletes(method), findings));
+    }
+
     /** A method that changes the entity and then saves it makes one mistake. */
     private void check(Mention at, SqlUse use, boolean changes, FileFindings findings) {
         String method = use.generated().orElseThrow();
         if (!changes || ManagedEntities.deletes(method)) {
-            generated
-                    .changedBy(at, use)
-                    .forEach(table -> report(at.member(), use.at(), claimTable(table), method, findings));
+            generated.changedBy(at, use).forEach(table -> {
+                if (!isOfHeldEntity(at, method, claimTable(table), findings)) {
+                    report(at.member(), use.at(), claimTable(table), method, findings);
+                }
+            });
         }
     }
 
@@ -197,6 +239,10 @@ public final class ClaimEntityCheck {
                 : "Use " + (ManagedEntities.deletes(kind) ? "a delete" : "an update") + " query on " + entity
                         + " whose condition has " + epoch + " = :" + value
                         + ", or excludes claimed rows, and test its count.";
+        if (!claims && mapped.filter(Entity::tracked).isPresent()) {
+            fix += " Or let this transaction first load the entity with a locking query on its key and " + value
+                    + ", and give it no new " + value + " or holder.";
+        }
         if (!claims && ManagedEntities.insertsOrUpdates(kind)) {
             fix +=
                     " To enqueue a job, use persist or an insert: saving a new object with an assigned key overwrites the job that has it.";

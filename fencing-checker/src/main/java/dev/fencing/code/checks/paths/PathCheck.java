@@ -29,6 +29,7 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Interleaving;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.message.Language;
@@ -295,13 +296,17 @@ public final class PathCheck {
         }
         Gap fault = checked.fault(step.member(), step.at(), step.reach().table());
         Finding finding = at.saying(
-                subject + ", but " + fault.problem() + calls + ".",
-                fault.fix()
-                        + (route.start().hasClaim()
-                                ? ""
-                                : route.start().isBackground()
-                                        ? " If a stale write does no harm here, use @NonJobWriter with background = true."
-                                        : " If this is no job, use @NonJobWriter."));
+                        subject + ", but " + fault.problem() + calls + ".",
+                        fault.fix()
+                                + (route.start().hasClaim()
+                                        ? ""
+                                        : route.start().isBackground()
+                                                ? " If a stale write does no harm here, use @NonJobWriter with background = true."
+                                                : " If this is no job, use @NonJobWriter."))
+                .relatedTo(fault.exit()
+                        .flatMap(exit -> exit.line()
+                                .map(line -> new Interleaving.Step(
+                                        "The transaction commits after this.", exit.path(), line))));
         // A statement that is reported for all of its callers has no paths.
         boolean isForAll = step.own().flatMap(Write::ofStatement).isPresent()
                 && route.start().hasClaim()

@@ -1,0 +1,97 @@
+package dev.fencing.code.commit;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.resolve.EpochTypes;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.value.Callee;
+import dev.fencing.rule.check.StatementRole;
+import dev.fencing.table.ClaimTable;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** What the proof knows about all claims of a program together. */
+final class ClaimMethods {
+
+    private final TransactionModel model;
+    private final CallGraph graph;
+    private final List<Member> methods;
+    private final Set<Member> claiming;
+    private final Map<Member, Boolean> first = new HashMap<>();
+    private final Map<ClaimTable, Boolean> single = new HashMap<>();
+
+    ClaimMethods(TransactionModel model) {
+        this.model = model;
+        this.graph = model.graph();
+        this.methods = graph.members()
+                .filter(each ->
+                        EpochTypes.of(graph.module()).mayClaim(each.method().name()) && model.claims(each))
+                .toList();
+        this.claiming = Links.of(graph).above(methods.stream());
+    }
+
+    /** Whether a method is a claim method, or may lead to one. */
+    boolean areReachedFrom(Member member) {
+        return claiming.contains(member);
+    }
+
+    /** Whether the claim to which a method leads is the only one that the method and its callers have. */
+    boolean isFirstClaim(Member member) {
+        return first.computeIfAbsent(
+                member, key -> Links.of(graph).above(Stream.of(member)).stream().allMatch(this::hasOneClaim));
+    }
+
+    /** The same for the method alone. The ticket that a claim method is given is that of its own claim. */
+    boolean hasOneClaim(Member member) {
+        Callee callee = model.callee(member);
+        TypedBody body = graph.body(member);
+        boolean isGivenClaim = (!callee.epochs().isEmpty() && !model.claims(member))
+                || model.types().of(StaticType.of(member.className())) != ClaimTypes.Count.NONE
+                || member.method().parameters().stream()
+                        .anyMatch(each ->
+                                model.types().of(body.types().type(body.syntax().declaredBy(each)))
+                                        != ClaimTypes.Count.NONE)
+                || body.syntax().expressions().stream()
+                        .anyMatch(each -> body.types().ownField(each).isPresent()
+                                && model.types().of(body.type(each)) != ClaimTypes.Count.NONE);
+        return !isGivenClaim
+                && Links.of(graph).from(member).stream()
+                                .filter(link -> claiming.contains(link.callee()))
+                                .map(link -> link.call().span())
+                                .distinct()
+                                .count()
+                        < 2;
+    }
+
+    /** Whether the claims of a table are in view, and none of them stores one ticket in several rows. */
+    boolean giveEachRowItsTicket(ClaimTable table) {
+        return single.computeIfAbsent(table, key -> {
+            Set<Member> below = new HashSet<>(methods);
+            for (Deque<Member> pending = new ArrayDeque<>(methods); !pending.isEmpty(); ) {
+                Links.of(graph).from(pending.pop()).stream()
+                        .map(Links.Link::callee)
+                        .filter(each -> model.has(each, Effect.DATABASE) && below.add(each))
+                        .forEach(pending::add);
+            }
+            List<StatementRole> roles = below.stream()
+                    .flatMap(each -> model.statementsIn(each).stream())
+                    .toList();
+            List<StatementRole.RowWrite> writes = roles.stream()
+                    .flatMap(each -> each.rowWrite().stream())
+                    .filter(each ->
+                            model.sql().tableOf(each.table()).equals(model.sql().tableOf(table)))
+                    .toList();
+            return !writes.isEmpty()
+                    && !roles.contains(StatementRole.UNKNOWN)
+                    && writes.stream().noneMatch(StatementRole.RowWrite::sharesEpoch);
+        });
+    }
+}
