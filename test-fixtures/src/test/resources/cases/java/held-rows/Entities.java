@@ -79,6 +79,37 @@ class Entities {
         }
     }
 
+    static class KeyOfLoadedEntity extends Worker {
+        @Autowired Rows rows;
+
+        public void run(long id, @FencingEpoch long epoch) {
+            bill(rows.findById(id).orElseThrow().id, epoch);
+        }
+
+        void bill(long id, @FencingEpoch long epoch) {
+            tx.executeWithoutResult(status -> {
+                rows.held(id, epoch).orElseThrow();
+                jdbc.update(Queue.BILL, 1, id);
+            });
+        }
+    }
+
+    static class WrongKeyOfOtherEntity extends Worker {
+        @Autowired Rows rows;
+
+        public void run(Job job) {
+            // expect: UnfencedWrite
+            bill(rows.findById(job.amount()).orElseThrow().id, job.epoch());
+        }
+
+        void bill(long id, @FencingEpoch long epoch) {
+            tx.executeWithoutResult(status -> {
+                rows.held(id, epoch).orElseThrow();
+                jdbc.update(Queue.BILL, 1, id);
+            });
+        }
+    }
+
     static class ClaimedInEarlierTransaction extends Worker {
         @Autowired Rows rows;
         @Autowired WithClaim.Claims claims;

@@ -236,7 +236,7 @@ record DatabaseCalls(Interpreter run) {
         if (claims.isEmpty()) {
             return run.ownClaims.isClaim(statement, state)
                     ? run.ownClaims.send(statement, state.giving(result), answer)
-                    : List.of(run.goal.answered(statement, claims, state.giving(result)));
+                    : List.of(run.goal.answered(statement, claims, run.identities.loaded(call, state.giving(result))));
         }
         State found = state.update(connection, each -> each.check(claims));
         List<State.Result> results = new ArrayList<>();

@@ -3,8 +3,10 @@ package dev.fencing.code.commit;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.PlainCalls;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
@@ -78,6 +80,32 @@ final class Identities {
         return result;
     }
 
+    /** An entity that is loaded by its id has that id. */
+    State.Result loaded(SourceCalls.Invocation call, State.Result result) {
+        if (!ManagedEntities.findsById(call.name()) || call.arguments().isEmpty()) {
+            return result;
+        }
+        int place = run.place(call.frame(), call.call().span());
+        Tracked id = call.arguments().get(Math.min(1, call.arguments().size() - 1));
+        run
+                .model
+                .keyFields()
+                .fields(call.frame().body().type(call.call()).content().name())
+                .stream()
+                .filter(each -> each.field().annotations().stream().anyMatch(annotation -> annotation.is("Id")))
+                .forEach(field -> fill(place, field, id));
+        return renewed(Identity.at(place), result);
+    }
+
+    private void fill(int place, KnownField field, Tracked value) {
+        Identity unknown = Identity.at(-place);
+        built.computeIfAbsent(place, key -> new HashMap<>())
+                .merge(
+                        Identity.Step.of(field),
+                        value.identity().orElse(unknown),
+                        (one, other) -> one.equals(other) ? one : unknown);
+    }
+
     private static boolean hasOtherValue(SourceCalls.Invocation call) {
         return call.arguments().stream().anyMatch(each -> !each.constant().equals(Constant.NULL));
     }
@@ -94,14 +122,9 @@ final class Identities {
     private State.Result constructed(SourceCalls.Invocation call, String type, State.Result result) {
         Frame frame = call.frame();
         int place = run.place(frame, call.call().span());
-        Identity unknown = Identity.at(-place);
         run.model.keyFields().filledBy(frame.body(), call.call(), type).forEach((position, field) -> {
             if (position < call.arguments().size()) {
-                built.computeIfAbsent(place, key -> new HashMap<>())
-                        .merge(
-                                Identity.Step.of(field),
-                                call.arguments().get(position).identity().orElse(unknown),
-                                (one, other) -> one.equals(other) ? one : unknown);
+                fill(place, field, call.arguments().get(position));
             }
         });
         return renewed(Identity.at(place), result);

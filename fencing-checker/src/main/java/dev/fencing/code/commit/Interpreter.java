@@ -4,6 +4,7 @@ import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.Passage;
 import dev.fencing.code.library.StatementApis;
+import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.LocalVariable;
@@ -23,6 +24,7 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -93,6 +95,7 @@ final class Interpreter {
             arguments.add(keys.parameter(
                     arguments.size(), place(frame, parameter.span()), input(frame, parameter, arguments.size())));
         }
+        shareClaim(body, arguments);
         List<State.Result> ends = boundaries.enter(
                 frame,
                 first,
@@ -123,6 +126,29 @@ final class Interpreter {
                 ? Tracked.on(ConnectionId.ofSession(place))
                 : typed(frame, parameter.span(), type, State.START.giving(Tracked.INPUT))
                         .value();
+    }
+
+    /**
+     * A job's row that is passed beside its epoch is one claim with it. {@link CallOperands} finds a caller that passes
+     * two.
+     */
+    private void shareClaim(TypedBody body, List<Tracked> arguments) {
+        List<Tracked> epochs = arguments.stream().filter(Tracked::epoch).toList();
+        List<Integer> others = IntStream.range(0, arguments.size())
+                .filter(i ->
+                        !arguments.get(i).epoch() && !arguments.get(i).claims().isEmpty())
+                .boxed()
+                .toList();
+        if (epochs.size() == 1 && others.size() == 1) {
+            int position = others.get(0);
+            String type = body.types()
+                    .type(body.syntax().declaredBy(first.method().parameters().get(position)))
+                    .name();
+            if (EpochTypes.of(model.module()).isRow(type)) {
+                arguments.set(
+                        position, arguments.get(position).with(epochs.get(0).claims()));
+            }
+        }
     }
 
     /** Numbers a place in the code, separately for each chain of calls that leads there. */
