@@ -55,6 +55,7 @@ class Inbox {
         jobs.save(new Job(UUID.randomUUID()));
         jobs.save(Job.fresh());
         jobs.saveAll(orders.stream().map(order -> Job.fresh()).toList());
+        orders.stream().map(order -> Job.fresh()).forEach(jobs::save);
         Job job = new Job();
         job.setId(UUID.randomUUID());
         store(job);
@@ -80,6 +81,9 @@ class Inbox {
         all.add(new Job(given));
         // expect: UnfencedAcknowledgement
         jobs.saveAll(all);
+
+        // expect: UnfencedAcknowledgement
+        all.forEach(jobs::save);
 
         Task task = new Task();
         task.id = number;

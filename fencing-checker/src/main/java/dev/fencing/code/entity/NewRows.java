@@ -16,6 +16,7 @@ import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.FreshValues;
@@ -28,6 +29,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Proves that saving an object inserts a row. It must be new, and its key must be absent or a fresh random value. With
@@ -110,7 +112,7 @@ public final class NewRows {
         } else if (value instanceof Expression.Call || value instanceof Expression.New) {
             result(body, body.syntax().asCall(value));
         } else if (!Trees.isItself(value)) {
-            isTraced = false;
+            input(body, value);
         } else {
             ofCallers(body.member(), TypedBody.RECEIVER);
         }
@@ -128,17 +130,23 @@ public final class NewRows {
         follow(body.member(), syntax.sources().assigned(variable));
         syntax.uses(variable.declaration()).forEach(use -> changesThrough(body, use));
         int position = BodySyntax.position(body.member().method().parameters(), variable.declaration());
-        Optional<Expression> container = syntax.inputOf(name)
-                .flatMap(syntax::consumer)
-                .map(body::receiver)
-                .filter(receiver -> body.type(receiver).isContainer());
+
         if (position >= 0) {
             ofCallers(body.member(), position);
-        } else if (container.isPresent()) {
-            follow(body.member(), List.of(container.get()));
         } else if (syntax.sources().assigned(variable).isEmpty()) {
-            isTraced = false;
+            input(body, name);
         }
+    }
+
+    /** Follows the input of a lambda or method reference to the collection whose elements it gets. */
+    private void input(TypedBody body, Expression value) {
+        Optional<Expression> container = body.syntax()
+                .inputOf(value)
+                .flatMap(body.syntax()::consumer)
+                .map(body::receiver)
+                .filter(receiver -> body.type(receiver).isContainer());
+        follow(body.member(), container.stream().toList());
+        isTraced &= container.isPresent();
     }
 
     private void ofCallers(Member method, int position) {
@@ -189,15 +197,32 @@ public final class NewRows {
         }
     }
 
-    /** A generated builder names its methods after the fields. */
+    /** A generated builder names its methods after the fields, or after the parameters of the code that it calls. */
     private void built(TypedBody body, Expression.Call last) {
         List<Expression.Call> steps = Trees.chain(last);
         isCreated = true;
         isTraced &= last.name().equals("build")
                 && steps.stream().anyMatch(step -> step.name().equals("builder"));
+        Set<String> setters =
+                keyFields.stream().map(key -> key.field().name()).collect(Collectors.toCollection(HashSet::new));
+        for (Method method : entity.in().type().methods()) {
+            if (method.annotations().stream().anyMatch(each -> each.is("Builder"))) {
+                TypedBody code = graph.body(new Member(entity.in(), method));
+                code.syntax().expressions().stream()
+                        .flatMap(each -> keysAt(code, each, new HashSet<>()).stream())
+                        .forEach(key -> {
+                            String name = Trees.nameOf(key.at());
+                            if (method.parameters().stream()
+                                    .anyMatch(each -> each.name().equals(name))) {
+                                setters.add(name);
+                            } else {
+                                keys.add(key);
+                            }
+                        });
+            }
+        }
         steps.stream()
-                .filter(step ->
-                        keyFields.stream().anyMatch(key -> key.field().name().equals(step.name())))
+                .filter(step -> setters.contains(step.name()))
                 .forEach(step -> step.arguments().forEach(key -> keys.add(new Mention(body.member(), key))));
     }
 

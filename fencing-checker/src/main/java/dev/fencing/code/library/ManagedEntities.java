@@ -99,7 +99,7 @@ public final class ManagedEntities {
     /** Whether a type with these supertypes has a {@code save} that never updates. */
     public static boolean savesByInsert(List<String> supertypes, String method) {
         return (method.equals("save") || method.equals("saveBatch"))
-                && supertypes.stream().anyMatch(MyBatisPlus::isRepository);
+                && supertypes.stream().anyMatch(type -> MyBatisPlus.isRepository(type) || type.equals(MyBatisPlus.DB));
     }
 
     /** Whether a method that generates its SQL, or a statement with this verb, never changes an existing row. */

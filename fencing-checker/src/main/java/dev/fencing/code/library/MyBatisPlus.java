@@ -26,6 +26,9 @@ public final class MyBatisPlus {
     private static final String RUNNER = EXTENSION + "toolkit.SqlRunner";
     private static final String MAPPER = CORE + "mapper.BaseMapper";
 
+    /** The static counterpart of a service. */
+    static final String DB = EXTENSION + "toolkit.Db";
+
     /** The base class of condition wrappers. */
     static final String WRAPPER = CORE + "conditions.AbstractWrapper";
 
@@ -62,7 +65,7 @@ public final class MyBatisPlus {
             .method(new RunsPart(Verb.DELETE), "delete", "remove")
             .method(new WritesOwn(), OF_MAPPERS.toArray(String[]::new))
             .method(new WritesOwn(), "remove", "save*", "remove*", "updateBatchById", "lambdaUpdate", "ktUpdate")
-            .types(EXTENSION + "toolkit.Db")
+            .types(DB)
             .method(new CreatesWrapper(true), "update", "lambdaUpdate")
             .method(new RunsPart(Verb.UPDATE), "update")
             .method(new RunsPart(Verb.DELETE), "remove")
