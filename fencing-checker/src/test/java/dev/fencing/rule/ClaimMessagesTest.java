@@ -3,21 +3,27 @@ package dev.fencing.rule;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fencing.rule.context.DeclaredTable;
+import dev.fencing.rule.context.EpochCounters;
+import dev.fencing.rule.message.SchemaMessages;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.dialect.Dialects;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableIndex;
+import dev.fencing.table.TableName;
 import dev.fencing.table.TableOptions;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class ClaimMessagesTest {
 
-    private static final Declarations TABLES =
-            TableOptions.parse("", "jobs,locks:epoch:-:-:ends:-:pod,q:gen:state:running:due:id,n:gen:phase:1|2:due");
+    private static final Declarations TABLES = TableOptions.parse(
+            "",
+            "jobs,locks:epoch:-:-:ends:-:pod,q:gen:state:running:due:id,n:gen:phase:1|2:due,t:ticket=token:-:-:ends");
 
     @ParameterizedTest
     @ValueSource(strings = {"worker", "ticket", "attempts"})
@@ -105,6 +111,69 @@ final class ClaimMessagesTest {
 
         assertThat(fix(claim + ")")).contains("FOR UPDATE").doesNotContain("NOT IN", "gen + 1");
         assertThat(findings(claim + " FOR UPDATE)")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "INSERT INTO t (name, token, ends) VALUES (:n, 'me', now() + INTERVAL '1 minute')",
+                "UPDATE t SET ends = :until, owner = :me WHERE ends < now()"
+            })
+    void theFixForATicketIsARandomUuid(String claim) {
+        assertThat(fix(claim)).contains("UUID.randomUUID()").doesNotContain("+ 1", " 0");
+    }
+
+    @Test
+    void aMissingTicketColumnIsAUuid() {
+        assertThat(SchemaMessages.columnMissing(new DeclaredTable.Claims(
+                                TABLES.claim(TableName.of("t")).orElseThrow()))
+                        .at("a.sql", 0, 0, Optional.empty())
+                        .remedy())
+                .contains("In a new migration: ALTER TABLE t ADD COLUMN token uuid;");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE jobs SET status = 'claimed' WHERE id = :id",
+                "UPDATE jobs SET status = 'cancelled' WHERE id = :id",
+                "UPDATE jobs SET status = 'done' WHERE worker = :me"
+            })
+    void aTeamWithASequenceIsNotToldToAddOne(String sql) {
+        EpochCounters counters =
+                EpochCounters.DEFAULT.andOfClaims(List.of("SET lease_epoch = nextval('epochs')"), TABLES);
+        Finding finding = InternalAccess.withCounters(new FenceChecker(TABLES), counters)
+                .script(new SqlSource("a.sql", SqlText.of(sql), Dialects.named("postgresql")))
+                .findings()
+                .get(0);
+
+        assertThat(finding.message() + finding.remedy())
+                .contains("nextval('epochs')")
+                .doesNotContain("+ 1");
+    }
+
+    @Test
+    void ownersAreMentionedOnlyWhereOneIsCompared() {
+        assertThat(findings("UPDATE jobs SET status = 'claimed', worker = :worker WHERE id = :id AND worker IS NULL")
+                        .get(0)
+                        .message())
+                .doesNotContain("owner");
+    }
+
+    @Test
+    void anUndeclaredStatusGetsItsDeclaration() {
+        assertThat(
+                        fix(
+                                "UPDATE jobs SET status = 'RUNNING', worker = :me, lease_expires_at = :until, lease_epoch = lease_epoch + 1"))
+                .contains("claimedStatuses = \"RUNNING\"");
+    }
+
+    @Test
+    void aClaimThatChoosesItsRowInASubqueryIsNotRestrictedOutsideIt() {
+        assertThat(fix("""
+                UPDATE jobs SET status = 'claimed', lease_epoch = lease_epoch + 1, lease_expires_at = :until
+                 WHERE id = (SELECT id FROM jobs WHERE status = 'new' OR lease_expires_at < now() LIMIT 1 FOR UPDATE);
+                UPDATE jobs SET status = 'done' WHERE id = :id AND lease_epoch = :epoch""")).isEqualTo("Wherever it tests for expiry, also require: AND status = 'claimed'");
     }
 
     private static String fix(String sql) {

@@ -135,10 +135,11 @@ final class Transition {
             return false;
         }
         if (setting.inClaimMethod()) {
-            // A claim method may also free or give up a job, but then it clears the lease or the holder.
-            boolean clears = change.changesHolder()
-                    || change.to(table.leaseColumn()).findAny().isPresent();
-            return raises ? setsHolder || setsLease || !clears : setsHolder && setsLease;
+            // A claim method may also reap jobs, but then it waits for their leases, or clears the lease or the holder.
+            boolean reaps = always(row -> row.lease() != RowState.Lease.RUNNING)
+                    || change.changesHolder()
+                    || assigns(List.of(table.leaseColumn()));
+            return raises ? setsHolder || setsLease || !reaps : setsHolder && setsLease;
         }
         return raises && !always(RowState::ownEpoch) && (change.setsFutureLease() || (setsHolder && setsLease));
     }

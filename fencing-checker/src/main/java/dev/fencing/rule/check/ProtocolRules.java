@@ -55,9 +55,15 @@ record ProtocolRules(Protocols protocols, ClaimTable table, Wording wording) {
                 .flatMap(protocol -> moves.stream()
                         .filter(move -> move.role() != Move.Role.OVERRULE)
                         .flatMap(move -> protocol.faultOf(move).stream().map(fault -> {
-                            String condition = statusTest(protocol, move);
-                            Diagnostic found = messages().of(move, fault, condition);
-                            return advisor.map(each -> each.withCondition(found, condition))
+                            Diagnostic found = messages().of(move, fault, statusTest(protocol, List.of()));
+                            // The whole condition of a claim must go on admitting the jobs that wait.
+                            List<String> waiting = move.role() == Move.Role.CLAIM
+                                    ? protocols.statementOf(move).literals().stream()
+                                            .filter(protocol::claimsFrom)
+                                            .toList()
+                                    : List.of();
+                            return advisor.filter(any -> move.role() != Move.Role.CLAIM || !waiting.isEmpty())
+                                    .map(each -> each.withCondition(found, statusTest(protocol, waiting)))
                                     .orElse(found);
                         }))
                         .findFirst());
@@ -92,25 +98,14 @@ record ProtocolRules(Protocols protocols, ClaimTable table, Wording wording) {
                 .flatMap(protocol -> moves.stream()
                         .filter(move ->
                                 protocol.faultOf(move.by(Move.Role.HOLDER)).isPresent())
-                        .map(move -> statusTest(protocol, move))
+                        .map(move -> statusTest(protocol, List.of()))
                         .findFirst());
     }
 
-    private String statusTest(Protocol protocol, Move move) {
-        List<String> held =
-                table.claimedStatuses().stream().map(protocol::spelling).toList();
-        if (move.role() != Move.Role.CLAIM) {
-            return ClaimMessages.statusIn(table, held, wording);
-        }
-        List<String> waiting = protocols.statementOf(move).literals().stream()
-                .filter(protocol::claimsFrom)
-                .toList();
+    private String statusTest(Protocol protocol, List<String> waiting) {
+        Stream<String> held = table.claimedStatuses().stream().map(protocol::spelling);
         return ClaimMessages.statusIn(
-                table,
-                Stream.concat(waiting.isEmpty() ? Stream.of("<the waiting status>") : waiting.stream(), held.stream())
-                        .distinct()
-                        .toList(),
-                wording);
+                table, Stream.concat(waiting.stream(), held).distinct().toList(), wording);
     }
 
     /** A query on an entity belongs to the protocol of the entity's table. */

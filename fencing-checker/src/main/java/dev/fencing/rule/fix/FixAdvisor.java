@@ -12,6 +12,7 @@ import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.message.Messages;
 import dev.fencing.rule.parse.ParsedScript.Step;
 import dev.fencing.sql.Dialect;
+import dev.fencing.sql.syntax.Select;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
@@ -90,7 +91,9 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
 
     /** Shows a correct update or delete with a further test of its status. JPQL may need an enum's constant there. */
     public Diagnostic withCondition(Diagnostic diagnostic, String statusTest) {
-        if (!origin.canReplaceStatement() || origin.qualifiesColumns() || statusTest.contains("<")) {
+        // A subquery with a limit would go on choosing a row that the outer test rejects, and block the queue.
+        boolean hasQuery = !Select.allIn(step.statement().tokens()).isEmpty();
+        if (!origin.canReplaceStatement() || origin.qualifiesColumns() || hasQuery) {
             return diagnostic;
         }
         EpochClauses clauses = new EpochClauses(StatementLayout.of(write.at()), "", "=", Optional.empty());

@@ -74,7 +74,7 @@ public final class ClaimMessages {
     }
 
     private static String literal(String status) {
-        return status.matches("(?i)true|false|-?\\d+|<.*") ? status : "'" + status.replace("'", "''") + "'";
+        return status.matches("(?i)true|false|-?\\d+") ? status : "'" + status.replace("'", "''") + "'";
     }
 
     /** Returns the SQL condition that a job has one of some statuses. */

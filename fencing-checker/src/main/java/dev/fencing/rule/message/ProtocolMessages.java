@@ -25,7 +25,13 @@ public record ProtocolMessages(Protocols protocols, ClaimTable table, Wording wo
                         ? "This statement is meant for expired leases, but it also takes a job of " + name
                                 + " that has finished, which may then run again."
                         : "This statement still finds its job in " + name + " after other code has given the job up.",
-                Advice.of("Add to its whole condition: AND " + condition),
+                Advice.of((revives
+                                ? "Wherever it tests for expiry, also require: AND "
+                                : "Add to its whole condition: AND ")
+                        + condition
+                        + (wording.mappedTable().isPresent()
+                                ? ". Use the entity's alias, and the constant if the status is an enum."
+                                : "")),
                 fault);
     }
 

@@ -3,6 +3,7 @@ package dev.fencing.code.checks.claims;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.file.FileWrites;
+import dev.fencing.code.counters.SharedCounters;
 import dev.fencing.code.entity.Change;
 import dev.fencing.code.entity.EntityChanges;
 import dev.fencing.code.entity.OrmAnalysis;
@@ -234,7 +235,12 @@ public final class ClaimEntityCheck {
                         : " without comparing " + epoch + " with the claim's " + value + ".");
         String fix = claims
                 ? "Use an update query that sets " + epoch
-                        + (table.hasTicket() ? " to a new random UUID" : " = " + epoch + " + 1")
+                        + (table.hasTicket()
+                                ? " to a new random UUID"
+                                : " = "
+                                        + SharedCounters.in(graph.module(), declarations)
+                                                .nextValues()
+                                                .getOrDefault(table.epochColumn(), epoch + " + 1"))
                         + " where the row is free, and test its count."
                 : "Use " + (ManagedEntities.deletes(kind) ? "a delete" : "an update") + " query on " + entity
                         + " whose condition has " + epoch + " = :" + value
