@@ -1,3 +1,4 @@
+import dev.fencing.annotations.ClaimStatement;
 import dev.fencing.annotations.NonJobWriter;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -9,11 +10,14 @@ class Others {
     void reap(boolean again) {
         jdbc.update("UPDATE jobs SET status = ?, closed_at = now() WHERE status = 'claimed' AND lease_expires_at < now()", again ? "pending" : "failed");
 
-        // expect: UnfencedClaim
-        jdbc.update("UPDATE jobs SET status = ? WHERE status = 'claimed' AND lease_expires_at < now()", again ? "claimed" : "pending");
-
         // expect: RevivedJob
         jdbc.update("UPDATE mails SET status = 'pending' WHERE lease_expires_at < now()");
+    }
+
+    @ClaimStatement
+    int takeOver(boolean again) {
+        // expect: UnfencedClaim
+        return jdbc.update("UPDATE jobs SET status = ? WHERE status = 'claimed' AND lease_expires_at < now()", again ? "claimed" : "pending");
     }
 
     void reapSeen() {
