@@ -1,6 +1,7 @@
 package dev.fencing.baseline;
 
 import dev.fencing.rule.Rule;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -35,8 +36,9 @@ public record BaselineEntry(
      * @param evidence a hash by which the job is recognised under another name
      * @param writer the member or changeSet that contains the write; empty in other files, and for a job's entity
      * @param source the file that contains the statement; empty for compiled code
+     * @param methods for a job's entity, the members that make the write; they stay accepted if the job is deleted
      */
-    public record Owner(String job, String evidence, String writer, String source) {
+    public record Owner(String job, String evidence, String writer, String source, List<String> methods) {
 
         /** All code that is not a job. */
         public static final String NO_JOB = "-";
@@ -48,6 +50,10 @@ public record BaselineEntry(
         public static final String LISTED_JOBS = "listed";
 
         static final Owner NONE = new Owner(ANY_CALLER, "", "", "");
+
+        public Owner(String job, String evidence, String writer, String source) {
+            this(job, evidence, writer, source, List.of());
+        }
 
         public boolean isJob() {
             return !job.equals(NO_JOB) && !isOfFinding();
@@ -150,6 +156,11 @@ public record BaselineEntry(
 
     BaselineEntry withRule(String newRule) {
         return new BaselineEntry(path, newRule, fingerprint, count, text, version, table, owner);
+    }
+
+    BaselineEntry withMethods(List<String> methods) {
+        Owner listed = new Owner(owner.job(), owner.evidence(), owner.writer(), owner.source(), methods);
+        return new BaselineEntry(path, rule, fingerprint, count, text, version, table, listed);
     }
 
     BaselineEntry withVersion(int newVersion) {

@@ -182,10 +182,12 @@ public final class BaselineFile {
     private static BaselineEntry entry(JsonReader json, int fileVersion) {
         Map<String, String> strings = new HashMap<>();
         Map<String, Integer> numbers = new HashMap<>();
+        List<String> methods = new ArrayList<>();
         json.object(name -> {
             switch (name) {
                 case "path", "rule", "fingerprint", "text", "table", "job", "evidence", "writer", "source" ->
                     strings.put(name, json.string());
+                case "methods" -> json.array(() -> methods.add(json.string()));
                 case "count" -> numbers.put(name, json.count());
                 case "version" -> numbers.put(name, version(json));
                 default -> json.skipValue();
@@ -210,7 +212,8 @@ public final class BaselineFile {
                                 required.apply("job"),
                                 strings.getOrDefault("evidence", ""),
                                 strings.getOrDefault("writer", ""),
-                                strings.getOrDefault("source", path)));
+                                strings.getOrDefault("source", path),
+                                List.copyOf(methods)));
     }
 
     /** What a reviewer needs comes first, and a member that has its default value is left out. */
@@ -222,6 +225,11 @@ public final class BaselineFile {
                         member("text", entry.text()),
                         entry.count() == 1 ? "" : "\"count\": " + entry.count(),
                         member("writer", owner.writer()),
+                        owner.methods().isEmpty()
+                                ? ""
+                                : owner.methods().stream()
+                                        .map(BaselineFile::quoted)
+                                        .collect(Collectors.joining(", ", "\"methods\": [", "]")),
                         member("rule", entry.rule()),
                         member("path", entry.path()),
                         entry.isLegacy() || owner.source().equals(entry.path())

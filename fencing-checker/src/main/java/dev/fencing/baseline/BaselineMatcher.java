@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -44,10 +45,16 @@ public final class BaselineMatcher {
 
     private final Set<Occurrence.Id> formers = new HashSet<>();
 
+    /** The entry that accepts each occurrence which now has another rule or place. */
+    private final Map<Occurrence.Id, BaselineEntry> ofReclassified = new HashMap<>();
+
+    /** The members that make each of a job's writes of an entity. */
+    private final Map<Occurrence.Id, Set<String>> methods = new HashMap<>();
+
     /** The entries that accept findings which now have another rule or place. */
     private final Set<BaselineEntry> superseded = new HashSet<>();
 
-    /** The occurrences that are accepted by entries of other callers, with each of those. */
+    /** The occurrences that are accepted by entries of other callers or writes, with each of those. */
     private final List<Pair> borrowed = new ArrayList<>();
 
     /** What is not accepted of each finding that has been matched. */
@@ -63,7 +70,7 @@ public final class BaselineMatcher {
         this.occurrences = new Occurrences(names, baseline, view);
         this.pairing = new Pairing(current, view);
         this.legacy = new LegacyMatcher(baseline.filter(BaselineEntry::isLegacy), names, occurrences::file, view);
-        this.reclassified = new Reclassified(baseline, this::unused);
+        this.reclassified = new Reclassified(baseline, this::unused, view);
         this.outOfView = new OutOfView(current, pairing, view);
     }
 
@@ -80,6 +87,7 @@ public final class BaselineMatcher {
         every.stream().filter(legacy::accepts).forEach(each -> ofLegacy.merge(each.id(), each, this::toConvert));
         pairing.pair(every, each -> !legacy.accepts(each));
         every.forEach(this::inherit);
+        every.forEach(this::noteMethods);
         every.stream()
                 .filter(each -> !legacy.accepts(each) && entry(each).isEmpty())
                 .forEach(this::reclassify);
@@ -102,10 +110,19 @@ public final class BaselineMatcher {
         return legacy.isConvertible(other) && (one.entry().isWarning() || !legacy.isConvertible(one)) ? other : one;
     }
 
+    private void noteMethods(Occurrence occurrence) {
+        occurrence
+                .entry()
+                .owner()
+                .methods()
+                .forEach(each -> methods.computeIfAbsent(occurrence.id(), key -> new TreeSet<>())
+                        .add(each));
+    }
+
     private void inherit(Occurrence occurrence) {
         occurrence
-                .former()
-                .ifPresent(former -> pairing.entry(former).ifPresent(entry -> {
+                .olderForms()
+                .forEach(former -> pairing.entry(former).ifPresent(entry -> {
                     formers.add(former.id());
                     inherited.merge(
                             occurrence.id(),
@@ -117,13 +134,18 @@ public final class BaselineMatcher {
     private void reclassify(Occurrence occurrence) {
         for (BaselineEntry entry : reclassified.entries(occurrence)) {
             superseded.add(entry);
+            ofReclassified.put(occurrence.id(), entry);
             inherited.put(occurrence.id(), new Pair(occurrence, entry));
         }
     }
 
     private Optional<BaselineEntry> entry(Occurrence occurrence) {
         return pairing.entry(occurrence)
-                .or(() -> Optional.ofNullable(inherited.get(occurrence.id())).map(Pair::entry));
+                .or(() -> occurrence
+                        .olderForms()
+                        .flatMap(each -> pairing.entry(each).stream())
+                        .findFirst())
+                .or(() -> Optional.ofNullable(ofReclassified.get(occurrence.id())));
     }
 
     private int unused(BaselineEntry entry) {
@@ -138,13 +160,16 @@ public final class BaselineMatcher {
                 || entry(occurrence).filter(covers).isPresent()) {
             return true;
         }
-        List<BaselineEntry> ofOthers =
-                outOfView.entries(occurrence).stream().filter(covers).toList();
+        Stream<BaselineEntry> implying = pairing.entries(occurrence.entry().caller())
+                .filter(each -> EntityEntries.impliesSave(each, occurrence));
+        List<BaselineEntry> ofOthers = Stream.concat(implying, outOfView.entries(occurrence).stream())
+                .filter(covers)
+                .toList();
         ofOthers.forEach(each -> borrowed.add(new Pair(occurrence, each)));
         return !ofOthers.isEmpty();
     }
 
-    /** One accepted setter or save stands for all of its job, as it will after pruning. */
+    /** One accepted setter stands for all that its job has for the attribute, as it will after pruning. */
     private boolean hasLegacyEntryForEntity(Occurrence occurrence, Predicate<BaselineEntry> covers) {
         Occurrence accepted = ofLegacy.get(occurrence.id());
         return accepted != null && occurrence.entry().isOfEntity() && covers.test(accepted.entry());
@@ -154,7 +179,7 @@ public final class BaselineMatcher {
     public Finding explained(Finding finding) {
         List<BaselineEntry> missing = open(finding).stream()
                 .filter(each -> each.start().isPresent())
-                .map(each -> (each.entry().isOfEntity() ? each.former().orElseThrow() : each).entry())
+                .map(each -> each.inPlace().entry())
                 .toList();
         boolean namesAll = finding.paths().isEmpty()
                 || missing.stream()
@@ -180,7 +205,7 @@ public final class BaselineMatcher {
     /** Whether a remaining finding has the statement of an unused entry, whose owner may have been renamed. */
     public boolean mayHaveMoved(Finding finding) {
         return open(finding).stream()
-                .flatMap(each -> Stream.concat(Stream.of(each), each.former().stream()))
+                .flatMap(each -> Stream.concat(Stream.of(each), each.olderForms()))
                 .flatMap(each -> pairing.entries(each.entry().identity()))
                 .anyMatch(each -> pairing.unused(each) > 0);
     }
@@ -261,14 +286,7 @@ public final class BaselineMatcher {
         Set<BaselineEntry.Key> keys =
                 part.entries().stream().map(BaselineEntry::key).collect(Collectors.toSet());
         Predicate<BaselineEntry> own = entry -> keys.contains(entry.key());
-        // An entry for any caller cannot be replaced by a list of jobs that may be incomplete.
-        Predicate<Pair> keepsForm = pair -> view.mayLackJobs()
-                && pair.occurrence()
-                        .finding()
-                        .finding()
-                        .code()
-                        .flatMap(CodeSummary::jobs)
-                        .isPresent();
+        Predicate<Pair> keepsForm = keepsForm(checked, added.isEmpty());
         legacy.keepUnless(checked);
 
         Map<Occurrence.Id, BaselineEntry> entries = new HashMap<>();
@@ -276,9 +294,13 @@ public final class BaselineMatcher {
         Stream.concat(inherited.values().stream().filter(keepsForm.negate()), currentPairs())
                 .filter(each -> own.test(each.entry()))
                 .forEach(each -> entries.put(each.occurrence().id(), each.today()));
-        Stream<Occurrence> accepted = added.stream().flatMap(occurrences::of).filter(each -> !accept(each));
+        List<Occurrence> found = added.stream().flatMap(occurrences::of).toList();
+        found.forEach(this::noteMethods);
+        Stream<Occurrence> accepted = found.stream().filter(each -> !accept(each));
         Occurrence.distinct(Stream.concat(leftBehind(own.and(checked)), accepted))
                 .forEach(each -> entries.put(each.id(), each.entry()));
+
+        entries.replaceAll((id, entry) -> entry.withMethods(List.copyOf(methods.getOrDefault(id, Set.of()))));
 
         Stream<BaselineEntry> unconverted = formerPairs()
                 .filter(each -> own.test(each.entry()) && keepsForm.test(each))
@@ -293,6 +315,34 @@ public final class BaselineMatcher {
         return new Baseline(Stream.of(entries.values().stream(), unconverted, unmatched)
                 .flatMap(Function.identity())
                 .toList());
+    }
+
+    /** Returns the test whether converting an entry of an older release would change what it accepts. */
+    private Predicate<Pair> keepsForm(Predicate<BaselineEntry> checked, boolean isPruning) {
+        Function<Occurrence, List<Object>> jobAndTable =
+                each -> List.of(each.entry().caller(), each.entry().table());
+        Set<List<Object>> withNewWrite = open.values().stream()
+                .flatMap(List::stream)
+                .filter(each -> isPruning && each.entry().isOfEntity())
+                .map(jobAndTable)
+                .collect(Collectors.toSet());
+        return pair -> {
+            if (pair.entry().isOfEntity()) {
+                // The job may change further attributes in code that was not read.
+                return view.mayLackJobs() || !checked.test(pair.entry());
+            } else if (pair.entry().owner().isJob()) {
+                // An entry for all places would also accept the new one.
+                return withNewWrite.contains(jobAndTable.apply(pair.occurrence()));
+            }
+            // An entry for any caller cannot be replaced by a list of jobs that may be incomplete.
+            return view.mayLackJobs()
+                    && pair.occurrence()
+                            .finding()
+                            .finding()
+                            .code()
+                            .flatMap(CodeSummary::jobs)
+                            .isPresent();
+        };
     }
 
     /** Returns the occurrences that need an entry of their own once the stale entry of a deleted caller is removed. */

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Tells migrations apart as their tools do: by the version in the name of a file, or by the id of a changeSet. A
@@ -18,6 +19,10 @@ final class Migrations {
     private static final String CHANGE_SET = "changeSet ";
 
     private static final Pattern VERSION = Pattern.compile("([A-Za-z]{0,3}\\d++(?:[._-]\\d++){0,20}+)[-_.].*");
+
+    /** The name of a Flyway callback or repeatable migration, up to its description. */
+    private static final Pattern EVENT =
+            Pattern.compile("((?:before|after)[A-Z][A-Za-z]++|createSchema|R)(?:__.*)?\\.sql");
 
     /** The id of a changeSet in formatted SQL, in XML, and in YAML or JSON. */
     private static final Pattern ID = Pattern.compile("--[ \\t]{0,9}+(?i:changeset)[ \\t]++(\\S{1,300})"
@@ -47,6 +52,10 @@ final class Migrations {
         if (writer.startsWith(CHANGE_SET) || heir.owner().writer().startsWith(CHANGE_SET)) {
             return !writer.equals(heir.owner().writer());
         }
+        if (version(entry).isPresent() && version(heir).isEmpty() && heir.path().endsWith(".sql")) {
+            // Without its version, nothing says that the statement has already run.
+            return true;
+        }
         // Flyway runs a baseline migration only on an empty database.
         return version(heir)
                 .filter(own -> !own.startsWith("B") && !version(entry).equals(Optional.of(own)))
@@ -54,7 +63,11 @@ final class Migrations {
     }
 
     private static Optional<String> version(BaselineEntry entry) {
-        Matcher name = VERSION.matcher(entry.path().substring(entry.path().lastIndexOf('/') + 1));
-        return name.matches() ? Optional.of(name.group(1).replace('_', '.')) : Optional.empty();
+        String file = entry.path().substring(entry.path().lastIndexOf('/') + 1);
+        return Stream.of(VERSION, EVENT)
+                .map(each -> each.matcher(file))
+                .filter(Matcher::matches)
+                .map(name -> name.group(1).replace('_', '.'))
+                .findFirst();
     }
 }

@@ -64,6 +64,16 @@ record Occurrence(
         return new Occurrence(entry, position, job, finding, start, path, Optional.of(old));
     }
 
+    /** Returns the occurrences that stood for it in earlier releases, the oldest first. */
+    Stream<Occurrence> olderForms() {
+        return Stream.concat(former.stream(), EntityEntries.coarse(this).stream());
+    }
+
+    /** Returns it as the write in one place, even if its entry is for all places. */
+    Occurrence inPlace() {
+        return entry.isOfEntity() ? former.orElse(this) : this;
+    }
+
     /** Returns the summary of its write, if that is in Java or Kotlin. */
     Optional<CodeSummary> code() {
         return path.flatMap(each -> each.write().write().at().code());

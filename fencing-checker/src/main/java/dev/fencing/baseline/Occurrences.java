@@ -9,8 +9,12 @@ import dev.fencing.rule.Finding;
 import dev.fencing.rule.Interleaving;
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.StatementDigest;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.EntityName;
+import dev.fencing.table.TableName;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +38,8 @@ final class Occurrences {
     private final UnaryOperator<String> names;
     private final Set<String> recorded;
     private final Set<String> fingerprints;
-    private final List<String> undeclared;
+    private final SourceView view;
+    private final Map<String, String> tables = new HashMap<>();
     private final Map<String, Fingerprints> files = new HashMap<>();
     private final Map<String, Migrations> migrations = new HashMap<>();
     private final IdentityHashMap<CallPaths.Write, List<Statement>> statements = new IdentityHashMap<>();
@@ -42,10 +47,7 @@ final class Occurrences {
     /** @param names converts the paths of findings to those of the baseline */
     Occurrences(UnaryOperator<String> names, Baseline baseline, SourceView view) {
         this.recorded = baseline.entries().stream().map(BaselineEntry::table).collect(Collectors.toSet());
-        this.undeclared = recorded.stream()
-                .filter(table -> !table.isEmpty() && !view.isDeclared(table))
-                .sorted()
-                .toList();
+        this.view = view;
         this.names = names;
         this.fingerprints =
                 baseline.entries().stream().map(BaselineEntry::fingerprint).collect(Collectors.toSet());
@@ -164,36 +166,7 @@ final class Occurrences {
                                 Optional.of(path.entry()),
                                 Optional.of(path),
                                 Optional.empty())))
-                .map(Occurrences::byEntity);
-    }
-
-    /** A job's changes to an entity are one write for each operation, however many setters and saves make them. */
-    private static Occurrence byEntity(Occurrence write) {
-        BaselineEntry entry = write.entry();
-        Optional<String> fingerprint =
-                entityFingerprint(write).filter(any -> entry.owner().isJob());
-        if (fingerprint.isEmpty()) {
-            return write;
-        }
-        BaselineEntry ofEntity = new BaselineEntry(
-                entry.path(),
-                entry.rule(),
-                fingerprint.get(),
-                1,
-                write.code().orElseThrow().operation() + " of an entity",
-                entry.version(),
-                entry.table(),
-                new Owner(entry.owner().job(), entry.owner().evidence(), "", entry.path()));
-        return new Occurrence(
-                ofEntity, Position.NONE, write.job(), write.finding(), write.start(), write.path(), Optional.of(write));
-    }
-
-    /** Returns the fingerprint that a write has for a job, if it is an operation on an entity. */
-    static Optional<String> entityFingerprint(Occurrence write) {
-        return write.code()
-                .map(CodeSummary::operation)
-                .filter(operation -> !operation.isEmpty())
-                .map(operation -> hash(write.entry().table(), operation));
+                .map(EntityEntries::of);
     }
 
     private static Owner owner(CallPaths.Job job, String writer, Statement statement) {
@@ -249,17 +222,36 @@ final class Occurrences {
                 owner);
     }
 
-    /** Releases up to 0.7.0 did not know the table prefix of MyBatis-Plus, and recorded the name without it. */
     private String inBaseline(String table) {
-        return recorded.contains(table)
+        return recorded.isEmpty() || recorded.contains(table)
                 ? table
-                : undeclared.stream()
-                        .filter(table::endsWith)
-                        .max(Comparator.comparingInt(String::length))
-                        .orElse(table);
+                : tables.computeIfAbsent(table, this::withOtherPrefix);
     }
 
-    private static String hash(String table, String code) {
+    /**
+     * Releases up to 0.7.0 did not know the table prefix of MyBatis-Plus, and recorded the name without it. javac does
+     * not know a prefix that a later module sets.
+     */
+    private String withOtherPrefix(String table) {
+        Set<String> declared = new HashSet<>();
+        Set<String> plain = new HashSet<>();
+        for (Declarations each : view.declarations()) {
+            for (TableName name : each.names()) {
+                declared.add(name.toString());
+                each.entity(name)
+                        .filter(entity -> entity.kind() == EntityName.Kind.PREFIXED
+                                && name.toString().equals(table))
+                        .ifPresent(entity -> plain.add(entity.table().lowerCase()));
+            }
+        }
+        return recorded.stream()
+                .filter(each -> !declared.contains(each))
+                .filter(each -> view.isOneModule() ? plain.stream().anyMatch(each::endsWith) : plain.contains(each))
+                .min(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
+                .orElse(table);
+    }
+
+    static String hash(String table, String code) {
         return shortened(StatementDigest.of(Stream.of(table, code)).hash());
     }
 

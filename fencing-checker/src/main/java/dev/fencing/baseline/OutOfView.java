@@ -59,7 +59,7 @@ final class OutOfView {
     }
 
     private Stream<BaselineEntry> ofStatement(Occurrence occurrence) {
-        Occurrence found = occurrence.entry().isOfEntity() ? occurrence.former().orElseThrow() : occurrence;
+        Occurrence found = occurrence.inPlace();
         BaselineEntry own = found.entry();
         List<BaselineEntry> holders = byWriter.getOrDefault(Writer.of(own), List.of()).stream()
                 .filter(each -> each.fingerprint().equals(own.fingerprint())
@@ -74,9 +74,16 @@ final class OutOfView {
     }
 
     private Stream<BaselineEntry> ofEntity(Occurrence found) {
-        return Occurrences.entityFingerprint(found).stream()
+        String writer = found.inPlace().entry().owner().writer();
+        return EntityEntries.possibleFingerprints(found)
                 .flatMap(fingerprint -> pairing.entries(BaselineEntry.Identity.ofJobs(fingerprint)))
-                .filter(each -> mayBeCaller(each, found));
+                .filter(each -> view.isOneModule()
+                        // javac may not see where a saved object is made, or that a method was extracted.
+                        ? mayBeCaller(each, found)
+                                || each.caller().equals(found.entry().caller())
+                        : mayBeCaller(each, found)
+                                && (each.owner().methods().isEmpty()
+                                        || each.owner().methods().contains(writer)));
     }
 
     /** A script, say, is reported where it stands once the job that ran it has been deleted. */

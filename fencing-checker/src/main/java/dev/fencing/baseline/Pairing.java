@@ -134,12 +134,16 @@ final class Pairing {
                 entry,
                 each -> positions.getOrDefault(each.write(), Set.of()).size() < each.count()
                         && view.hasLostWrite(each));
+        List<Function<Occurrence, Optional<Occurrence>>> forms =
+                List.of(Optional::of, Occurrence::former, EntityEntries::coarse);
         List<Occurrence> wanted = all.stream().filter(open).toList();
-        List<Occurrence> current = Occurrence.distinct(wanted.stream());
-        passes().forEach(pass -> pair(current, pass, isLost));
-        List<Occurrence> former = Occurrence.distinct(
-                wanted.stream().filter(each -> entry(each).isEmpty()).flatMap(each -> each.former().stream()));
-        passes().forEach(pass -> pair(former, pass, isLost));
+        for (Function<Occurrence, Optional<Occurrence>> form : forms) {
+            List<Occurrence> inForm = Occurrence.distinct(wanted.stream().flatMap(each -> form.apply(each).stream()));
+            passes().forEach(pass -> pair(inForm, pass, isLost));
+            wanted = wanted.stream()
+                    .filter(each -> form.apply(each).flatMap(this::entry).isEmpty())
+                    .toList();
+        }
     }
 
     private void pair(List<Occurrence> all, Pass pass, Predicate<BaselineEntry> isLost) {
@@ -199,6 +203,12 @@ final class Pairing {
 
     Stream<BaselineEntry> entries(Identity identity) {
         return byIdentity.getOrDefault(identity, List.of()).stream();
+    }
+
+    /** Returns the entries of a job, also those under its earlier name. */
+    Stream<BaselineEntry> entries(Caller job) {
+        return Stream.concat(Stream.of(job), renamed.keySet().stream().filter(old -> job.equals(renamed.get(old))))
+                .flatMap(each -> byJob.getOrDefault(each, List.of()).stream());
     }
 
     Optional<BaselineEntry> entry(Occurrence occurrence) {

@@ -19,15 +19,12 @@ import java.util.stream.Stream;
  */
 final class RenamedJobs {
 
-    /**
-     * @param writes how often it reaches each statement
-     * @param formerWrites the same, as version 3 has counted them
-     */
-    private record Job(Caller id, BaselineEntry first, Map<String, Long> writes, Map<String, Long> formerWrites) {
+    /** @param writes how often it reaches each statement, as each release has counted them */
+    private record Job(Caller id, BaselineEntry first, List<Map<String, Long>> writes) {
 
         static Job accepted(List<BaselineEntry> entries) {
             Map<String, Long> writes = count(entries.stream());
-            return new Job(entries.get(0).caller(), entries.get(0), writes, writes);
+            return new Job(entries.get(0).caller(), entries.get(0), List.of(writes));
         }
 
         static Job found(List<Occurrence> all) {
@@ -37,8 +34,15 @@ final class RenamedJobs {
             return new Job(
                     all.get(0).entry().caller(),
                     all.get(0).entry(),
-                    count(Occurrence.distinct(all.stream()).stream().map(Occurrence::entry)),
-                    count(Occurrence.distinct(former).stream().map(Occurrence::entry)));
+                    Stream.of(
+                                    all.stream(),
+                                    former,
+                                    all.stream()
+                                            .map(each ->
+                                                    EntityEntries.coarse(each).orElse(each)))
+                            .map(form ->
+                                    count(Occurrence.distinct(form).stream().map(Occurrence::entry)))
+                            .toList());
         }
 
         private static Map<String, Long> count(Stream<BaselineEntry> entries) {
@@ -74,12 +78,12 @@ final class RenamedJobs {
 
         /** A further write does not make it another job, and is reported on its own. */
         boolean hasWritesOf(Job old) {
-            return old.writes.keySet().stream()
-                    .allMatch(each -> writes.containsKey(each) || formerWrites.containsKey(each));
+            return old.writes.get(0).keySet().stream()
+                    .allMatch(each -> writes.stream().anyMatch(form -> form.containsKey(each)));
         }
 
         boolean hasOnlyWritesOf(Job old) {
-            return writes.equals(old.writes) || formerWrites.equals(old.writes);
+            return writes.containsAll(old.writes);
         }
     }
 

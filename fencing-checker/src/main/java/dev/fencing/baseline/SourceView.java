@@ -1,5 +1,8 @@
 package dev.fencing.baseline;
 
+import dev.fencing.table.Declarations;
+import java.util.List;
+
 /**
  * What a run knows about the code that baseline entries name. Not having read a file is no evidence that it has
  * changed.
@@ -14,9 +17,9 @@ public interface SourceView {
         return false;
     }
 
-    /** Whether a table is declared under this name. */
-    default boolean isDeclared(String table) {
-        return true;
+    /** Returns the tables of each module. */
+    default List<Declarations> declarations() {
+        return List.of();
     }
 
     /** Whether a job may exist in code that this run could not read. */

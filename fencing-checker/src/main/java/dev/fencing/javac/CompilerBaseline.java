@@ -45,8 +45,8 @@ final class CompilerBaseline {
      */
     private record View(Set<String> read, Declarations tables) implements SourceView {
         @Override
-        public boolean isDeclared(String table) {
-            return tables.names().stream().anyMatch(name -> name.toString().equals(table));
+        public List<Declarations> declarations() {
+            return List.of(tables);
         }
 
         @Override

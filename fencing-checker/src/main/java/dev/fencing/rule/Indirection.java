@@ -38,7 +38,8 @@ public record Indirection(Role role, Set<String> links, String explanation, List
         WITHOUT_RUNNER,
         /**
          * An epoch that is presented in an object which no claim has returned. Releases up to 0.7.0 reported where such
-         * an object is made, and the links name those members.
+         * an object is made, and the links name the members that may do so. The set-ups are the places at which the
+         * presenting code or its callees are known to.
          */
         FOREIGN_EPOCH
     }

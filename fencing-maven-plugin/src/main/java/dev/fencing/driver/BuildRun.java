@@ -17,6 +17,7 @@ import dev.fencing.driver.verdict.Selection;
 import dev.fencing.input.file.FileTree;
 import dev.fencing.report.Report;
 import dev.fencing.rule.context.Protocols;
+import dev.fencing.table.Declarations;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -238,18 +239,20 @@ public final class BuildRun {
                     progress.now("preparing the report");
                     hasTables |= !build.declarations(program).isEmpty();
                     ModuleReports reporter = new ModuleReports(build, program, today);
-                    found.forEach((module, own) -> add(module, () -> reporter.of(module, own), modules));
+                    found.forEach((module, own) ->
+                            add(module, () -> reporter.of(module, own), build.declarations(program), modules));
                     program.close();
                 }
             }
         }
     }
 
-    private void add(LoadedModule module, Supplier<Report> report, List<ModuleConfig> modules) {
+    private void add(LoadedModule module, Supplier<Report> report, Declarations tables, List<ModuleConfig> modules) {
         try {
             judged.add(new CheckedModule(
                     module.module(),
                     report.get(),
+                    tables,
                     modules.stream().map(each -> each.config().folder()).toList(),
                     // Hashing is a visible part of a run on large scripts, and only a later module reuses a report.
                     modules.size() == 1 || !module.module().checked()

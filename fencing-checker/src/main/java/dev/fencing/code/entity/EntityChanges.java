@@ -168,14 +168,18 @@ public final class EntityChanges {
 
     /** Returns the origins of the entities that a call saves or deletes. */
     public Set<Origin> saved(TypedBody body, Expression.Call call) {
-        String type = call.arguments().size() == 1
-                ? body.type(call.arguments().get(0)).content().name()
-                : "";
+        return origins(body, call.arguments());
+    }
+
+    /** Returns the origins of the entities in a single operand. A new entity has none. */
+    public Set<Origin> origins(TypedBody body, List<Expression> operands) {
+        String type =
+                operands.size() == 1 ? body.type(operands.get(0)).content().name() : "";
         if (entities.of(type).isEmpty()) {
             return Set.of(Change.ANY.from(Source.MANAGED));
         }
         OriginTrace trace = trace(body);
-        trace.follow(call.arguments(), Change.ANY.of(type).inElement());
+        trace.follow(operands, Change.ANY.of(type).inElement());
         return trace.origins();
     }
 

@@ -77,7 +77,7 @@ public final class NewRows {
         if (!isTraced && orm.changes().mayBeLoaded(member, orm.changes().saved(body, save))) {
             return false;
         }
-        if (save.name().startsWith(ManagedEntities.SAVE) && orm.entities().isNewWhateverItsKey(entity)) {
+        if (save.name().startsWith("save") && orm.entities().isNewWhateverItsKey(entity)) {
             return true;
         }
         // A converter or a framework has made the object, and is not expected to assign a key that is generated.

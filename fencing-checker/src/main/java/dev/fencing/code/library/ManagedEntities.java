@@ -1,5 +1,6 @@
 package dev.fencing.code.library;
 
+import dev.fencing.rule.EntityOperations;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -7,9 +8,6 @@ import java.util.Set;
 
 /** How libraries create, change and expose the entities of a persistence context. */
 public final class ManagedEntities {
-
-    /** The {@linkplain #operation operation} of saving an entity, which dirty checking does too. */
-    public static final String SAVE = "save";
 
     /** On the class path if Spring Data REST exports repositories. */
     public static final String DATA_REST = "org.springframework.data.rest.webmvc.RepositoryRestController";
@@ -126,12 +124,12 @@ public final class ManagedEntities {
      */
     public static String operation(String method, boolean takesEntity) {
         if (method.matches("save(All)?(AndFlush)?|saveOrUpdate|merge")) {
-            return SAVE;
+            return EntityOperations.SAVE;
         } else if (method.matches("remove|deleteById|deleteAll(ById)?(InBatch)?")
                 || (takesEntity && method.equals("delete"))) {
-            return "delete";
+            return EntityOperations.DELETE;
         }
-        return method.matches("persist(AndFlush)?") ? "persist" : "";
+        return method.matches("persist(AndFlush)?") ? EntityOperations.PERSIST : "";
     }
 
     /** Whether the content of a class file may be that of an entity or a Spring Data repository. */

@@ -85,7 +85,8 @@ public final class CodeSummaries {
         return member.in().type().name() + (method.equals(BodySyntax.CONSTRUCTOR) ? "" : "." + method);
     }
 
-    private Finding summarised(Finding finding, SourceFile file) {
+    /** Adds the summary of the code at a finding. */
+    public Finding summarised(Finding finding, SourceFile file) {
         Span at = new Span(finding.start(), finding.end());
         return member(file, at.start())
                 .map(member ->

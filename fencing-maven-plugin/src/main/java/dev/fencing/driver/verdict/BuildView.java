@@ -10,6 +10,7 @@ import dev.fencing.report.Report;
 import dev.fencing.report.ReportedSite;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.sql.Chars;
+import dev.fencing.table.Declarations;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -56,9 +57,8 @@ public final class BuildView implements SourceView {
     }
 
     @Override
-    public boolean isDeclared(String table) {
-        return modules.stream()
-                .anyMatch(each -> each.report().coverage().tables().contains(table));
+    public List<Declarations> declarations() {
+        return modules.stream().map(CheckedModule::tables).toList();
     }
 
     /** Returns the test whether some of the modules would have matched an entry if its finding still existed. */

@@ -10,6 +10,7 @@ import dev.fencing.report.Report;
 import dev.fencing.report.ReportedFinding;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
+import dev.fencing.table.Declarations;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,7 +26,12 @@ import java.util.Set;
  * @param uncompiled the Kotlin files without current classes
  */
 public record CheckedModule(
-        ModuleConfig module, Report report, List<Path> moduleFolders, InputState state, List<String> uncompiled) {
+        ModuleConfig module,
+        Report report,
+        Declarations tables,
+        List<Path> moduleFolders,
+        InputState state,
+        List<String> uncompiled) {
 
     public CheckConfig config() {
         return module.config();
@@ -37,7 +43,7 @@ public record CheckedModule(
     }
 
     CheckedModule adding(List<ReportedFinding> findings) {
-        return new CheckedModule(module, report.adding(findings), moduleFolders, state, uncompiled);
+        return new CheckedModule(module, report.adding(findings), tables, moduleFolders, state, uncompiled);
     }
 
     /**

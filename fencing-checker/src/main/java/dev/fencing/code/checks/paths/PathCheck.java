@@ -95,7 +95,7 @@ public final class PathCheck {
         this.graph = orm.graph();
         this.contexts = orm.scopes();
         this.paths = paths;
-        this.descriptions = new PathEvidence(graph, paths);
+        this.descriptions = new PathEvidence(orm, paths);
         this.rules = new OrmRules(orm);
         this.messages = new PathMessages(graph);
         this.fixes = language -> new PathFixes(graph, contexts, paths, seesBuild, language);

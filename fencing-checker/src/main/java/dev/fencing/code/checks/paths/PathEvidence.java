@@ -3,6 +3,7 @@ package dev.fencing.code.checks.paths;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.entities.OrmCheck;
 import dev.fencing.code.checks.paths.Beginnings.Beginning;
+import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Start;
@@ -23,6 +24,7 @@ import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CallPaths.Origin;
 import dev.fencing.rule.CallPaths.Place;
 import dev.fencing.rule.CodeSummary;
+import dev.fencing.rule.EntityOperations;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
@@ -39,15 +41,17 @@ import java.util.stream.Stream;
 /** Describes the entry points and writes of a finding, for reports and baselines. */
 final class PathEvidence {
 
+    private final OrmAnalysis orm;
     private final CallGraph graph;
     private final Paths paths;
 
     private final Map<Step.Key, CodeSummary> writes = new HashMap<>();
     private final Beginnings beginnings;
 
-    PathEvidence(CallGraph graph, Paths paths) {
+    PathEvidence(OrmAnalysis orm, Paths paths) {
+        this.orm = orm;
+        this.graph = orm.graph();
         this.beginnings = new Beginnings(graph);
-        this.graph = graph;
         this.paths = paths;
     }
 
@@ -88,23 +92,27 @@ final class PathEvidence {
         } else {
             all = Stream.of(writes.computeIfAbsent(step.key(), key -> summaries.of(step.member(), write, List.of())));
         }
-        String operation = operation(reached);
+        String operation =
+                operation(reached, new SavedObjects(orm, paths, routes.get(0).step()));
         return all.distinct().map(each -> place(step.member(), at(step).in(each.as(operation))));
     }
 
     /** Returns the one operation on an entity that a write certainly is, or else nothing. */
-    private String operation(ReachedWrite write) {
+    private String operation(ReachedWrite write, SavedObjects saved) {
         List<String> all = ends(write).map(this::operation).distinct().toList();
-        return all.size() == 1
-                        && write.step().rule() != Rule.UnverifiableWrite
-                        && indirection(write).isEmpty()
-                ? all.get(0)
-                : "";
+        if (all.size() != 1
+                || write.step().rule() == Rule.UnverifiableWrite
+                || indirection(write).isPresent()) {
+            return "";
+        }
+        return all.get(0).equals(EntityOperations.SAVE) && ends(write).anyMatch(saved::includeNew)
+                ? EntityOperations.SAVE_NEW
+                : all.get(0);
     }
 
     private String operation(Step step) {
         if (step.own().filter(PathEvidence::isDirtyCheck).isPresent()) {
-            return ManagedEntities.SAVE;
+            return EntityOperations.CHANGE;
         } else if (step.own().filter(own -> own.statements().isEmpty()).isPresent()
                 && step.reach().managed()
                 && step.at() instanceof Expression.Call call

@@ -36,7 +36,9 @@ public final class EpochCheck {
                                 Origins.isForeign(other) ? FIX_FOREIGN : FIX)
                         .fixedBy(Origins.isForeign(other) ? FixKind.OTHER : FixKind.TAKE_EPOCH);
                 findings.add(
-                        body.place(), Set.of(), new FormerReports(body.module()).addTo(problem.in(body.file()), other));
+                        body.place(),
+                        Set.of(),
+                        new FormerReports(body.module()).addTo(problem.in(body.file()), other, body));
             } else if (passed.source() instanceof Source.Unknown
                     && reportsUnknown(body)
                     && !body.place().claims()) {

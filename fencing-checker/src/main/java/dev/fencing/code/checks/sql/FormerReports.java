@@ -1,20 +1,31 @@
 package dev.fencing.code.checks.sql;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.file.Suppressions;
 import dev.fencing.code.dataflow.EpochFields;
 import dev.fencing.code.dataflow.EpochObjects;
+import dev.fencing.code.dataflow.EpochResults;
 import dev.fencing.code.paths.CodeSummaries;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.context.Origins;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,7 +39,7 @@ import java.util.stream.Stream;
 record FormerReports(ProgramIndex module) {
 
     /** Returns a finding about an epoch with the places at which it was reported, for the baseline. */
-    Finding addTo(Finding finding, Source epoch) {
+    Finding addTo(Finding finding, Source epoch, MethodState body) {
         List<Member> places = Origins.foreignType(epoch).stream()
                 .flatMap(this::types)
                 .flatMap(this::places)
@@ -37,12 +48,53 @@ record FormerReports(ProgramIndex module) {
         if (places.isEmpty()) {
             return finding;
         }
-        boolean suppressed = places.stream()
-                .anyMatch(each -> Suppressions.cover(CallGraph.of(module).annotations(each), Rule.EpochNotFromClaim));
+        Set<Member> candidates = new HashSet<>(places);
+        body.place().member().ifPresent(candidates::add);
+        List<CallPaths.Write> makers = body.place().member().stream()
+                .flatMap(this::withCallees)
+                .filter(each -> candidates.contains(each) && !isSuppressed(each))
+                .flatMap(this::makers)
+                .toList();
+        boolean suppressed = makers.isEmpty() && places.stream().anyMatch(this::isSuppressed);
         Set<String> names = places.stream().map(CodeSummaries::name).collect(Collectors.toSet());
         return suppressed
                 ? finding.as(Rule.UnverifiableEpoch)
-                : finding.through(Optional.of(new Indirection(Indirection.Role.FOREIGN_EPOCH, names, "")));
+                : finding.through(Optional.of(new Indirection(Indirection.Role.FOREIGN_EPOCH, names, "", makers)));
+    }
+
+    private boolean isSuppressed(Member member) {
+        return Suppressions.cover(CallGraph.of(module).annotations(member), Rule.EpochNotFromClaim);
+    }
+
+    /** Returns a member with all that it reaches, apart from the claims. */
+    private Stream<Member> withCallees(Member start) {
+        Set<Member> seen = new LinkedHashSet<>();
+        for (Deque<Member> pending = new ArrayDeque<>(List.of(start)); !pending.isEmpty(); ) {
+            Member next = pending.pop();
+            if (!next.isCompiled() && !new EpochResults(module).isClaimMethod(next) && seen.add(next)) {
+                TypedBody body = CallGraph.of(module).body(next);
+                body.syntax().calls().forEach(call -> pending.addAll(body.targets(call)));
+            }
+        }
+        return seen.stream();
+    }
+
+    /** Returns where a member gives a constructor or factory an epoch that is not the claim's. */
+    private Stream<CallPaths.Write> makers(Member member) {
+        SourceFile file = member.in().file();
+        return Budget.separately(() ->
+                        new EpochResults(module).evaluate(member, Set.of()).body())
+                .stream()
+                .flatMap(body -> body.handed().stream())
+                // The epoch of another object was believed.
+                .filter(each -> each.to().epochs().contains(each.position()) && !Origins.isForeign(each.source()))
+                .map(MethodState.Handed::at)
+                .filter(member.method().span()::contains)
+                .distinct()
+                .map(at -> new Problem(Rule.EpochNotFromClaim, at, Optional.empty(), "", Optional.empty()).in(file))
+                .map(at -> CodeSummaries.of(CallGraph.of(module)).summarised(at, file))
+                .map(at -> new CallPaths.Place(member.className(), CodeSummaries.name(member), file.text(), at))
+                .map(place -> new CallPaths.Write("", place, Optional.empty(), List.of(place), List.of()));
     }
 
     /** The class of a row that a library has mapped may be unknown. */

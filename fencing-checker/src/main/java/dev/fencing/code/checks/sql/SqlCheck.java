@@ -127,7 +127,8 @@ public record SqlCheck(
                                 finding.at(
                                         others.get(0).at().start(),
                                         others.get(0).at().end()),
-                                others.get(0).source());
+                                others.get(0).source(),
+                                body);
             }
             if (use.is(SqlUse.Trait.RUN_BY_PROVIDER) && finding.rule() != Rule.UnfencedInsert) {
                 placed = placed.as(Rule.UnfencedWrite);

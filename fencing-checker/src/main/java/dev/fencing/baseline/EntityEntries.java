@@ -1,0 +1,113 @@
+package dev.fencing.baseline;
+
+import dev.fencing.baseline.BaselineEntry.Owner;
+import dev.fencing.rule.CodeSummary;
+import dev.fencing.rule.EntityOperations;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The entries for what a job does with an entity. It has one for each attribute that it changes, and one for each kind
+ * of save, however many setters and calls there are. A delete counts in each place, as a statement does.
+ */
+final class EntityEntries {
+
+    private static final String CHANGE_TEXT = "dirty checking";
+
+    private EntityEntries() {}
+
+    /** Returns the occurrence that stands for a write in one place. */
+    static Occurrence of(Occurrence write) {
+        String operation = operation(write);
+        if (!write.entry().owner().isJob() || operation.isEmpty() || operation.equals(EntityOperations.DELETE)) {
+            return write;
+        }
+        String text = switch (operation) {
+            case EntityOperations.CHANGE -> write.entry().text();
+            case EntityOperations.SAVE -> "save of a loaded entity";
+            case EntityOperations.SAVE_NEW -> "save of a new entity";
+            default -> operation + " of an entity";
+        };
+        return ofJob(
+                        write,
+                        fingerprint(write, operation),
+                        text,
+                        List.of(write.entry().owner().writer()))
+                .replacing(write);
+    }
+
+    /** Returns the occurrence of release 0.8.0, which had one for all changes and saves, and one for all deletes. */
+    static Optional<Occurrence> coarse(Occurrence write) {
+        return coarseOperation(write)
+                .filter(any -> write.entry().owner().isJob())
+                .map(operation -> ofJob(
+                        write,
+                        Occurrences.hash(write.entry().table(), operation),
+                        operation + " of an entity",
+                        List.of()));
+    }
+
+    /** Returns the fingerprints that a write may have for a job whose part of the path is out of view. */
+    static Stream<String> possibleFingerprints(Occurrence write) {
+        // Only the caller may know whether the saved object is new.
+        Stream<String> operations = isSave(write)
+                ? Stream.of(EntityOperations.SAVE, EntityOperations.SAVE_NEW)
+                : Stream.of(operation(write)).filter(each -> !each.isEmpty());
+        return Stream.concat(
+                        operations.map(each -> fingerprint(write, each)),
+                        coarseOperation(write)
+                                .map(each -> Occurrences.hash(write.entry().table(), each))
+                                .stream())
+                .distinct();
+    }
+
+    /** Saving a loaded entity only writes its changed attributes, so a job that may change or save it needs no more. */
+    static boolean impliesSave(BaselineEntry entry, Occurrence write) {
+        return operation(write).equals(EntityOperations.SAVE)
+                && entry.isOfEntity()
+                && entry.table().equals(write.entry().table())
+                && (entry.text().startsWith(CHANGE_TEXT)
+                        || entry.fingerprint().equals(fingerprint(write, EntityOperations.SAVE_NEW)));
+    }
+
+    private static String fingerprint(Occurrence write, String operation) {
+        return Occurrences.hash(
+                write.entry().table(),
+                switch (operation) {
+                    case EntityOperations.CHANGE ->
+                        operation + " " + write.code().orElseThrow().hash();
+                    case EntityOperations.SAVE -> "save loaded";
+                    default -> operation;
+                });
+    }
+
+    private static Optional<String> coarseOperation(Occurrence write) {
+        return isSave(write) || operation(write).equals(EntityOperations.CHANGE)
+                ? Optional.of(EntityOperations.SAVE)
+                : Optional.of(operation(write)).filter(EntityOperations.DELETE::equals);
+    }
+
+    private static boolean isSave(Occurrence write) {
+        return operation(write).equals(EntityOperations.SAVE)
+                || operation(write).equals(EntityOperations.SAVE_NEW);
+    }
+
+    private static String operation(Occurrence write) {
+        return write.code().map(CodeSummary::operation).orElse("");
+    }
+
+    private static Occurrence ofJob(Occurrence write, String fingerprint, String text, List<String> methods) {
+        BaselineEntry entry = write.entry();
+        Owner owner = new Owner(entry.owner().job(), entry.owner().evidence(), "", entry.path(), methods);
+        return new Occurrence(
+                new BaselineEntry(
+                        entry.path(), entry.rule(), fingerprint, 1, text, entry.version(), entry.table(), owner),
+                Occurrence.Position.NONE,
+                write.job(),
+                write.finding(),
+                write.start(),
+                write.path(),
+                Optional.empty());
+    }
+}

@@ -1,0 +1,75 @@
+package dev.fencing.code.checks.paths;
+
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.entity.Change;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.paths.Paths;
+import dev.fencing.code.paths.Step;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Expression;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Tells whether the code below one step saves a new object, also through helpers that take it as a parameter. */
+final class SavedObjects {
+
+    private record Operand(Step call, int position) {}
+
+    private final OrmAnalysis orm;
+    private final Paths paths;
+    private final Step top;
+
+    /** Only the calls below the step count, because other code may pass other objects to the same helper. */
+    private final Map<Member, List<Step>> callers = new HashMap<>();
+
+    SavedObjects(OrmAnalysis orm, Paths paths, Step top) {
+        this.orm = orm;
+        this.paths = paths;
+        this.top = top;
+    }
+
+    boolean includeNew(Step save) {
+        Set<List<Object>> seen = new HashSet<>();
+        for (Deque<Operand> pending = new ArrayDeque<>(List.of(new Operand(save, 0))); !pending.isEmpty(); ) {
+            Operand next = pending.pop();
+            Member member = next.call().member();
+            if (!(next.call().at() instanceof Expression.Call call)) {
+                continue;
+            }
+            TypedBody body = orm.graph().body(member);
+            Set<Change.Origin> origins = orm.changes().origins(body, body.operands(call, next.position(), false));
+            if (origins.isEmpty()) {
+                return true;
+            }
+            for (Change.Origin origin : origins) {
+                if (origin.source() == Change.Source.PARAMETER && seen.add(List.of(member, origin.parameter()))) {
+                    callers(member).forEach(caller -> pending.add(new Operand(caller, origin.parameter())));
+                }
+            }
+        }
+        return false;
+    }
+
+    private List<Step> callers(Member member) {
+        if (callers.isEmpty()) {
+            Set<Step.Call> seen = new HashSet<>();
+            for (Deque<Step> pending = new ArrayDeque<>(List.of(top)); !pending.isEmpty(); ) {
+                Step step = pending.pop();
+                if (step.next() instanceof Step.Call call) {
+                    callers.computeIfAbsent(call.callee(), key -> new ArrayList<>())
+                            .add(step);
+                    if (seen.add(call)) {
+                        paths.continuing(call).forEach(pending::add);
+                    }
+                }
+            }
+        }
+        return callers.getOrDefault(member, List.of());
+    }
+}

@@ -1,0 +1,19 @@
+package dev.fencing.rule;
+
+/** The values of {@link CodeSummary#operation}. Baselines store their hashes. This type is internal. */
+public final class EntityOperations {
+
+    /** A change of an attribute, which dirty checking writes. */
+    public static final String CHANGE = "change";
+
+    /** A save of an object that is not known to be new. */
+    public static final String SAVE = "save";
+
+    /** A save of a new object, which inserts or overwrites a whole row. */
+    public static final String SAVE_NEW = "save new";
+
+    public static final String PERSIST = "persist";
+    public static final String DELETE = "delete";
+
+    private EntityOperations() {}
+}
