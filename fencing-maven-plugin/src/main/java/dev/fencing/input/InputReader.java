@@ -14,6 +14,7 @@ import dev.fencing.input.file.ResourceDirectory;
 import dev.fencing.input.file.Step;
 import dev.fencing.input.flyway.FlywayReader;
 import dev.fencing.input.format.DialectChoice;
+import dev.fencing.input.format.StatementText;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.input.liquibase.FormattedSql;
 import dev.fencing.input.liquibase.LiquibaseHistories;
@@ -168,7 +169,7 @@ public final class InputReader {
             UnsupportedFiles.recordCode(file, ledger);
         }
         unsupported.stream()
-                .filter(file -> !ledger.isAnalysed(ledger.path(file))
+                .filter(file -> (!ledger.isAnalysed(ledger.path(file)) || hasSqlBesideSettings(file))
                         && !liquibase.included().contains(ledger.path(file)))
                 .forEach(file -> UnsupportedFiles.record(
                         file,
@@ -201,6 +202,14 @@ public final class InputReader {
                 ledger.texts(),
                 tools,
                 NameSettings.of(sources, ledger));
+    }
+
+    /** Only the settings of an application's TOML file are read, and not the SQL in its other values. */
+    private boolean hasSqlBesideSettings(Path file) {
+        return String.valueOf(file.getFileName()).matches("application.*\\.toml")
+                && ledger.load(file)
+                        .filter(text -> StatementText.mayWrite(text.chars()))
+                        .isPresent();
     }
 
     private static Optional<Setting> runtimeSetting(String name, List<Map<String, Setting>> config) {

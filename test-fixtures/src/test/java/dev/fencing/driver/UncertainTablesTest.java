@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A declaration on a class protects the class's table, or else the check says that it may not. */
 final class UncertainTablesTest {
@@ -58,5 +59,42 @@ final class UncertainTablesTest {
         assertThat(report.coverage().notes().stream().limit(1))
                 .hasSize(warning == null ? 0 : 1)
                 .allMatch(note -> note.startsWith(warning));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        CREATE TABLE coin (owner INT REFERENCES wallet (id));                               | 0
+        CREATE TABLE coin (owner INT); ALTER TABLE wallet ADD COLUMN size INT;              | 0
+        CREATE TABLE coin (owner INT /* REFERENCES wallet (id) */);                         | 1
+        ALTER TABLE wallet ADD COLUMN size INT; DROP TABLE wallet; CREATE TABLE coin (id INT); | 1
+        """)
+    void theTableOfAnEntityMayBeOlderThanTheMigrations(String migration, int errors) throws IOException {
+        TemporaryProject project = new TemporaryProject(folder)
+                .with("~/db/migration/V2__coins.sql", migration)
+                .with("src/main/java/Wallet.java", """
+        import dev.fencing.annotations.*;
+        import jakarta.persistence.*;
+
+        @Entity @FencedTable("coin") class Wallet { @Id long id; }
+
+        class Opening {
+            void run(EntityManager entities, Wallet wallet) { entities.merge(wallet); }
+        }
+        """);
+
+        assertThat(CheckRun.of(project.config()).findings())
+                .filteredOn(each -> each.finding().rule() == Rule.UnfencedWrite)
+                .hasSize(errors);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"application.json", "application-prod.groovy", "application.toml", "application.yml"})
+    void settingsThatAreNotReadAreNamed(String file) throws IOException {
+        TemporaryProject project = new TemporaryProject(folder)
+                .with("~/" + file, "mybatis-plus: [")
+                .with("src/main/java/Wallet.java", "@dev.fencing.annotations.FencedTable class Wallet {}");
+
+        assertThat(CheckRun.of(project.config()).coverage().notes())
+                .anyMatch(note -> note.contains(file + " are not read"));
     }
 }

@@ -22,7 +22,7 @@ public final class MappedTables {
      * Tells a program what its build knows about the names of tables, before anything else reads it.
      *
      * @param prefixes the table prefixes of MyBatis-Plus
-     * @param isCreated whether the migrations create a table of a lower-case name
+     * @param isCreated whether the migrations create or rely on a table of a lower-case name
      */
     public static void configure(ProgramIndex module, List<String> prefixes, Predicate<String> isCreated) {
         new NameFacts(prefixes, isCreated).applyTo(module);

@@ -116,6 +116,7 @@ public final class ModuleReports {
             uncompiledNeighbours().ifPresent(notes::add);
         }
         config.declaring().warning().ifPresent(notes::add);
+        notes.addAll(module.inputs().names().warnings());
         module.inputs().sources().stream()
                 .filter(file -> file.malformed().isPresent())
                 .forEach(file -> notes.add(file.path() + " is not valid " + file.encoding() + ": set its encoding with "

@@ -40,6 +40,7 @@ public final class DeclaredNames {
 
     private final List<LoadedModule> modules;
     private final Map<Set<String>, Set<TableName>> created = new HashMap<>();
+    private final Map<String, Boolean> required = new HashMap<>();
     private @Nullable Set<String> words;
 
     /** @param modules all modules that use one database; any of them may hold its schema or its settings */
@@ -121,6 +122,14 @@ public final class DeclaredNames {
     boolean isCreated(String table) {
         return (!table.matches("\\w++") || words().contains(table))
                 && !created(Set.of(table)).isEmpty();
+    }
+
+    /** The same, or the migrations show that the table existed before them. */
+    boolean isInSchema(String table) {
+        return isCreated(table)
+                || (words().contains(table)
+                        && required.computeIfAbsent(
+                                table, key -> inputs().anyMatch(each -> RealNames.isRequired(key, each.histories()))));
     }
 
     /** Returns the words of the build's SQL, so that the migrations are replayed only for a name that they contain. */

@@ -124,7 +124,7 @@ public final class Program implements AutoCloseable {
                     new FileRelations(
                             ofFiles((user, used) -> relations.withUsed(user).contains(used)),
                             ofFiles(relations::runTogether)));
-            sources.configureNames(names.prefixes(), names::isCreated);
+            sources.configureNames(names.prefixes(), names::isInSchema);
         }
         return sources;
     }

@@ -41,7 +41,8 @@ final class ConfigFile {
         this.ledger = ledger;
     }
 
-    static List<Map<String, Setting>> read(TextFile file, InputLedger ledger, Consumer<String> unreadable) {
+    static List<Map<String, Setting>> read(
+            TextFile file, InputLedger ledger, Consumer<String> unreadable, Consumer<String> warnings) {
         ConfigFile reader = new ConfigFile(file, ledger);
         try {
             switch (file.extension()) {
@@ -51,16 +52,18 @@ final class ConfigFile {
                 default -> reader.properties();
             }
         } catch (SyntaxException e) {
-            unreadable.accept(reader.recordSyntaxError(e.offset(), String.valueOf(e.getMessage())));
+            unreadable.accept(reader.recordSyntaxError(e.offset(), String.valueOf(e.getMessage()), warnings));
         } catch (JsonProcessingException e) {
             unreadable.accept(reader.recordSyntaxError(
-                    e.getLocation() == null ? 0 : (int) e.getLocation().getCharOffset(), e.getOriginalMessage()));
+                    e.getLocation() == null ? 0 : (int) e.getLocation().getCharOffset(),
+                    e.getOriginalMessage(),
+                    warnings));
         }
         return reader.documents;
     }
 
     /** Reports the file if its settings may matter, and returns the error as {@code path:line: reason}. */
-    private String recordSyntaxError(int offset, String why) {
+    private String recordSyntaxError(int offset, String why, Consumer<String> warnings) {
         int at = Math.max(0, Math.min(offset, file.text().length()));
         boolean migrations = Stream.of("flyway", "liquibase")
                 .anyMatch(tool -> file.text().contains(tool) || file.name().contains(tool));
@@ -72,6 +75,9 @@ final class ConfigFile {
                             "This file configures " + (migrations ? "migrations" : "the database")
                                     + " and cannot be parsed: " + why + ".",
                             "Correct the syntax."));
+        } else {
+            warnings.accept(
+                    "The settings in " + file.path() + " are not read, because it cannot be parsed: " + why + ".");
         }
         return file.path() + ":"
                 + (1 + file.text().chars().limit(at).filter(c -> c == '\n').count()) + ": " + why;
@@ -103,7 +109,8 @@ final class ConfigFile {
     }
 
     private void toml(JsonNode root) {
-        toml(newDocument(), "flyway", root.path("flyway"));
+        Map<String, Setting> document = newDocument();
+        root.properties().forEach(entry -> toml(document, entry.getKey(), entry.getValue()));
         root.path("environments").forEach(environment -> toml(newDocument(), "flyway", environment.path("flyway")));
     }
 

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -31,8 +32,11 @@ import java.util.stream.Stream;
 public final class ConfigSources {
 
     private static final Pattern NAME =
-            Pattern.compile("(?:application|microprofile-config)(?:-(.+))?\\.(?:properties|ya?ml)"
+            Pattern.compile("(?:application|microprofile-config)(?:-(.+))?\\.(?:properties|ya?ml|toml)"
                     + "|flyway.*\\.(?:conf|toml|properties)|liquibase.*\\.properties");
+
+    /** Micronaut also takes settings from these formats, and Boot from XML. */
+    private static final Pattern OTHER_FORMAT = Pattern.compile("application(?:-.+)?\\.(?:json|groovy|conf|xml)");
 
     /** Quarkus puts the profiles before a key: {@code %dev,prod.quarkus.flyway.locations}. */
     private static final Pattern KEY_OF_PROFILES = Pattern.compile("%([^.]++)\\.(.+)");
@@ -52,6 +56,7 @@ public final class ConfigSources {
     private final List<Map<String, Setting>> documents = new ArrayList<>();
 
     private final List<String> unreadable = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
 
     /**
      * A project's settings.
@@ -59,9 +64,13 @@ public final class ConfigSources {
      * @param documents the settings of each document alone
      * @param configurations the settings of each document, completed with the others that apply in its profile
      * @param unreadable the files that cannot be parsed, each as {@code path:line: reason}
+     * @param warnings about the files whose settings are unknown, and that have no finding
      */
     public record Result(
-            List<Map<String, Setting>> documents, List<Map<String, Setting>> configurations, List<String> unreadable) {}
+            List<Map<String, Setting>> documents,
+            List<Map<String, Setting>> configurations,
+            List<String> unreadable,
+            List<String> warnings) {}
 
     private ConfigSources(InputLedger ledger) {
         this.ledger = ledger;
@@ -87,8 +96,22 @@ public final class ConfigSources {
                         NAME.matcher(name(file)).replaceFirst("$1"),
                         Optional.empty()));
         sources.addPom();
+        discovered.stream()
+                .filter(sources::hasOtherFormat)
+                .sorted()
+                .forEach(
+                        file -> sources.warnings.add(
+                                "The settings in " + ledger.path(file)
+                                        + " are not read. Put those of the database and its migrations in a properties, YAML or TOML file."));
         List<Map<String, Setting>> configurations = Profiles.configurations(sources.ofProfiles);
-        return new Result(sources.resolved(), configurations, List.copyOf(sources.unreadable));
+        return new Result(
+                sources.resolved(), configurations, List.copyOf(sources.unreadable), List.copyOf(sources.warnings));
+    }
+
+    /** In any other folder, such a name is that of data or of a deployment descriptor. */
+    private boolean hasOtherFormat(Path file) {
+        return OTHER_FORMAT.matcher(name(file)).matches()
+                && Set.of("resources", "config").contains(name(file.resolveSibling("")));
     }
 
     private Stream<Path> filesIn(Path folder) {
@@ -137,7 +160,7 @@ public final class ConfigSources {
         List<Map<String, Setting>> own = new ArrayList<>();
         ledger.load(path).ifPresent(file -> {
             ledger.analysed(file);
-            for (Map<String, Setting> document : ConfigFile.read(file, ledger, unreadable::add)) {
+            for (Map<String, Setting> document : ConfigFile.read(file, ledger, unreadable::add, warnings::add)) {
                 Map<String, Setting> prefixed = new HashMap<>();
                 document.forEach((key, value) ->
                         prefixed.put(isLiquibaseFile && !key.contains("liquibase.") ? "liquibase." + key : key, value));
@@ -202,8 +225,15 @@ public final class ConfigSources {
         List<Path> all = new ArrayList<>();
         for (String name :
                 Optional.ofNullable(document.get(key)).map(Setting::items).orElse(List.of())) {
-            List<Path> found = new IncludedFiles(ledger, List.of())
-                    .configured(name).stream().filter(Files::isRegularFile).toList();
+            IncludedFiles files = new IncludedFiles(ledger, List.of());
+            String location = name.replaceFirst("^optional:", "");
+            // Boot looks for an import without a prefix beside the file that names it.
+            List<Path> beside = key.startsWith("spring.") && !location.contains(":") && !location.startsWith("/")
+                    ? files.referenced(
+                            Objects.requireNonNull(document.get(key)).origin().file(), location, true)
+                    : List.of();
+            List<Path> found = (beside.isEmpty() ? files.configured(name) : beside)
+                    .stream().filter(Files::isRegularFile).toList();
             all.addAll(found);
             if (found.isEmpty()) {
                 ledger.exclude(key, "configuration from outside the project");

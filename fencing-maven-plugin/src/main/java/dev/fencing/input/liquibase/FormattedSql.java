@@ -212,7 +212,10 @@ public final class FormattedSql {
         Map<String, SqlText> attributes = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         Matcher attribute = ATTRIBUTE.matcher(line.chars());
         while (attribute.find()) {
-            attributes.put(attribute.group(1), unquoted(line, attribute, 2));
+            // Liquibase runs a changeSet with a space or a quote after "ignore:".
+            if (!attribute.group().matches("(?is)ignore:\\W.*")) {
+                attributes.put(attribute.group(1), unquoted(line, attribute, 2));
+            }
         }
         return attributes;
     }

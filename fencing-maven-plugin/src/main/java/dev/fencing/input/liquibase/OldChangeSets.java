@@ -46,6 +46,7 @@ final class OldChangeSets {
     private final Map<Generated, Integer> lists = new HashMap<>();
 
     private final Map<String, List<Entry>> entriesById = new HashMap<>();
+    private final Map<String, List<ChangeSet>> setsById;
     private final Map<Generated, Optional<Step.Overtaking>> doubts = new HashMap<>();
 
     /** For each changeSet, the place of the first list that was generated while it existed. */
@@ -55,6 +56,7 @@ final class OldChangeSets {
     OldChangeSets(List<ChangeSet> changeSets, InputLedger ledger) {
         this.changeSets = changeSets;
         this.ledger = ledger;
+        this.setsById = changeSets.stream().collect(Collectors.groupingBy(ChangeSet::id));
         List<Integer> listsBefore = new ArrayList<>();
         for (ChangeSet set : changeSets) {
             Optional<Generated> generated = generated(set);
@@ -107,9 +109,7 @@ final class OldChangeSets {
         for (int i = 0; i < changeSets.size(); i++) {
             ChangeSet set = changeSets.get(i);
             if (isListable(set) && ages.get(i) == lists.size()) {
-                ids.computeIfAbsent(
-                                escaped(set.logicalPath().orElseGet(() -> pathOf(set.file()))), any -> new TreeSet<>())
-                        .add(escaped(set.id()));
+                ids.computeIfAbsent(listedPath(set), any -> new TreeSet<>()).add(escaped(set.id()));
             }
         }
         return ids;
@@ -137,10 +137,23 @@ final class OldChangeSets {
         // Where the class path begins depends on the options of a run.
         String real = escaped(set.file().file().toString().replace('\\', '/'));
         return entriesById.getOrDefault(escaped(set.id()), List.of()).stream()
-                .filter(entry -> logical.map(entry.path()::equals).orElseGet(() -> real.endsWith("/" + entry.path())))
+                .filter(entry -> logical.map(entry.path()::equals)
+                        .orElseGet(() -> real.endsWith("/" + entry.path()) && !isOfAnother(entry, set)))
                 .mapToInt(Entry::list)
                 .min()
                 .orElse(lists.size());
+    }
+
+    /** Whether an entry names only the end of this changeSet's path, and the whole path of another. */
+    private boolean isOfAnother(Entry entry, ChangeSet set) {
+        return !listedPath(set).equals(entry.path())
+                && setsById.getOrDefault(set.id(), List.of()).stream()
+                        .map(this::listedPath)
+                        .anyMatch(entry.path()::equals);
+    }
+
+    private String listedPath(ChangeSet set) {
+        return escaped(set.logicalPath().orElseGet(() -> pathOf(set.file())));
     }
 
     private Optional<Step.Overtaking> insertedBefore(Generated generated, ChangeSet first) {

@@ -4,6 +4,7 @@ import dev.fencing.input.file.Step;
 import dev.fencing.input.liquibase.ObjectQuoting;
 import dev.fencing.rule.parse.HistoryLoader;
 import dev.fencing.rule.parse.ParsedScript;
+import dev.fencing.schema.ForeignKey;
 import dev.fencing.schema.SchemaChange;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Token;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Follows the exact names of tables through one history. The schema of the checks cannot tell them: it ignores case,
@@ -75,6 +77,34 @@ final class CreatedNames {
         return created.tables.stream()
                 .filter(table -> names.contains(table.name().table().lowerCase()))
                 .toList();
+    }
+
+    /** Whether a history refers to a table by a foreign key or adds a column to it, and then leaves it its name. */
+    static boolean reliesOn(List<Step> history, String table) {
+        boolean exists = false;
+        for (ParsedScript script :
+                HistoryLoader.load(history.stream().map(Step::migration).toList(), Set.of(table))) {
+            for (ParsedScript.Step step : script.schemaSteps()) {
+                for (SchemaChange change : step.changes()) {
+                    boolean removes = (change instanceof SchemaChange.DropTable drop
+                                    && drop.table().name().equals(table))
+                            || (change instanceof SchemaChange.RenameTable rename
+                                    && rename.from().name().equals(table));
+                    exists = !removes
+                            && (exists || required(change).map(TableName::name).anyMatch(table::equals));
+                }
+            }
+        }
+        return exists;
+    }
+
+    private static Stream<TableName> required(SchemaChange change) {
+        if (change instanceof SchemaChange.CreateTable create) {
+            return create.foreignKeys().stream().map(ForeignKey::parent);
+        } else if (change instanceof SchemaChange.AddForeignKey add) {
+            return Stream.of(add.foreignKey().parent());
+        }
+        return change instanceof SchemaChange.AddColumn add ? Stream.of(add.table()) : Stream.empty();
     }
 
     private void read(ParsedScript script, Step migration) {

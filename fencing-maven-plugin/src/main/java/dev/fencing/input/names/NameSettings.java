@@ -44,6 +44,7 @@ public record NameSettings(
         Optional<String> liquibaseSchema,
         Optional<String> applicationSchema,
         List<String> unreadable,
+        List<String> warnings,
         Map<String, Chars> originals) {
 
     public static final NameSettings NONE = new NameSettings(
@@ -56,6 +57,7 @@ public record NameSettings(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            List.of(),
             List.of(),
             Map.of());
 
@@ -99,6 +101,7 @@ public record NameSettings(
                                 .filter(Matcher::find)
                                 .map(url -> url.group(1)))),
                 config.unreadable(),
+                config.warnings(),
                 ledger.texts());
     }
 

@@ -57,6 +57,11 @@ public final class RealNames {
                 .collect(Collectors.toSet());
     }
 
+    /** Whether some migrations need a table of this lower-case name, which may be older than they are. */
+    public static boolean isRequired(String name, List<List<Step>> histories) {
+        return histories.stream().anyMatch(history -> CreatedNames.reliesOn(history, name));
+    }
+
     /**
      * Looks for a declared table.
      *

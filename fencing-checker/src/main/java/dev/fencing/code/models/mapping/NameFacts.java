@@ -8,7 +8,7 @@ import java.util.function.Predicate;
  * What a build knows about the names of its tables, apart from its Java code.
  *
  * @param prefixes the table prefixes of MyBatis-Plus that may apply
- * @param isCreated whether the migrations create a table of a lower-case name
+ * @param isCreated whether the migrations create or rely on a table of a lower-case name
  */
 public record NameFacts(List<String> prefixes, Predicate<String> isCreated) {
 
