@@ -22,6 +22,7 @@ public final class CompiledCode {
     private final ProgramIndex module;
     private final Set<String> roots;
     private @Nullable List<Member> annotated;
+    private @Nullable List<String> repositories;
     private @Nullable List<Member> callersOfOtherRoots;
 
     CompiledCode(CallGraph graph, Set<String> roots) {
@@ -72,12 +73,21 @@ public final class CompiledCode {
 
     /** Returns the methods of the repository interfaces. */
     public Stream<Member> ofRepositories() {
-        return withSubtypes(packages()
-                        .flatMap(each -> each
-                                .interfacesBelow(parent -> !roots.contains(CallGraph.root(parent))
-                                        && new Repositories(module).isWriter(parent))
-                                .stream()))
-                .flatMap(this::methods);
+        return repositories().stream().flatMap(this::methods);
+    }
+
+    /** Returns the repository interfaces and their subtypes. */
+    public List<String> repositories() {
+        if (repositories == null) {
+            repositories = withSubtypes(packages()
+                            .flatMap(each -> each
+                                    .interfacesBelow(parent -> !roots.contains(CallGraph.root(parent))
+                                            && new Repositories(module).isWriter(parent))
+                                    .stream()))
+                    .filter(type -> module.type(type).isEmpty())
+                    .toList();
+        }
+        return repositories;
     }
 
     /** Returns the methods to which an annotation of Fencing may apply. */

@@ -254,7 +254,7 @@ public record DeclaredWrites(
                         new UpdateCountRules(orm.declarations()).writtenWithoutCheck(sql).stream(),
                         new UpdateCountRules(queries.declarations())
                                 .writtenWithoutCheck(sql).stream()
-                                        .flatMap(entity -> queries.table(entity.name()).stream())));
+                                        .flatMap(entity -> queries.written(entity.name(), sql))));
     }
 
     private Stream<FencedTable> derived(TypedBody body) {

@@ -89,7 +89,7 @@ final class FrameworkMethods {
                 .toList();
         return hierarchy.stream()
                         .anyMatch(each -> isOfLibrary(each) || graph.compiled().isInOtherRoot(each))
-                || Stream.concat(Stream.of(type), graph.subtypes(type))
+                || withSubtypes(type)
                         .filter(each -> mayLeave(each, name))
                         .anyMatch(each ->
                                 libraryTypes(each, name, methods).findAny().isPresent());
@@ -112,8 +112,15 @@ final class FrameworkMethods {
         List<Subject> given = receiver.arguments().stream()
                 .flatMap(each -> subjects.ofType(each).stream())
                 .toList();
-        return Stream.concat(Stream.of(receiver.name()), graph.subtypes(receiver.name()))
-                .filter(type -> isLeftToFramework(type, call, targets))
+        // A compiled repository may declare the method again with its query, or have a fragment that implements it.
+        List<Member> withCompiled = Stream.concat(
+                        targets.stream(),
+                        compiledRepositories(receiver.name())
+                                .limit(1)
+                                .flatMap(any -> graph.compiledImplementations(declared)))
+                .toList();
+        return withSubtypes(receiver.name())
+                .filter(type -> isLeftToFramework(type, call, withCompiled))
                 .flatMap(type -> {
                     List<Subject> stored = subjects.ofType(StaticType.of(type));
                     List<Subject> about = !stored.isEmpty()
@@ -138,10 +145,29 @@ final class FrameworkMethods {
                 });
     }
 
+    private Stream<String> withSubtypes(String type) {
+        return Stream.of(Stream.of(type), graph.subtypes(type), compiledRepositories(type))
+                .flatMap(each -> each)
+                .distinct();
+    }
+
+    /** Returns the repositories that extend a plain interface of the application, and exist only as bytecode. */
+    private Stream<String> compiledRepositories(String port) {
+        boolean isPlainInterface = graph.isApplication(port)
+                && !orm.isRepository(port)
+                && module.signature(port)
+                        .filter(in -> in.type().kind() == TypeDeclaration.Kind.INTERFACE)
+                        .isPresent();
+        return isPlainInterface
+                ? graph.compiled().repositories().stream()
+                        .filter(each -> module.withSupertypes(each).contains(port))
+                : Stream.empty();
+    }
+
     private boolean isLeftToFramework(String type, Expression.Call call, List<Member> targets) {
         List<String> hierarchy = module.withSupertypes(type);
         // A class that implements the method is a fragment of the repository, unless it is another adapter of a port.
-        boolean isPort = module.type(type).isPresent()
+        boolean isPort = graph.isApplication(type)
                 && orm.isRepository(type)
                 && LibraryTypes.isDerivedWrite(hierarchy, call.name(), false);
         return mayLeave(type, call.name())

@@ -70,9 +70,7 @@ final class TypeArguments {
                 .computeIfAbsent(link, key -> new HashMap<>())
                 .computeIfAbsent(open.variable(), variable -> {
                     TypedBody body = graph.body(link.caller());
-                    return body.targets(link.call()).contains(link.callee())
-                            ? ofClass(body.type(body.receiver(link.call())), variable)
-                            : List.of();
+                    return body.targets(link.call()).contains(link.callee()) ? ofReceiver(link, variable) : List.of();
                 });
         return fitting(open.entities(), bound).isEmpty();
     }
@@ -141,9 +139,7 @@ final class TypeArguments {
                 || link.callee().isCompiled();
         List<StaticType> bound = !isCall
                 ? List.of()
-                : open.variable().startsWith("#")
-                        ? ofMethod(link, open.variable())
-                        : ofClass(body.type(body.receiver(link.call())), open.variable());
+                : open.variable().startsWith("#") ? ofMethod(link, open.variable()) : ofReceiver(link, open.variable());
         List<Expression> arguments = isCall ? arguments(link, open.parameter()) : List.of();
         List<StaticType> passed =
                 arguments.stream().flatMap(each -> classes(body, each)).toList();
@@ -187,6 +183,32 @@ final class TypeArguments {
                         link.call(),
                         parameter.getAsInt(),
                         declared.get(parameter.getAsInt()).many());
+    }
+
+    /**
+     * The receiver has several types in a loop over {@code List.of(memos, invoices)}. One unknown type rules out
+     * nothing.
+     */
+    private List<StaticType> ofReceiver(Link link, String variable) {
+        TypedBody body = graph.body(link.caller());
+        Expression receiver = body.receiver(link.call());
+        StaticType inferred = body.type(receiver);
+        List<StaticType> first = ofClass(inferred, variable);
+        if (first.isEmpty()) {
+            return first;
+        }
+        List<List<StaticType>> all = Stream.concat(
+                        Stream.of(inferred),
+                        body.types()
+                                .alternatives(receiver)
+                                .map(each -> body.type(each).content())
+                                .filter(each -> graph.isApplication(each.name())))
+                .distinct()
+                .map(each -> ofClass(each, variable))
+                .toList();
+        return all.stream().anyMatch(List::isEmpty)
+                ? List.of()
+                : all.stream().flatMap(List::stream).distinct().toList();
     }
 
     /** Returns what the variable of a class may stand for in an object of some type; nothing if that is not known. */

@@ -22,6 +22,7 @@ import dev.fencing.table.Wording;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -30,6 +31,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Checks JPQL and HQL like SQL, treating each entity of a fenced table or claim table as a table. */
@@ -72,13 +74,20 @@ public final class EntityQueries {
     private final EntityTables forUpdates;
     private final EntityTables forDeletes;
 
+    /**
+     * An entity stands for one table at a time, so a delete is checked again for its second table, its third, and so
+     * on.
+     */
+    private final List<EntityTables> forFurtherTables;
+
     /** Checks the queries on entities whose tables lead to a fenced one through foreign keys and triggers. */
     private final Optional<SqlChecker> ofParents;
 
-    private EntityQueries(EntityTables forUpdates, EntityTables forDeletes, Optional<SqlChecker> ofParents) {
+    private EntityQueries(EntityTables forUpdates, List<EntityTables> forDeletes, Optional<SqlChecker> ofParents) {
         this.ofParents = ofParents;
         this.forUpdates = forUpdates;
-        this.forDeletes = forDeletes;
+        this.forDeletes = forDeletes.get(0);
+        this.forFurtherTables = forDeletes.subList(1, forDeletes.size());
     }
 
     /**
@@ -92,9 +101,19 @@ public final class EntityQueries {
                         entity.tables().stream().anyMatch(each -> each.name().equals(table)))
                 .map(entity -> TableName.of(entity.name()).name()));
         FencedEntities fenced = new FencedEntities(entities.module(), declared);
+        IdentityHashMap<Entity, List<FencedTable>> cache = new IdentityHashMap<>();
+        Function<Entity, List<FencedTable>> deleted = entity -> cache.computeIfAbsent(
+                entity, key -> fenced.ofBulkDelete(key).stream().distinct().toList());
+        int most = entities.all().stream().map(deleted).mapToInt(List::size).reduce(1, Math::max);
         return new EntityQueries(
                 entityTables(entities, each -> fenced.fenced(each.rows()), declared, sql),
-                entityTables(entities, fenced::ofBulkDelete, declared, sql),
+                IntStream.range(0, most)
+                        .mapToObj(rank -> entityTables(
+                                entities,
+                                each -> deleted.apply(each).stream().skip(rank).toList(),
+                                rank == 0 ? declared : Declarations.none(),
+                                sql))
+                        .toList(),
                 parents.isEmpty() ? Optional.empty() : Optional.of(new SqlChecker(declared, today).knowing(parents)));
     }
 
@@ -154,16 +173,18 @@ public final class EntityQueries {
      * entities.
      */
     public WriteContext inEntities(WriteContext context) {
+        return inEntities(context, forDeletes);
+    }
+
+    private static WriteContext inEntities(WriteContext context, EntityTables mapping) {
         if (context.nonJobTables().isEmpty()) {
             return context;
         }
         Map<TableName, String> entities = new HashMap<>();
-        forDeletes
-                .tables()
+        mapping.tables()
                 .forEach((entity, table) ->
                         context.nonJobReason(table.name()).ifPresent(reason -> entities.put(entity, reason)));
-        forDeletes
-                .claims()
+        mapping.claims()
                 .forEach((entity, claim) ->
                         context.nonJobReason(claim.table().name()).ifPresent(reason -> entities.put(entity, reason)));
         return new WriteContext(
@@ -182,9 +203,28 @@ public final class EntityQueries {
         return Optional.ofNullable(forDeletes.tables().get(entity));
     }
 
+    /** Returns the fenced tables that a statement on the entity of this name writes. */
+    public Stream<FencedTable> written(TableName entity, ParsedSql query) {
+        Stream<EntityTables> further =
+                UPDATE_OR_INSERT.matcher(query.text().text()).lookingAt() ? Stream.empty() : forFurtherTables.stream();
+        return Stream.concat(Stream.of(forDeletes), further)
+                .flatMap(each -> Stream.ofNullable(each.tables().get(entity)));
+    }
+
     /** Checks a JPQL or HQL query. Its findings name the table that an entity is mapped to, not the entity. */
     public CheckResult check(String path, ParsedSql query, JavaPlace place) {
-        EntityTables mapping = UPDATE_OR_INSERT.matcher(query.text().text()).lookingAt() ? forUpdates : forDeletes;
+        boolean isUpdate = UPDATE_OR_INSERT.matcher(query.text().text()).lookingAt();
+        EntityTables first = isUpdate ? forUpdates : forDeletes;
+        ParsedSql plain = query.rewrittenAs(plain(query.text(), first));
+        CheckResult found = check(path, plain, place, first);
+        for (EntityTables further : isUpdate || found.sites().isEmpty() ? List.<EntityTables>of() : forFurtherTables) {
+            found = found.and(Results.filter(
+                    check(path, plain, place, further), each -> each.table().isPresent()));
+        }
+        return found.and(indirect(path, plain, place));
+    }
+
+    private static CheckResult check(String path, ParsedSql plain, JavaPlace place, EntityTables mapping) {
         JavaPlace inEntities = new JavaPlace(
                 permission(place.permission(), mapping),
                 place.claims(),
@@ -192,11 +232,10 @@ public final class EntityQueries {
                 place.run(),
                 place.bindings(),
                 place.method(),
-                inEntities(place.context()));
-        ParsedSql plain = query.rewrittenAs(plain(query.text(), mapping));
+                inEntities(place.context(), mapping));
+
         CheckResult found = mapping.checker().java(path, plain, inEntities, Notation.ENTITIES, mapping::wording);
-        return Results.map(found, each -> withTableName(each, mapping), each -> withTableName(each, mapping))
-                .and(indirect(path, plain, place));
+        return Results.map(found, each -> withTableName(each, mapping), each -> withTableName(each, mapping));
     }
 
     private CheckResult indirect(String path, ParsedSql query, JavaPlace place) {

@@ -1,0 +1,6 @@
+package com.example.bank;
+
+class HintsImpl implements Hints {
+    @Override
+    public void removeHints() {}
+}

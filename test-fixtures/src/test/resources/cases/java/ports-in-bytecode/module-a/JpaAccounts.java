@@ -1,0 +1,5 @@
+package com.example.bank;
+
+import org.springframework.data.jpa.repository.JpaRepository;
+
+public interface JpaAccounts extends Accounts, Hints, JpaRepository<Account, Long> {}
