@@ -57,7 +57,10 @@ final class Identities {
     /** Names the result of a method whose body is not followed. */
     State.Result ofCall(SourceCalls.Invocation call, StaticType type, boolean isStatic, State.Result result) {
         Tracked value = result.value();
-        if (!isStatic && Containers.isContainer(call.owner())) {
+        if (PlainCalls.takesFallback(call.name()) && call.arguments().isEmpty()) {
+            // Without a class path, only the name of the method shows that its receiver is an optional.
+            return result.with(value.named(call.receiver().identity()));
+        } else if (!isStatic && Containers.isContainer(call.owner())) {
             if (Callbacks.flow(call.name()) == Callbacks.Flow.MEASURE
                     || (ClaimTypes.isOptional(call.owner()) && hasOtherValue(call))) {
                 return result.with(value.named(Optional.empty()));

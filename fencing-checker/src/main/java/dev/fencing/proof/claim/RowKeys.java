@@ -191,7 +191,7 @@ public record RowKeys(
         if (values.isEmpty() || claim.values.isEmpty()) {
             return false;
         } else if (values.containsKey(ANY_COLUMN)) {
-            return claim.values.containsKey(ANY_COLUMN) || table.declaredKey().isEmpty()
+            return (claim.values.containsKey(ANY_COLUMN) || table.declaredKey().isEmpty())
                     ? claim.names().anyMatch(name -> has(ANY_COLUMN, name))
                     : claim.names().allMatch(name -> has(ANY_COLUMN, name));
         }
