@@ -25,7 +25,8 @@ final class MigrationCommand implements Callable<Integer> {
     @Option(
             names = "--guard-mode",
             paramLabel = "MODE",
-            description = "observe or enforce (default: existing guards keep their mode, and new ones enforce).")
+            description =
+                    "observe, enforce, or none for no guards (default: existing guards keep their mode, and new ones enforce).")
     @Nullable
     String guardMode;
 

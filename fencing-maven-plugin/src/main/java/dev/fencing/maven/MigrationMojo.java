@@ -19,7 +19,8 @@ final class MigrationMojo extends AbstractFencingMojo {
 
     /**
      * {@code observe} writes guards that refuse nothing and record what they would have refused. {@code enforce} writes
-     * guards that refuse it. By default, existing guards keep their mode and new ones enforce.
+     * guards that refuse it. {@code none} writes only the columns, counters and tables that the code needs. By default,
+     * existing guards keep their mode and new ones enforce.
      */
     @Parameter(property = "fencing.guardMode")
     private @Nullable String guardMode;

@@ -36,6 +36,7 @@ public record Changes(
      *
      * @param declared the tables to guard
      * @param isGone whether another table may lose its guards
+     * @param needsLeases whether a missing lease table is to be created
      * @param histories the alternative sequences of migrations; what one of them does counts as done
      */
     public static Changes of(
@@ -44,13 +45,16 @@ public record Changes(
             ModeChoice modes,
             Predicate<TableName> isGone,
             String leaseTable,
+            boolean needsLeases,
             List<String> counterNames,
             List<List<Step>> histories) {
         GuardDialect generator = GuardDialect.named(dialect);
         List<List<Step>> own =
                 histories.stream().map(history -> Step.on(dialect, history)).toList();
         List<String> summary = new ArrayList<>();
-        LeaseChanges lease = LeaseChanges.of(dialect, leaseTable, own);
+        LeaseChanges missing = LeaseChanges.of(dialect, leaseTable, own);
+        boolean hasLeases = needsLeases || missing.table().isEmpty();
+        LeaseChanges lease = hasLeases ? missing : LeaseChanges.NONE;
         summary.addAll(lease.summary());
         StringBuilder tables = new StringBuilder();
         CreatedTables created =
@@ -66,7 +70,8 @@ public record Changes(
             });
         }
         List<String> stored = Stream.concat(
-                        Stream.of(CounterChanges.newest(leaseTable, "lease_epoch")),
+                        Stream.of(CounterChanges.newest(leaseTable, "lease_epoch"))
+                                .filter(any -> hasLeases),
                         declared.stream()
                                 .filter(table -> table.order() != GuardedTable.Order.TRANSACTION
                                         && !created.lacks(table.name(), table.epoch()))
@@ -80,7 +85,9 @@ public record Changes(
         if (counters.created().isEmpty()) {
             tables.insert(0, lease.table());
         }
-        GuardChanges guards = GuardChanges.of(dialect, declared, modes, isGone, own);
+        GuardChanges guards = modes.wantsGuards()
+                ? GuardChanges.of(dialect, declared, modes, isGone, own)
+                : GuardChanges.of(dialect, List.of(), modes, any -> false, List.of());
         summary.addAll(guards.summary());
         return new Changes(
                 dialect, lease, counters, tables.toString(), List.copyOf(altered), guards, List.copyOf(summary));
@@ -95,7 +102,7 @@ public record Changes(
         GuardChanges guards = GuardChanges.of(dialect, List.of(), ModeChoice.NONE, isGone, own);
         return new Changes(
                 dialect,
-                new LeaseChanges("", "", List.of()),
+                LeaseChanges.NONE,
                 CounterChanges.of(dialect, List.of(), List.of(), own),
                 "",
                 List.of(),

@@ -15,6 +15,8 @@ import java.util.regex.Pattern;
  */
 public record LeaseChanges(String table, String index, List<String> summary) {
 
+    static final LeaseChanges NONE = new LeaseChanges("", "", List.of());
+
     static LeaseChanges of(String dialect, String name, List<List<Step>> histories) {
         TableName lease = TableName.parse(name).orElseThrow();
         String index = "\n" + LeaseTable.createIndex(name, dialect) + ";\n";
@@ -28,9 +30,7 @@ public record LeaseChanges(String table, String index, List<String> summary) {
                 LeaseTable.unquoted(LeaseTable.indexName(name)), Pattern.LITERAL | Pattern.CASE_INSENSITIVE);
         boolean isIndexed = Step.textsOf(histories)
                 .anyMatch(text -> indexName.matcher(text.text().chars()).find());
-        return isIndexed
-                ? new LeaseChanges("", "", List.of())
-                : new LeaseChanges("", index, List.of("adds an index to " + name));
+        return isIndexed ? NONE : new LeaseChanges("", index, List.of("adds an index to " + name));
     }
 
     /** Returns PostgreSQL's statement that builds the index without blocking writers, if an existing table gets it. */

@@ -9,11 +9,14 @@ import java.util.Optional;
  * The mode that the user asked for.
  *
  * @param tables the tables to which it applies; all if the list is empty
+ * @param wantsGuards false if the migration is to add, change and drop no guard
  */
-public record ModeChoice(Optional<GuardMode> mode, List<TableName> tables) {
+public record ModeChoice(Optional<GuardMode> mode, List<TableName> tables, boolean wantsGuards) {
 
     /** Existing guards keep their mode, and new ones enforce. */
-    public static final ModeChoice NONE = new ModeChoice(Optional.empty(), List.of());
+    public static final ModeChoice NONE = new ModeChoice(Optional.empty(), List.of(), true);
+
+    public static final ModeChoice WITHOUT_GUARDS = new ModeChoice(Optional.empty(), List.of(), false);
 
     public ModeChoice {
         tables = List.copyOf(tables);

@@ -145,12 +145,45 @@ final class GuardModeTest extends MigratedProject {
         assertThat(written(run("postgresql", "observe", null))).containsExactly("db/fencing/postgresql-observe-2.sql");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"postgresql", "mysql-connector-j", "h2"})
+    void withoutGuardsOnlyTheMissingColumnIsAdded(String driver) throws IOException {
+        resource("db/migration/V1__init.sql", "CREATE TABLE account (id INT);");
+        tables = "account:writer_epoch";
+        assertThat(printed(run(driver, "none", null)))
+                .contains("adds account.writer_epoch")
+                .doesNotContain("guards");
+        assertThat(read("db/migration/V2__fencing.sql"))
+                .contains("ADD COLUMN")
+                .doesNotContain("TRIGGER", "fencing_lease", "fencing_guard");
+        assertThat(run(driver, "none", null).written()).isEmpty();
+    }
+
+    @Test
+    void withoutGuardsTheRuntimeStillGetsItsLeaseTableAndCounter() throws IOException {
+        resource("db/migration/V1__init.sql", CREATE);
+        resource("application.properties", "fencing.runtime.shared-counter=job_epoch");
+        run("postgresql", "none", null);
+        assertThat(read("db/migration/V2__fencing.sql"))
+                .contains("TABLE IF NOT EXISTS fencing_lease", "SEQUENCE IF NOT EXISTS job_epoch")
+                .doesNotContain("TRIGGER");
+    }
+
+    @Test
+    void withoutGuardsTheExistingOnesStay() throws IOException {
+        resource("db/migration/V1__init.sql", "CREATE TABLE account (id INT); CREATE TABLE stock (sku INT);");
+        run("postgresql", "enforce", null);
+        tables = "stock:-:TRANSACTION";
+        assertThat(run("postgresql", "none", null).written()).isEmpty();
+    }
+
     @Test
     void invalidOptionsNameTheRemedy() throws IOException {
         resource("db/migration/V1__init.sql", CREATE);
 
         assertThatThrownBy(() -> run("h2", "audit", null))
-                .hasMessage("The option fencing.guardMode is 'audit': use observe or enforce.");
+                .hasMessage(
+                        "The option fencing.guardMode is 'audit': use observe or enforce, or none for a migration without guards.");
         assertThatThrownBy(() -> run("h2", null, "account")).hasMessageContaining("needs a mode");
         assertThatThrownBy(() -> run("h2", "observe", "acount"))
                 .hasMessageContaining("'acount', which is not a declared");

@@ -172,7 +172,7 @@ public final class CounterCheck {
                                                 .distinct()
                                                 .sorted()
                                                 .collect(Collectors.joining(", and "))
-                                        + ". Then generate the next migration. If each row belongs to one job, add oneJobPerRow = true to @FencedTable instead. Fence.TRANSACTION needs neither.")));
+                                        + ". Then generate the next migration, with fencing.guardMode=none (--guard-mode none) unless you want guards. If each row belongs to one job, add oneJobPerRow = true to @FencedTable instead. Fence.TRANSACTION needs neither.")));
     }
 
     private static String describe(Set<Source> sources) {

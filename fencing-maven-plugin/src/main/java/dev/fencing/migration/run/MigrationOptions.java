@@ -30,12 +30,15 @@ public record MigrationOptions(
      * @throws ConfigurationException if a value is invalid, or tables are named without a mode
      */
     public static MigrationOptions of(@Nullable String mode, @Nullable String tables, @Nullable String existing) {
-        if (tables != null && mode == null) {
+        boolean withoutGuards = mode != null && mode.strip().equalsIgnoreCase("none");
+        if (tables != null && (mode == null || withoutGuards)) {
             throw new ConfigurationException(frontEnd -> "The option " + frontEnd.name(Option.GUARD_TABLES)
                     + " needs a mode: add " + frontEnd.argument(Option.GUARD_MODE) + "=observe or enforce.");
         }
         return new MigrationOptions(
-                new ModeChoice(mode(mode), tables(Option.GUARD_TABLES, tables)),
+                withoutGuards
+                        ? ModeChoice.WITHOUT_GUARDS
+                        : new ModeChoice(mode(mode), tables(Option.GUARD_TABLES, tables), true),
                 tables(Option.EXISTING_TABLES, existing),
                 List.of(),
                 List.of());
@@ -43,6 +46,11 @@ public record MigrationOptions(
 
     /** Reads {@code fencing.removeGuards}, and notes what the build tool has left out. */
     public MigrationOptions removing(@Nullable String tables, List<String> leftOut) {
+        if (tables != null && !modes.wantsGuards()) {
+            throw new ConfigurationException(
+                    Option.REMOVE_GUARDS,
+                    "does not go with the mode none, which leaves all guards as they are: remove one of the two.");
+        }
         return new MigrationOptions(modes, existing, tables(Option.REMOVE_GUARDS, tables), leftOut);
     }
 
@@ -57,7 +65,9 @@ public record MigrationOptions(
                         .filter(mode -> mode.id().equalsIgnoreCase(given.strip()))
                         .findFirst()
                         .orElseThrow(() -> new ConfigurationException(
-                                Option.GUARD_MODE, "is '" + Shown.of(given) + "': use observe or enforce.")));
+                                Option.GUARD_MODE,
+                                "is '" + Shown.of(given)
+                                        + "': use observe or enforce, or none for a migration without guards.")));
     }
 
     void requireDeclared(List<GuardedTable> declared) {

@@ -91,6 +91,8 @@ public final class MigrationRun {
 
     private static final Pattern MAPPER = Pattern.compile("<(?:mapper|sqlMap|entity-mappings|hibernate-mapping)\\b");
 
+    private static final Pattern RUNTIME = Pattern.compile("FencedJob|fencing\\.runtime\\.");
+
     private final List<Loaded> modules;
     private final MigrationOptions options;
     private final GuardRemovals removals;
@@ -134,14 +136,17 @@ public final class MigrationRun {
         run.modules.forEach(MigrationRun::requireReadableMigrations);
         run.modules.forEach(run::noteUnreadDeclarations);
         List<Candidate> targets = MigrationTargets.in(run.modules);
-        List<Candidate> abandoned = MigrationTargets.abandoned(run.modules, targets);
+        boolean wantsGuards = options.modes().wantsGuards();
+        List<Candidate> abandoned = wantsGuards ? MigrationTargets.abandoned(run.modules, targets) : List.of();
         // Whoever asks for a mode expects to keep the guards.
         boolean declaresNothing =
                 run.modules.stream().allMatch(each -> each.declarations().isEmpty());
         if (declaresNothing && (abandoned.isEmpty() || options.modes().mode().isPresent())) {
             throw new ConfigurationException(frontEnd -> DeclaredNames.nothingDeclared(frontEnd) + ".");
         }
-        run.warnings.addAll(run.removals.decide(targets, abandoned));
+        if (wantsGuards) {
+            run.warnings.addAll(run.removals.decide(targets, abandoned));
+        }
         options.requireDeclared(
                 run.modules.stream().flatMap(each -> each.declared().stream()).toList());
         targets.forEach(target -> run.plan(target, targets, now));
@@ -149,7 +154,7 @@ public final class MigrationRun {
         run.files.forEach(MigrationRun::create);
         run.messages.addAll(effects);
         run.brokenFiles.forEach(each -> run.steps.addAll(each.get()));
-        if (!run.files.isEmpty() && !targets.isEmpty()) {
+        if (wantsGuards && !run.files.isEmpty() && !targets.isEmpty()) {
             run.steps.addAll(IndirectWriters.in(
                     modules.stream().map(BuildModule::module).toList(),
                     run.modules,
@@ -255,6 +260,7 @@ public final class MigrationRun {
                         options.modes(),
                         removals.gone(target),
                         leaseTable,
+                        options.modes().wantsGuards() || mayUseRuntime(),
                         counters(module).on(dialect),
                         target.target().histories()))
                 .toList();
@@ -265,7 +271,7 @@ public final class MigrationRun {
             steps.add("With binary logging, MySQL creates triggers only for a user with SUPER, or after"
                     + " SET GLOBAL log_bin_trust_function_creators = 1.");
         }
-        if (!plan.files().isEmpty()) {
+        if (options.modes().wantsGuards() && !plan.files().isEmpty()) {
             // Seed data and test migrations may be in any module that uses the database.
             for (Loaded each : modules) {
                 if (each.module().equals(module.module())
@@ -324,6 +330,16 @@ public final class MigrationRun {
                                             + ", because this run found no declaration of it. If it is still fenced, delete the new files."));
         }
         return plan;
+    }
+
+    /** An unused lease table does no harm, so any mention of the runtime or of its settings is enough. */
+    private boolean mayUseRuntime() {
+        return countersByGroup.values().stream()
+                        .anyMatch(each -> !each.ofRuntime().isEmpty())
+                || modules.stream()
+                        .anyMatch(module -> module.tools().leaseTable().isPresent()
+                                || module.inputs().texts().values().stream()
+                                        .anyMatch(text -> RUNTIME.matcher(text).find()));
     }
 
     private NamedCounters counters(Loaded module) {
