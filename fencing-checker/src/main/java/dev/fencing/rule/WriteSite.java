@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param note the allowance's reason if the write is allowed, the rule's id if it is a violation, otherwise empty
  * @param indirection the foreign keys and triggers through which it reaches the table, for internal use
  * @param passesGuards whether it sets the epoch, or a non-job writer makes it, for internal use
+ * @param cover what the paths to it have shown, for internal use
  */
 public record WriteSite(
         String table,
@@ -21,9 +22,23 @@ public record WriteSite(
         Status status,
         String note,
         Optional<Indirection> indirection,
-        boolean passesGuards) {
+        boolean passesGuards,
+        Cover cover) {
 
     private static final String NON_JOB = "Not a job: ";
+
+    /** Creates a write whose paths have not been followed. */
+    public WriteSite(
+            String table,
+            String kind,
+            String path,
+            int start,
+            Status status,
+            String note,
+            Optional<Indirection> indirection,
+            boolean passesGuards) {
+        this(table, kind, path, start, status, note, indirection, passesGuards, Cover.UNKNOWN);
+    }
 
     /** Creates a write of which it is not known that guards accept it. */
     public WriteSite(
@@ -39,7 +54,7 @@ public record WriteSite(
 
     /** Returns a copy with this value of {@link #passesGuards}. For internal use. */
     public WriteSite passing(boolean passes) {
-        return new WriteSite(table, kind, path, start, status, note, indirection, passes);
+        return new WriteSite(table, kind, path, start, status, note, indirection, passes, cover);
     }
 
     /** Creates a write whose statement names the table. */
@@ -49,7 +64,7 @@ public record WriteSite(
 
     /** Returns a copy with the status {@link Status#ALLOWED}, and with {@code reason} as its note. */
     public WriteSite allowed(String reason) {
-        return new WriteSite(table, kind, path, start, Status.ALLOWED, reason, indirection, passesGuards);
+        return new WriteSite(table, kind, path, start, Status.ALLOWED, reason, indirection, passesGuards, cover);
     }
 
     /** Returns a copy that is exempt, because this later migration starts the protection. For internal use. */
@@ -59,12 +74,29 @@ public record WriteSite(
 
     /** Returns a copy that a non-job writer with this reason allows. For internal use. */
     public WriteSite ofNonJobWriter(String reason) {
-        return allowed(NON_JOB + reason);
+        return allowed(NON_JOB + reason).coveredBy(Cover.NON_JOB_WRITER);
     }
 
     /** Whether a non-job writer allows this write. For internal use. */
     public boolean isOfNonJobWriter() {
-        return status == Status.ALLOWED && note.startsWith(NON_JOB);
+        return cover == Cover.NON_JOB_WRITER;
+    }
+
+    /** Returns a copy with this value of {@link #cover}. For internal use. */
+    public WriteSite coveredBy(Cover other) {
+        return new WriteSite(table, kind, path, start, status, note, indirection, passesGuards, other);
+    }
+
+    /** Why the paths to a write are accepted. For internal use. */
+    public enum Cover {
+        UNKNOWN,
+        /** Each runs in a job of the runtime, which presents its epoch to the guards. */
+        JOB,
+        /** The application's own transaction checks its claim, which the guards do not see. */
+        CLAIM_CHECK,
+        NON_JOB_WRITER,
+        /** There is no path. */
+        UNCALLED
     }
 
     /** The status of a write. */

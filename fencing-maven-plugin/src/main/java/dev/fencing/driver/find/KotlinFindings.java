@@ -61,7 +61,8 @@ public final class KotlinFindings {
                                         site.status(),
                                         site.note(),
                                         site.indirection(),
-                                        site.passesGuards()))
+                                        site.passesGuards(),
+                                        site.cover()))
                                 .toList());
     }
 

@@ -107,15 +107,14 @@ final class RefusedCode {
 
     private static Need need(WriteSite site, GuardedTable.Order order, boolean onPostgreSql) {
         String kind = site.kind();
-        if (order == GuardedTable.Order.COUNTER || site.note().equals("No caller in this module")) {
+        if (order == GuardedTable.Order.COUNTER || site.cover() == WriteSite.Cover.UNCALLED) {
             return Need.NOTHING;
         } else if (kind.equals("TRUNCATE")) {
             return onPostgreSql ? Need.DELETE : Need.NOTHING;
         } else if (order == GuardedTable.Order.TRANSACTION) {
-            // The paths to a fenced write have been followed to their jobs, unless the statement checks the claim.
-            boolean isWrite =
-                    site.status() != WriteSite.Status.FENCED || kind.matches("INSERT|UPDATE|DELETE|UPSERT|MERGE");
-            return isWrite && !kind.matches("ALTER.*|CREATE.*|DROP.*") ? Need.MARK : Need.NOTHING;
+            return site.cover() != WriteSite.Cover.JOB && !kind.matches("ALTER.*|CREATE.*|DROP.*")
+                    ? Need.MARK
+                    : Need.NOTHING;
         } else if (kind.matches("DELETE|REPLACE|(?:delete|remove).*")) {
             return Need.MARK;
         }

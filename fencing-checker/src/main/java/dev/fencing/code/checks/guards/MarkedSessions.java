@@ -5,9 +5,12 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.JobMethods;
 import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.Passage;
 import dev.fencing.code.execution.Placements;
 import dev.fencing.code.execution.Placements.Placement;
+import dev.fencing.code.execution.Proxies;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.KotlinLibrary;
@@ -47,6 +50,13 @@ public final class MarkedSessions implements UnmarkedWriters {
     private static final Pattern NON_JOB = Pattern.compile("(?i)fencing[._]non_job");
     private static final Pattern EPOCH = Pattern.compile("(?i)fencing[._]epoch");
 
+    /**
+     * A method on the way up from a write.
+     *
+     * @param lacksMark false while the non-job writer that the paths have found is still ahead
+     */
+    private record Visit(Member member, boolean lacksMark) {}
+
     private final CallGraph graph;
     private final ProgramIndex module;
     private final Map<String, SourceFile> files = new HashMap<>();
@@ -67,9 +77,8 @@ public final class MarkedSessions implements UnmarkedWriters {
                 .map(id -> graph.declared(Names.parent(id), Names.simple(id)).stream()
                         .filter(each -> !each.isCompiled()))
                 .orElseGet(() -> around(site))
-                .filter(any -> !site.isOfNonJobWriter() || !hasProxies())
                 .filter(member -> (mapperMethod.isEmpty() && leavesThread(member, site))
-                        || hasUnmarkedPath(member, epochIsEnough))
+                        || hasUnmarkedPath(new Visit(member, !site.isOfNonJobWriter() || !hasProxies()), epochIsEnough))
                 .findFirst()
                 .map(member -> new Writer(
                         KotlinLibrary.sourceName(CodeSummaries.fullName(member)),
@@ -79,20 +88,51 @@ public final class MarkedSessions implements UnmarkedWriters {
                                 : member.method().span().start()));
     }
 
-    private boolean hasUnmarkedPath(Member writer, boolean epochIsEnough) {
-        Deque<Member> pending = new ArrayDeque<>(List.of(writer));
-        Set<Member> seen = new HashSet<>(pending);
+    private boolean hasUnmarkedPath(Visit writer, boolean epochIsEnough) {
+        Proxies proxies = Proxies.of(graph);
+        Deque<Visit> pending = new ArrayDeque<>(List.of(writer));
+        Set<Visit> seen = new HashSet<>(pending);
         while (!pending.isEmpty()) {
-            Member next = pending.pop();
-            if (!isMarked(next, epochIsEnough)) {
-                List<Links.Link> callers = Links.of(graph).to(next);
-                if (callers.isEmpty() || JobCode.of(module).calledAs(next).isPresent()) {
+            Visit next = pending.pop();
+            Member member = next.member();
+            if (marksItself(member, epochIsEnough)) {
+                continue;
+            }
+            boolean isAnnotated = isAnnotated(member, epochIsEnough);
+            boolean lacksMark = next.lacksMark() || isAnnotated;
+            List<Links.Link> callers = Links.of(graph).to(member);
+            boolean isEntry = callers.isEmpty()
+                    || JobCode.of(module).calledAs(member).isPresent()
+                    || (member.method().body().isPresent()
+                            && EntryPoints.of(graph).isCalledByFramework(member))
+                    || new JobMethods(graph).isLifecycleCallback(member);
+            if (isEntry && lacksMark && !(isAnnotated && proxies.ofEntry(member) == Passage.ALWAYS)) {
+                return true;
+            }
+            for (Links.Link link : callers) {
+                Passage passage = proxies.ofLink(link);
+                if (isAnnotated && passage == Passage.ALWAYS) {
+                    continue;
+                }
+                // A mark belongs to a thread, so that of a caller does not reach an asynchronous callee.
+                if (lacksMark && changesThread(link, passage)) {
                     return true;
                 }
-                callers.stream().map(Links.Link::caller).filter(seen::add).forEach(pending::add);
+                Visit caller = new Visit(link.caller(), lacksMark);
+                if (seen.add(caller)) {
+                    pending.add(caller);
+                }
             }
         }
         return false;
+    }
+
+    private boolean changesThread(Links.Link link, Passage passage) {
+        Placements placements = Placements.of(graph);
+        return (link.places().contains(Placement.ELSEWHERE) && !setsMark(link.caller(), true))
+                || (passage.mayPass()
+                        && placements.of(link.callee()).stream()
+                                .anyMatch(place -> placements.leavesThread(link.callee(), place)));
     }
 
     /** Returns the method that contains a write or, for the SQL of a field, those that use the field. */
@@ -120,13 +160,14 @@ public final class MarkedSessions implements UnmarkedWriters {
                 && site.status() != WriteSite.Status.FENCED;
     }
 
-    private boolean isMarked(Member member, boolean epochIsEnough) {
-        Roles roles = new Roles(module);
-        return (epochIsEnough
-                        && (EntryPoints.of(graph).isJob(member) || roles.takes(member, FencingRuntime.TRANSACTION)))
-                || (hasProxies()
-                        && !roles.nonJobTables(member).isEmpty()
-                        && Components.of(graph).mayIntercept(member))
+    /** Whether the proxy of a method marks the session. */
+    private boolean isAnnotated(Member member, boolean epochIsEnough) {
+        return (epochIsEnough && EntryPoints.of(graph).isJob(member))
+                || (hasProxies() && !new Roles(module).nonJobTables(member).isEmpty());
+    }
+
+    private boolean marksItself(Member member, boolean epochIsEnough) {
+        return (epochIsEnough && new Roles(module).takes(member, FencingRuntime.TRANSACTION))
                 || setsMark(member, epochIsEnough)
                 || Links.of(graph).from(member).stream()
                         .map(Links.Link::callee)

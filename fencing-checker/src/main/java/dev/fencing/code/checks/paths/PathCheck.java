@@ -361,7 +361,7 @@ public final class PathCheck {
                     .sorted()
                     .toList();
             if (paths.isChecked(step)) {
-                findings.addUnlessListed(site);
+                findings.addUnlessListed(site.coveredBy(WriteSite.Cover.CLAIM_CHECK));
             } else if (all.stream()
                     .allMatch(each -> each.isFenced()
                             ? reach.from(each.start()) == Verdict.ACCEPTED
@@ -369,9 +369,10 @@ public final class PathCheck {
                                     || (reach.isCovered() && !each.start().isBackground()))) {
                 findings.addUnlessListed(
                         Contexts.areFenced(all)
-                                ? site
+                                ? site.coveredBy(WriteSite.Cover.JOB)
                                 : all.isEmpty()
                                         ? site.allowed("No caller in this module")
+                                                .coveredBy(WriteSite.Cover.UNCALLED)
                                         : site.ofNonJobWriter(
                                                 reasons.stream().findFirst().orElse("inherited by a non-job writer")));
             }

@@ -183,7 +183,8 @@ public record SqlCheck(
                 site.status(),
                 site.note(),
                 site.indirection(),
-                site.passesGuards());
+                site.passesGuards(),
+                site.cover());
     }
 
     /** Checks SQL with the permissions that apply at its use. */

@@ -335,7 +335,8 @@ public final class EntityQueries {
                         site.start(),
                         site.status(),
                         site.note())
-                .passing(site.passesGuards());
+                .passing(site.passesGuards())
+                .coveredBy(site.cover());
     }
 
     private static String table(String entity, EntityTables mapping) {
