@@ -127,7 +127,7 @@
                         </configuration>
                         <executions>
                             <execution>
-                                <!-- Getting started and Scheduled jobs, copied from their pages into empty projects. -->
+                                <!-- The three guides, copied from their pages into empty projects. -->
                                 <id>guides</id>
                                 <goals>
                                     <goal>run</goal>

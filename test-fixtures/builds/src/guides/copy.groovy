@@ -24,13 +24,18 @@ def writeJava = { String sourceSet, String code ->
     write("src/$sourceSet/java/shop/${name}.java", "package shop;\n$header$code")
 }
 
-def setUp = blocks('getting-started', '1. ', 'xml')
+def hasOwnClaims = basedir.name == 'claim-tables'
+def setUp = hasOwnClaims ? blocks('claim-tables', 'Setting up', 'xml') : blocks('getting-started', '1. ', 'xml')
 assert setUp.every { it.startsWith('<dependency>') || it.startsWith('<plugin>') }
 def pom = new File(basedir, 'pom.xml')
 pom.text = pom.text
         .replace('</dependencies>', setUp.findAll { it.startsWith('<dependency>') }.join() + '</dependencies>')
         .replace('</plugins>', setUp.findAll { it.startsWith('<plugin>') }.join() + '</plugins>')
 write('.mvn/jvm.config', blocks('getting-started', '1. ', '').join())
+if (hasOwnClaims) {
+    imports.removeAll { it.startsWith('dev.fencing.runtime') }
+    imports += ['jakarta.persistence.*', 'org.springframework.jdbc.core.simple.JdbcClient']
+}
 writeJava('main', '@org.springframework.boot.autoconfigure.SpringBootApplication\npublic class Shop {}')
 
 if (basedir.name == 'getting-started') {
@@ -41,6 +46,9 @@ if (basedir.name == 'getting-started') {
     write('src/main/resources/db/migration/V1__shop.sql', blocks('getting-started', '2. ', 'sql').join())
     blocks('getting-started', '2. ', 'java').each { writeJava('main', it) }
     blocks('getting-started', '4. ', 'java').each { writeJava('test', it) }
+} else if (hasOwnClaims) {
+    write('src/main/resources/db/migration/V1__shop.sql', blocks('claim-tables', 'Setting up', 'sql').join())
+    ['Marking the claim', 'Declaring the business'].each { writeJava('main', blocks('claim-tables', it, 'java').join()) }
 } else {
     blocks('scheduled-jobs', 'Spring Boot', 'java').each { writeJava('main', it) }
     write('src/test/resources/config/application.properties', blocks('scheduled-jobs', 'Spring Boot', 'properties').join())

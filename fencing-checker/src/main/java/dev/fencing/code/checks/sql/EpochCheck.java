@@ -33,7 +33,7 @@ public final class EpochCheck {
                                 passed.at(),
                                 "The epoch passed to '" + KotlinLibrary.sourceName(passed.to())
                                         + "' does not come from the claim: " + other.what() + ".",
-                                Origins.isForeign(other) ? FIX_FOREIGN : FIX)
+                                Origins.isForeign(other) ? fixForeign(body) : FIX)
                         .fixedBy(Origins.isForeign(other) ? FixKind.OTHER : FixKind.TAKE_EPOCH);
                 findings.add(
                         body.place(),
@@ -60,6 +60,13 @@ public final class EpochCheck {
                         FIX);
             }
         });
+    }
+
+    private static String fixForeign(MethodState body) {
+        return (body.module().hasClaims()
+                        ? ""
+                        : "Mark the method that claims the job with @ClaimStatement, if it lacks that. ")
+                + FIX_FOREIGN;
     }
 
     /** In a private helper, unknown origins are resolved or reported when its callers are checked. */
