@@ -123,11 +123,16 @@ final class RefusedBeansTest {
                             JdbcTemplateAutoConfiguration.class,
                             FencingAutoConfiguration.class,
                             Class.forName("dev.fencing.runtime.boot.NonJobWriterAutoConfiguration")))
-                    .withPropertyValues("spring.datasource.url=" + server.url())
+                    .withPropertyValues(
+                            "spring.datasource.url=" + server.url(),
+                            "fencing.runtime.ignored-findings=ForgetfulCommits")
                     .withUserConfiguration(loader.loadClass("Shop"), loader.loadClass("Desk"))
-                    .run(spring -> assertThat(named)
-                            .isEqualTo(spring.getBean(Callable.class).call())
-                            .hasSize(6));
+                    .run(spring -> {
+                        assertThat(spring).hasNotFailed();
+                        assertThat(named)
+                                .isEqualTo(spring.getBean(Callable.class).call())
+                                .hasSize(6);
+                    });
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.fencing.annotations.FencedWrite;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.function.Consumer;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.data.jpa.repository.JpaRepository;
 import org.springframework.data.jpa.repository.Modifying;
@@ -150,6 +151,30 @@ class ByKey {
         void step(Job job) {
             // expect: UnfencedAcknowledgement
             jdbc.update("UPDATE jobs SET steps = steps + 1 WHERE id = ?", job.id());
+        }
+    }
+
+    static class WrongCalledByLibrary extends Worker implements Consumer<Job> {
+        @Transactional public void run(Job job) {
+            queue.lock(job);
+            accept(job);
+        }
+
+        public void accept(Job job) {
+            // expect: UnfencedAcknowledgement
+            jdbc.update("UPDATE jobs SET steps = steps + 1 WHERE id = ?", job.id());
+        }
+    }
+
+    static class WrongAcknowledgesWhenClosed extends Worker implements AutoCloseable {
+        final Job job;
+        WrongAcknowledgesWhenClosed(Job job) {
+            this.job = job;
+        }
+
+        public void close() {
+            // expect: FencedResultIgnored
+            queue.finish(job);
         }
     }
 

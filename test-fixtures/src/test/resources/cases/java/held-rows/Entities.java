@@ -20,6 +20,11 @@ class Entities {
         String worker;
         long leaseEpoch;
         int steps;
+        @jakarta.persistence.ManyToOne Row parent;
+
+        void finishParent() {
+            parent.finish();
+        }
 
         void finish() {
             status = "done";
@@ -128,6 +133,31 @@ class Entities {
             rows.held(job.id(), job.epoch()).orElseThrow();
             // expect: UnfencedAcknowledgement
             rows.findById(job.amount()).orElseThrow().finish();
+        }
+    }
+
+    static class WrongParent extends Worker {
+        @Autowired Rows rows;
+
+        @Transactional public void run(Job job) {
+            // expect: UnfencedAcknowledgement
+            rows.held(job.id(), job.epoch()).orElseThrow().finishParent();
+        }
+    }
+
+    static class WrongGeneratedMapping extends Worker {
+        @Autowired Rows rows;
+
+        interface Mapping {
+            void copy(Job from, Row to);
+        }
+        Mapping mapping;
+
+        @Transactional public void run(Job job) {
+            Row row = rows.held(job.id(), job.epoch()).orElseThrow();
+            mapping.copy(job, row);
+            // expect: UnfencedAcknowledgement
+            rows.save(row);
         }
     }
 

@@ -136,6 +136,28 @@ class WithClaim {
         }
     }
 
+    static class WrongResultOfPreviousRound extends Worker {
+        @Autowired Claims claims;
+
+        @Scheduled public void run() {
+            long sum = 0;
+            while (sum < 9) {
+                sum = step(sum);
+            }
+        }
+        long step(long sum) {
+            return tx.execute(status -> {
+                for (Job job : claims.claim(1)) {
+                    queue.lock(job);
+                    // expect: UnfencedWrite
+                    jdbc.update(Queue.BILL, sum, job.id());
+                    return job.amount();
+                }
+                return 0L;
+            });
+        }
+    }
+
     static class TicketWithoutKey extends Worker {
         @Transactional public void run(Task task) {
             if (jdbc.update("UPDATE tasks SET status = 'done' WHERE ticket = ?", task.ticket()) == 1) {

@@ -27,6 +27,9 @@ class Advice {
         }
 
         @Around("execution(* *(..))") Object measure(ProceedingJoinPoint call) throws Throwable {
+            if (call.getArgs().length == 0) {
+                return call.proceed();
+            }
             Object result = null;
             try {
                 result = call.proceed();

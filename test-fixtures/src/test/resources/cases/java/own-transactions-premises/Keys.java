@@ -281,6 +281,52 @@ class Keys {
         }
     }
 
+    static class WrongSumsInMap extends Worker {
+        final Map<String, Long> sums = new HashMap<>();
+
+        @Transactional public void run(Job job) {
+            sums.merge("all", job.amount(), Long::sum);
+            queue.lock(job);
+            // expect: UnfencedWrite
+            jdbc.update(Queue.BILL, sums.get("all"), job.id());
+        }
+    }
+
+    static class TimerAndClock extends Worker {
+        long spent;
+        long last;
+
+        @Transactional public void run(Job job) {
+            queue.lock(job);
+            jdbc.update(Queue.BILL, price(job.amount()), job.id());
+        }
+        long price(long amount) {
+            long now = System.nanoTime();
+            last = now;
+            spent += amount;
+            return amount + last;
+        }
+    }
+
+    static class ClaimedInHelper extends Worker {
+        @Autowired Claims claims;
+        @Autowired Store store;
+
+        static class Store extends Worker {
+            @Transactional public void bill(long id, @FencingEpoch long epoch) {
+                jdbc.queryForObject(Queue.LOCK, Long.class, id, epoch);
+                jdbc.update(Queue.BILL, 1, id);
+            }
+        }
+
+        public void run(long id) {
+            store.bill(id, begin(id));
+        }
+        long begin(long id) {
+            return claims.one(id);
+        }
+    }
+
     static class LocalBuffer extends Worker {
         @Transactional public void run(Job job) {
             List<Long> ids = new ArrayList<>();

@@ -167,6 +167,26 @@ class Receivers {
         }
     }
 
+    static class WrongDecorated extends Worker {
+        record Outer(Store store) {
+            void run(Job job) {
+                // expect: UnfencedWrite
+                store.bill(job);
+            }
+        }
+
+        @Bean Outer outer() {
+            return new Outer(new Store());
+        }
+
+        static class Store extends Worker {
+            @Transactional public void bill(Job job) {
+                jdbc.update(Queue.BILL, job.amount(), job.id());
+                queue.lock(job);
+            }
+        }
+    }
+
     static class WrongTask extends Worker {
         public void run(Job job) {
             new Thread(new Task(job)).start();

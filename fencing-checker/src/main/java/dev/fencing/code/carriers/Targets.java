@@ -128,7 +128,7 @@ record Targets(ForeignFlow flow) {
         return Stream.concat(made, called);
     }
 
-    /** The methods {@code valueOf} and {@code values} of an enum have no declaration. */
+    /** The methods {@code valueOf} and {@code values()} of an enum have no declaration. */
     private StaticType typeOf(Place value) {
         if (value.type().isKnown()) {
             return value.type();

@@ -18,6 +18,7 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -116,6 +117,13 @@ final class Aspects {
     private void add(Member member, Object function, List<String> pointcuts) {
         TypedBody body = graph.body(member);
         BodySyntax syntax = body.syntax();
+        Optional<Member> helper = function instanceof Method method
+                ? Trees.onlyResult(method).flatMap(result -> helper(body, result))
+                : Optional.empty();
+        if (helper.isPresent()) {
+            add(helper.get(), helper.get().method(), pointcuts);
+            return;
+        }
         List<Expression> calls = Trees.find(function, Expression.class)
                 .filter(each -> Trees.methodOf(each).equals(PROCEED))
                 .toList();
@@ -126,25 +134,52 @@ final class Aspects {
                                         .isEmpty())
                 || Trees.find(function, Expression.Call.class)
                         .anyMatch(call -> StatementApis.controls(module.withSupertypes(body.owner(call)), call.name()));
-        if (detaches || calls.size() != 1 || !onlyProceeds(syntax, function, (Expression.Call) calls.get(0))) {
+        if (detaches || !onlyProceeds(syntax, function, calls)) {
             interfering.add(new Advice(member, pointcuts, detaches));
         }
     }
 
-    private static boolean onlyProceeds(BodySyntax syntax, Object function, Expression.Call call) {
+    /** Returns the method of the same class to which some advice leaves the call. */
+    private static Optional<Member> helper(TypedBody body, Expression result) {
+        return result instanceof Expression.Call call && body.targets(call).size() == 1
+                ? Optional.of(body.targets(call).get(0))
+                        .filter(each ->
+                                each.in().isSame(body.member().in()) && proceeds(each) && !proceeds(body.member()))
+                : Optional.empty();
+    }
+
+    private static boolean proceeds(Member method) {
+        return Trees.find(method.method(), Expression.Call.class)
+                .anyMatch(call -> call.name().equals(PROCEED));
+    }
+
+    /** Each way through the advice either returns a call at once, or passes the last call and returns its result. */
+    private static boolean onlyProceeds(BodySyntax syntax, Object function, List<Expression> calls) {
         List<Expression> results = syntax.results(function);
-        return call.arguments().isEmpty()
-                && !results.isEmpty()
-                && Trees.find(function, Statement.class)
-                        .filter(each -> each.span().contains(call.span()))
-                        .allMatch(Aspects::passesThrough)
+        Optional<Expression> kept = calls.stream()
+                .max(Comparator.comparingInt(each -> each.span().start()))
+                .filter(each -> !results.contains(each));
+        return !results.isEmpty()
+                && calls.stream()
+                        .allMatch(call -> (results.contains(call) || kept.equals(Optional.of(call)))
+                                && ((Expression.Call) call)
+                                        .arguments().stream()
+                                                .allMatch(each ->
+                                                        Trees.methodOf(each).equals("getArgs"))
+                                && Trees.find(function, Statement.class)
+                                        .filter(each -> each.span().contains(call.span()))
+                                        .allMatch(each -> passesThrough(each)
+                                                || (each instanceof Statement.If && results.contains(call))))
                 && results.stream()
-                        .allMatch(result -> result.equals(call)
-                                || (result.span().start() > call.span().end() && holdsResult(syntax, result, call)));
+                        .allMatch(result -> calls.contains(result)
+                                || kept.filter(call -> result.span().start()
+                                                        > call.span().end()
+                                                && holdsResult(syntax, result, call))
+                                        .isPresent());
     }
 
     /** Before the call, the variable may have any value. */
-    private static boolean holdsResult(BodySyntax syntax, Expression name, Expression.Call call) {
+    private static boolean holdsResult(BodySyntax syntax, Expression name, Expression call) {
         return syntax.variable(name).stream()
                 .flatMap(variable -> syntax.sources().assigned(variable).stream())
                 .filter(value -> value.span().end() > call.span().start())

@@ -16,6 +16,7 @@ import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Usages;
 import java.util.HashMap;
@@ -32,6 +33,7 @@ final class Buffers {
     private final TransactionModel model;
     private final CallGraph graph;
     private final Map<String, Boolean> fields = new HashMap<>();
+    private final Map<String, Boolean> caches = new HashMap<>();
     private final Map<Member, Boolean> workers = new HashMap<>();
 
     Buffers(TransactionModel model) {
@@ -45,9 +47,11 @@ final class Buffers {
     boolean isRead(TypedBody body, Expression name) {
         return body.syntax().variable(name).isEmpty()
                 && body.types().field(name).filter(this::isBuffer).isPresent()
+                && !isOnlyWritten(body.syntax(), name)
                 && !(body.syntax().parent(name).orElse(null) instanceof Expression.Call call
                         && body.syntax().consumer(name).isEmpty()
-                        && PlainCalls.looksUpKey(body.owner(call), call.name()));
+                        && PlainCalls.looksUpKey(body.owner(call), call.name())
+                        && body.types().field(name).filter(this::isCache).isPresent());
     }
 
     /** Whether a method may return such a value. */
@@ -58,6 +62,29 @@ final class Buffers {
                         .anyMatch(this::isBuffer)
                 && body.syntax().expressions().stream()
                         .anyMatch(each -> !Trees.nameOf(each).isEmpty() && isRead(body, each));
+    }
+
+    private static boolean isOnlyWritten(BodySyntax syntax, Expression name) {
+        return syntax.change(name)
+                .or(() -> syntax.parent(name)
+                        .filter(each -> syntax.consumer(name).isEmpty()
+                                && (PlainCalls.stores(Trees.methodOf(each))
+                                        || PlainCalls.addsUp(Trees.methodOf(each)))))
+                .filter(each -> !syntax.isUsed(each))
+                .isPresent();
+    }
+
+    /** A map that combines a new value with the old one, or whose values are filled in place, is no cache. */
+    private boolean isCache(KnownField map) {
+        return caches.computeIfAbsent(
+                map.qualifiedName(),
+                key -> new Usages(graph.module()).aliases(map).noneMatch(use -> {
+                    TypedBody body = graph.body(use.member());
+                    return body.syntax()
+                            .parent(use.at())
+                            .filter(call -> PlainCalls.combinesValues(Trees.methodOf(call)) || isChanged(body, call))
+                            .isPresent();
+                }));
     }
 
     private boolean isBuffer(KnownField known) {
@@ -98,7 +125,7 @@ final class Buffers {
                         && !Components.of(graph).contains(type.name())
                         && model.proxies().isCreatedByHand(type.name()));
         return syntax.change(use.at())
-                        .filter(change -> usesVariable(syntax, change))
+                        .filter(change -> mayStoreJob(body, change))
                         .isPresent()
                 || (isData
                         && Stream.concat(Stream.of(use.at()), syntax.usesOfCopy(use.at()).stream())
@@ -119,13 +146,14 @@ final class Buffers {
                             .syntax()
                             .uses(each.method().parameters().get(position))
                             .stream()
-                            .anyMatch(use -> isChanged(graph.body(each).syntax(), use)));
+                            .anyMatch(use -> isChanged(graph.body(each), use)));
         }
-        return isChanged(syntax, object);
+        return isChanged(body, object);
     }
 
     /** Follows a chain such as {@code lines.get().add(line)} outwards. */
-    private static boolean isChanged(BodySyntax syntax, Expression object) {
+    private boolean isChanged(TypedBody body, Expression object) {
+        BodySyntax syntax = body.syntax();
         for (Optional<Expression> step = syntax.parent(object)
                         .filter(any -> syntax.consumer(object).isEmpty());
                 step.isPresent(); ) {
@@ -135,7 +163,7 @@ final class Buffers {
                             || PlainCalls.addsUp(method)
                             || syntax.change(each).isPresent())
                     && (each instanceof Expression.Reference
-                            || usesVariable(syntax, syntax.change(each).orElse(each)))) {
+                            || mayStoreJob(body, syntax.change(each).orElse(each)))) {
                 return true;
             }
             step = syntax.parent(each).filter(any -> syntax.consumer(each).isEmpty());
@@ -143,10 +171,21 @@ final class Buffers {
         return false;
     }
 
-    /** A flag or a plain counter holds nothing of a job. */
-    private static boolean usesVariable(BodySyntax syntax, Expression change) {
-        return Trees.expressionsIn(change).stream()
-                .anyMatch(each -> syntax.variable(each).isPresent());
+    /** A flag, a counter, a time or a cached setting holds nothing of a job. A parameter may. */
+    private boolean mayStoreJob(TypedBody body, Expression change) {
+        BodySyntax syntax = body.syntax();
+        return syntax.ingredients(change)
+                .anyMatch(each -> model.types().of(body.type(each)) != ClaimTypes.Count.NONE
+                        || (each instanceof Expression.Call call
+                                && body.targets(call).stream().anyMatch(model.claimMethods()::areReachedFrom))
+                        || syntax.variable(each)
+                                .filter(variable -> variable.initialValue().isEmpty()
+                                        || syntax.isReassigned(each)
+                                        || !Containers.isValue(body.type(each).name())
+                                        || syntax.container(variable.declaration())
+                                                        .orElse(null)
+                                                instanceof Statement.Loop)
+                                .isPresent());
     }
 
     private boolean isRunByWorker(Member member) {

@@ -55,6 +55,11 @@ final class ClaimKeys {
                 arguments.stream().flatMap(each -> each.identity().stream()).collect(Collectors.toSet())));
     }
 
+    /** Whether a value depends on a claim only because that was made with it. */
+    boolean isOnlyArgument(Tracked value) {
+        return value.identity().filter(argumentsOf(value.claims())::contains).isPresent();
+    }
+
     /** Notes that a claim is one of those that a call has returned together. */
     void taken(ClaimId claim, Set<ClaimId> from) {
         claimedBy.put(claim, argumentsOf(from));

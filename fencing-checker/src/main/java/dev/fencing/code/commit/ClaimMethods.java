@@ -6,6 +6,8 @@ import dev.fencing.code.execution.Links;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.check.StatementRole;
 import dev.fencing.table.ClaimTable;
@@ -90,8 +92,28 @@ final class ClaimMethods {
                             model.sql().tableOf(each.table()).equals(model.sql().tableOf(table)))
                     .toList();
             return !writes.isEmpty()
+                    && claiming.stream().noneMatch(this::mayReuseTicket)
                     && !roles.contains(StatementRole.UNKNOWN)
                     && writes.stream().noneMatch(StatementRole.RowWrite::sharesEpoch);
         });
+    }
+
+    private boolean mayReuseTicket(Member member) {
+        BodySyntax syntax = graph.body(member).syntax();
+        Map<Span, Set<Span>> callsByVariable = new HashMap<>();
+        Links.of(graph).from(member).stream()
+                .filter(link -> claiming.contains(link.callee()))
+                .forEach(link -> link.call().arguments().stream()
+                        .flatMap(syntax::ingredients)
+                        .flatMap(each -> syntax.variable(each).stream())
+                        .forEach(variable -> callsByVariable
+                                .computeIfAbsent(variable.span(), key -> new HashSet<>())
+                                .add(link.call().span())));
+        return callsByVariable.values().stream().anyMatch(calls -> calls.size() > 1)
+                || model.statementsIn(member).stream()
+                                .flatMap(each -> each.rowWrite().stream())
+                                .filter(StatementRole.RowWrite::grants)
+                                .count()
+                        > 1;
     }
 }

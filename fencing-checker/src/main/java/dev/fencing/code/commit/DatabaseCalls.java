@@ -51,6 +51,7 @@ record DatabaseCalls(Interpreter run) {
 
     /** Code that is not followed may commit on a connection that it is given. */
     State handOver(SourceCalls.Invocation call, State state) {
+        run.goal.handedOver(call);
         boolean isGiven = IntStream.range(
                         0,
                         Math.min(

@@ -42,6 +42,9 @@ interface Goal {
     /** Notes that an expression of interest changes an entity. */
     default void changed(Frame frame, Expression change, List<Tracked> operands, State state) {}
 
+    /** Notes a call of code that is not followed. */
+    default void handedOver(SourceCalls.Invocation call) {}
+
     /** Notes that a field is assigned, also by a generated setter. */
     default void stored(Frame frame, Expression change, KnownField field, Tracked value) {}
 

@@ -4,6 +4,7 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.library.PlainCalls;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.resolve.StaticType;
@@ -137,7 +138,8 @@ final class HeldRowProof implements Goal {
             // A helper executes the SQL that it is given, and its bindings are not followed.
             isBroken = true;
         } else if (question == Question.OF_ENTITY && !call.sites().isEmpty()) {
-            isBroken |= call.arguments().size() != 1;
+            isBroken |=
+                    call.arguments().size() != 1 || !isEntity(call.arguments().get(0));
             call.arguments().forEach(each -> requireEntity(held, each));
             return result;
         }
@@ -180,6 +182,22 @@ final class HeldRowProof implements Goal {
         if (!frame.call().sites().isEmpty() || (frame.member().equals(member) && code.contains(change.span()))) {
             stores.computeIfAbsent(field.qualifiedName(), key -> new LinkedHashSet<>())
                     .add(value.constant().asSql(field.field().type()));
+        }
+    }
+
+    /** Code without source, such as a generated mapper, may set any field of the entity. */
+    @Override
+    public void handedOver(SourceCalls.Invocation call) {
+        TypedBody body = call.frame().body();
+        if (question == Question.OF_ENTITY && call.arguments().stream().anyMatch(this::isEntity)) {
+            List<Member> targets = model.targets(body, call.call());
+            boolean isSeen = !targets.isEmpty()
+                    && targets.stream().allMatch(each -> each.method().body().isPresent());
+            boolean onlyReads = call.arguments().size() == 1 && body.syntax().isUsed(call.call());
+            isBroken |= !isSeen
+                    && !onlyReads
+                    && !model.sql().logs(body, call.call())
+                    && !PlainCalls.throwsOnlyItsOwn(call.owner());
         }
     }
 
@@ -307,6 +325,15 @@ final class HeldRowProof implements Goal {
                                                 || name.collection().equals(row.entity()))
                                 .filter(name -> name.path().stream().allMatch(this::isPlainAttribute))
                                 .isPresent());
+    }
+
+    private boolean isEntity(Tracked value) {
+        return value.identity()
+                .filter(name -> name.path().isEmpty()
+                        && rows.values().stream()
+                                .flatMap(row -> row.entity().stream())
+                                .anyMatch(each -> name.dependsOn(each.origin())))
+                .isPresent();
     }
 
     private boolean isPlainAttribute(Identity.Step step) {

@@ -103,6 +103,7 @@ public final class HeldRows {
                     && proof.holds()) {
                 all.add(proof);
             } else if (links.to(next).isEmpty()
+                    || EntryPoints.of(model.graph()).mayHaveUnseenCaller(next)
                     || (next.method().body().isPresent()
                             && EntryPoints.of(model.graph()).of(next).isPresent())) {
                 return List.of();

@@ -122,6 +122,12 @@ final class Interpreter {
                     .with(Set.of(new ClaimId(place, type.isContainer())))
                     .asEpoch(true);
         }
+        if (model.types().of(type) == ClaimTypes.Count.NONE
+                && !StatementApis.keepsConnection(type.name())
+                && !goal.trustsWiring()
+                && model.earlierValues().mayBePassed(first, position)) {
+            return Tracked.INPUT.ofEarlierJob();
+        }
         return StatementApis.keepsConnection(type.name())
                 ? Tracked.on(ConnectionId.ofSession(place))
                 : typed(frame, parameter.span(), type, State.START.giving(Tracked.INPUT))

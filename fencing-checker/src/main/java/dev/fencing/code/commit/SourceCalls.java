@@ -212,7 +212,8 @@ record SourceCalls(Interpreter run) {
         boolean givesClaim = !model.claims(target)
                 && !invocation.name().equals(BodySyntax.CONSTRUCTOR)
                 && !isGetter(invocation, target)
-                && model.types().of(invocation.frame().body().type(invocation.call())) != ClaimTypes.Count.NONE;
+                && (model.types().of(invocation.frame().body().type(invocation.call())) != ClaimTypes.Count.NONE
+                        || (!target.method().isVoid() && model.claimMethods().areReachedFrom(target)));
         boolean isInUse = !state.transactions().isEmpty()
                 || !invocation.sites().isEmpty()
                 || !invocation.frame().call().sites().isEmpty();

@@ -41,6 +41,7 @@ public final class TransactionModel {
     private final ClaimTypes types;
     private final KeyFields keyFields;
     private final Buffers buffers;
+    private final EarlierValues earlierValues = new EarlierValues(this);
     private final Fixpoint<Member, Effect> effects = new Fixpoint<>(this::effects);
     private final Map<Member, Set<Effect>> ownEffects = new HashMap<>();
     private final Map<Member, ProxyAdvice> advice = new HashMap<>();
@@ -107,6 +108,10 @@ public final class TransactionModel {
 
     KeyFields keyFields() {
         return keyFields;
+    }
+
+    EarlierValues earlierValues() {
+        return earlierValues;
     }
 
     Buffers buffers() {

@@ -39,7 +39,7 @@ record LifecycleCallbacks(CallGraph graph, FencedEntities entities, EntityChange
     }
 
     /** Returns the methods of an entity, of its superclasses and of their listeners. */
-    private Stream<Member> methods(String entity) {
+    Stream<Member> methods(String entity) {
         ProgramIndex module = graph.module();
         return types(entity)
                 .flatMap(in -> Stream.concat(

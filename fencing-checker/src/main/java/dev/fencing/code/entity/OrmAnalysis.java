@@ -198,4 +198,14 @@ public final class OrmAnalysis {
     public boolean isRepository(String type) {
         return ThreadTransactions.isBlockingRepository(graph.module().withSupertypes(type));
     }
+
+    /** Returns what the callbacks and listeners of an entity change when it is updated. */
+    public Stream<Change> changedByCallbacks(Entity entity) {
+        return new LifecycleCallbacks(graph(), entities(), changes())
+                .methods(entity.in().type().qualifiedName())
+                .filter(each -> each.method().annotations().stream()
+                        .anyMatch(annotation -> annotation.is("PreUpdate") || annotation.is("PostUpdate")))
+                .flatMap(each -> changes().in(each).stream())
+                .map(site -> site.origin().change());
+    }
 }

@@ -2,6 +2,7 @@ package dev.fencing.code.execution;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.SpringTransactions;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.resolve.Member;
@@ -53,6 +54,12 @@ final class BareObjects {
                                 module.mentions().find(Names.simple(each)).anyMatch(use -> creates(use, each))));
     }
 
+    /** The same, but a bean method counts too, because it chooses the arguments of the constructor. */
+    boolean areConstructed(String type) {
+        return areCreated(type)
+                || module.mentions().find(Names.simple(type)).anyMatch(use -> use.at() instanceof Expression.New);
+    }
+
     private Stream<String> withSubtypes(String type) {
         return Stream.concat(Stream.of(type), graph.subtypes(type));
     }
@@ -97,12 +104,24 @@ final class BareObjects {
                 .anyMatch(member -> {
                     BodySyntax syntax = graph.body(member).syntax();
                     return syntax.expressions().stream()
-                            .filter(each -> Trees.isThis(each) && isPassedOn(syntax, each))
+                            .filter(each -> Trees.isThis(each)
+                                    && isPassedOn(syntax, each)
+                                    && !isOnlyDescribed(graph.body(member), each))
                             .anyMatch(each -> each instanceof Expression.Select outer
                                     ? Trees.nameOf(outer.target())
                                             .equals(type.type().name())
                                     : member.in().isSame(type));
                 });
+    }
+
+    /** A logger, a gauge and the source of an event do not give the object to code that would run a job on it. */
+    private boolean isOnlyDescribed(TypedBody body, Expression object) {
+        return body.syntax()
+                .consumer(object)
+                .filter(call -> body.operations(call).contains(new Operation.Logs())
+                        || module.withSupertypes(body.owner(call)).stream()
+                                .anyMatch(SpringTransactions::onlyDescribesBean))
+                .isPresent();
     }
 
     /** A call on the object itself, also by a method reference, is judged where it stands. */

@@ -20,11 +20,13 @@ import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.resolve.View;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.TypeDeclaration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Decides where paths of calls begin. A method that nothing is known to call is an entry point too, so a framework that
@@ -148,6 +150,32 @@ public final class EntryPoints {
                                 || BackgroundWork.isListener(each)
                                 || BackgroundWork.suggestsEntryPoint(each))
                 || isCallback(member);
+    }
+
+    /**
+     * Whether a library may call a method in a way that no edge shows, as it does with a fallback or a {@code close()}.
+     */
+    public boolean mayHaveUnseenCaller(Member member) {
+        Method method = member.method();
+        if (method.body().isEmpty()) {
+            return false;
+        }
+        return graph.methodAnnotations(member).anyMatch(BackgroundWork::isFallback)
+                || (!method.isPrivate()
+                        && !links.overridesLibrary(member)
+                        && SourceText.hasModifier(member.in().file(), method.span(), "public")
+                        && module.withSupertypes(member.className()).stream()
+                                .filter(type -> !graph.isApplication(type))
+                                .anyMatch(type -> mayDeclare(type, method)))
+                || (links.overridesLibrary(member) && links.to(member).isEmpty());
+    }
+
+    private boolean mayDeclare(String type, Method method) {
+        return module.outside().exists(type)
+                ? !module.outside()
+                        .methods(type, method.name(), method.parameters().size())
+                        .isEmpty()
+                : !Set.of("Object", "Record", "Enum", "Serializable").contains(Names.simple(type));
     }
 
     private Optional<Start> find(Member member) {

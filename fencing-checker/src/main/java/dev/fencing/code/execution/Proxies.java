@@ -153,7 +153,7 @@ public final class Proxies {
             return isInjection(member)
                     || graph.methodAnnotations(member).anyMatch(ThreadTransactions::declaresBean)
                     || (member.method().name().equals(BodySyntax.CONSTRUCTOR)
-                            && !objects.areCreated(member.className()));
+                            && !objects.areConstructed(member.className()));
         } else if (origin.at() instanceof Expression.Call call) {
             return body.targets(call).isEmpty() && SpringTransactions.returnsProxy(body.owner(call), call.name());
         }
@@ -163,7 +163,7 @@ public final class Proxies {
                 .filter(known -> known.field().annotations().stream()
                                 .anyMatch(each -> Frameworks.injects(Names.simple(each.type())))
                         || (known.field().isFinal()
-                                && !objects.areCreated(known.in().type().qualifiedName())))
+                                && !objects.areConstructed(known.in().type().qualifiedName())))
                 .isPresent();
     }
 

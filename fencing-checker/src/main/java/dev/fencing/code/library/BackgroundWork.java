@@ -239,4 +239,9 @@ public final class BackgroundWork {
     public static boolean waits(String method) {
         return WAITS.contains(method);
     }
+
+    /** Whether a library calls a method with this annotation when another one has failed. */
+    public static boolean isFallback(String annotation) {
+        return annotation.equals("Recover");
+    }
 }

@@ -80,6 +80,10 @@ public final class PlainCalls {
         return type.startsWith("java.util.concurrent.atomic.") || type.matches(".*String(Builder|Buffer|Joiner)");
     }
 
+    public static boolean combinesValues(String method) {
+        return Set.of("merge", "compute", "computeIfPresent").contains(method);
+    }
+
     public static boolean addsUp(String method) {
         return method.matches("getAnd(Add|Set|Update|Accumulate)|(update|accumulate)AndGet|accumulate|compareAndSet");
     }

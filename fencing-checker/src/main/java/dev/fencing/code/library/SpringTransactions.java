@@ -141,4 +141,12 @@ public final class SpringTransactions {
         return Set.of("Configuration", "SpringBootApplication").contains(annotation)
                 && !elements.contains("proxyBeanMethods");
     }
+
+    /** Whether a type takes a bean only to log or measure it, or as the source of an event. */
+    public static boolean onlyDescribesBean(String type) {
+        return type.equals("io.micrometer.core.instrument.MeterRegistry")
+                || type.equals("io.micrometer.core.instrument.Gauge")
+                || type.startsWith("org.slf4j.")
+                || type.equals("org.springframework.context.ApplicationEvent");
+    }
 }

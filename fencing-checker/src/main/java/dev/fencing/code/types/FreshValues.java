@@ -2,8 +2,11 @@ package dev.fencing.code.types;
 
 import dev.fencing.budget.Budget;
 import dev.fencing.code.library.JavaTime;
+import dev.fencing.code.library.SpringTransactions;
+import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.scope.BodySyntax;
@@ -155,7 +158,9 @@ public final class FreshValues {
         }
         List<Member> bodies =
                 types.callees().of(call).map(Lambdas.of(module)::allBodies).orElse(List.of());
-        if (!bodies.isEmpty()) {
+        if (bodies.stream().anyMatch(FreshValues::mayKeepResult)) {
+            return unproved(new Mention(member, call));
+        } else if (!bodies.isEmpty()) {
             return first(bodies.stream()
                     .flatMap(each -> results(each, each.method()).stream())
                     .map(each -> trace(each, path)));
@@ -216,5 +221,12 @@ public final class FreshValues {
 
     private static Optional<Repeated> first(Stream<Optional<Repeated>> all) {
         return all.flatMap(Optional::stream).findFirst();
+    }
+
+    /** A cache, or the container of a bean, returns the same result again. */
+    private static boolean mayKeepResult(Member method) {
+        return Stream.concat(method.method().annotations().stream(), method.in().type().annotations().stream())
+                .map(each -> Names.simple(each.type()))
+                .anyMatch(each -> ThreadTransactions.declaresBean(each) || SpringTransactions.intercepts(each));
     }
 }

@@ -18,6 +18,7 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.state.Allowance;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
@@ -39,6 +40,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reports the writes that a library generates for a claim table. They select the row by its id, so they also hit a row
@@ -150,11 +152,17 @@ public final class ClaimEntityCheck {
                     .collect(Collectors.groupingBy(site -> site.at().span(), LinkedHashMap::new, Collectors.toList()));
             for (List<EntityChanges.Site> sites : changes.values()) {
                 Mention at = new Mention(member, sites.get(0).at());
-                List<String> attributes = sites.stream()
-                        .flatMap(site -> site.origin().change().attribute().stream())
+                List<Change> all = Stream.concat(
+                                sites.stream().map(site -> site.origin().change()),
+                                orm.changedByCallbacks(each.entity()))
+                        .toList();
+                // A change that is reached through an association is one of another job.
+                List<String> attributes = all.stream()
+                        .filter(change -> change.depth() != Change.Depth.REACHABLE)
+                        .flatMap(change -> change.attribute().stream())
                         .map(Attribute::name)
                         .toList();
-                if (attributes.size() < sites.size()
+                if (attributes.size() < all.size()
                         || !held.checkChange(at, each.entity(), each.table(), Set.copyOf(attributes), findings)) {
                     areProved = false;
                     report(member, at.at().span(), each.table(), "DIRTY CHECK", findings);
@@ -172,6 +180,21 @@ public final class ClaimEntityCheck {
                 && !orm.entities().changed(entity, origin.change().attribute()).isEmpty();
     }
 
+    private boolean cascadesToJobs(Entity entity) {
+        ProgramIndex module = graph.module();
+        return module.hierarchy(entity.in()).stream()
+                .flatMap(in ->
+                        in.type().fields().stream().map(field -> Attribute.of(module, new KnownField(in, field))))
+                .filter(each -> each.annotations().stream()
+                        .anyMatch(mapping -> mapping.is("Cascade")
+                                || mapping.value("cascade")
+                                        .or(() -> mapping.value("orphanRemoval"))
+                                        .isPresent()))
+                .anyMatch(each -> claimed.stream()
+                        .anyMatch(job -> graph.mayBe(
+                                each.target(), job.entity().in().type().qualifiedName())));
+    }
+
     private boolean isOfHeldEntity(Mention at, String method, ClaimTable table, FileFindings findings) {
         // The result of a save is managed too, and its changes are not followed.
         return (!graph.body(at.member()).syntax().isUsed(at.at())
@@ -179,7 +202,7 @@ public final class ClaimEntityCheck {
                                 .noneMatch(each -> each.origin().source() == Change.Source.SAVED))
                 && claimed.stream()
                         .filter(each ->
-                                each.table().equals(table) && each.entity().tracked())
+                                each.table().equals(table) && each.entity().tracked() && !cascadesToJobs(each.entity()))
                         .limit(1)
                         .anyMatch(each -> held.checkCall(at, each.entity(), ManagedEntities.deletes(method), findings));
     }

@@ -9,6 +9,7 @@ import dev.fencing.code.execution.DeclaredTransactions;
 import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.PlainCalls;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
@@ -24,6 +25,7 @@ import dev.fencing.proof.claim.RowKeys;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -146,9 +148,10 @@ public final class LastAcknowledgements {
                 : body.code().get(0);
         List<Statement> following = new FollowingCode(
                         call.span(),
-                        loop -> inside.hasClaimed()
-                                || body.claimLoops().contains(loop.span())
-                                || claimsItself(body, loop.body(), call),
+                        loop -> (inside.hasClaimed()
+                                        || body.claimLoops().contains(loop.span())
+                                        || claimsItself(body, loop.body(), call))
+                                && !carriesValues(body.types().syntax(), loop),
                         work.throwing(body))
                 .in(code, inside.mayThrow());
         if (following.stream().anyMatch(each -> each.span().contains(call.span()) || work.isIn(body, each, call))
@@ -165,6 +168,25 @@ public final class LastAcknowledgements {
         return closure.map(callback -> endsAfterCallback(body, callback, passed))
                 .orElseGet(() ->
                         !exits.get(new Exit(body.types().member(), passed)).contains(false));
+    }
+
+    /** Whether one iteration leaves a value of its own in an outer variable, and another may read it. */
+    private static boolean carriesValues(BodySyntax syntax, Statement.Loop loop) {
+        Predicate<Expression> fills = use -> syntax
+                .change(use)
+                .or(() -> syntax.parent(use)
+                        .filter(each -> syntax.consumer(use).isEmpty() && PlainCalls.stores(Trees.methodOf(each))))
+                .stream()
+                .flatMap(change -> Trees.expressionsIn(change).stream())
+                .flatMap(each -> syntax.variable(each).stream())
+                .anyMatch(variable -> loop.span().contains(variable.span()));
+        return syntax.variables().stream()
+                .filter(variable -> !loop.span().contains(variable.span()))
+                .map(variable -> syntax.uses(variable.declaration()).stream()
+                        .filter(use -> loop.body().span().contains(use.span()))
+                        .toList())
+                .anyMatch(
+                        uses -> uses.stream().anyMatch(fills) && !uses.stream().allMatch(fills));
     }
 
     /** Whether a call gets its job, or the ticket that it presents, from a claim in some code. */
@@ -217,6 +239,9 @@ public final class LastAcknowledgements {
         boolean hasUnknownCaller = links.isEmpty() || EntryPoints.of(graph).isCalledByFramework(member);
         if (passed.hasWorked()
                 && new DeclaredTransactions(graph).written(member).isPresent()) {
+            return false;
+        }
+        if (!passed.hasClaimed() && EntryPoints.of(graph).mayHaveUnseenCaller(member)) {
             return false;
         }
         // A caller that passed the claim may have begun a transaction, or may take the result for a success.
