@@ -57,7 +57,8 @@ final class Compilation {
 
     private static final Context.Key<Compilation> KEY = new Context.Key<>();
     private static final String NO_TABLES = "No table is declared, so no write is checked."
-            + " Declare one with @FencedTable or -XepOpt:Fencing:Tables=inventory.";
+            + " Declare one with @FencedTable or -XepOpt:Fencing:Tables=inventory."
+            + " The survey (mvn fencing:survey) finds your job tables and what your jobs write.";
 
     private final Context context;
     private final SourcePositions positions;

@@ -1,5 +1,6 @@
 package dev.fencing.driver;
 
+import dev.fencing.driver.find.JobTableSurvey;
 import dev.fencing.driver.find.KotlinFindings;
 import dev.fencing.driver.find.ProgramCheck;
 import dev.fencing.driver.read.AllTables;
@@ -9,9 +10,11 @@ import dev.fencing.driver.read.Program;
 import dev.fencing.report.Lines;
 import dev.fencing.report.Survey;
 import dev.fencing.report.SurveyReport;
+import dev.fencing.report.SurveyedJobTable;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.SurveyedJob;
+import dev.fencing.rule.context.Protocols;
 import dev.fencing.sql.Chars;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -21,7 +24,9 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -37,6 +42,8 @@ public final class SurveyRun {
     private final Map<String, Set<String>> otherWriters = new HashMap<>();
     private final Set<String> unknownEntries = new TreeSet<>();
     private final Set<String> unread = new TreeSet<>();
+
+    private final Map<String, SurveyedJobTable> jobTables = new TreeMap<>();
 
     private SurveyRun() {}
 
@@ -69,16 +76,22 @@ public final class SurveyRun {
                         name,
                         run.declared.contains(name),
                         run.ofRequests.contains(name),
-                        run.otherWriters.getOrDefault(name, Set.of()).size()),
+                        run.otherWriters.getOrDefault(name, Set.of()).size(),
+                        Optional.ofNullable(run.jobTables.get(name))),
                 List.copyOf(run.unknownEntries),
-                List.copyOf(run.unread));
+                List.copyOf(run.unread),
+                List.copyOf(run.jobTables.values()));
     }
 
     private void add(Build build, Program program, Progress progress) {
         build.declarations(program).names().forEach(table -> declared.add(table.name()));
+        JobTableSurvey claims = new JobTableSurvey(build, program);
         build.declare(program, AllTables.in(build, program));
+        Protocols protocols = new Protocols(build.declarations(program), false);
+        protocols.watch(claims::add);
+        LocalDate today = LocalDate.now(ZoneId.systemDefault());
         Map<LoadedModule, ProgramCheck.Found> results =
-                new ProgramCheck(build, program, LocalDate.now(ZoneId.systemDefault()), progress).run();
+                new ProgramCheck(build, program, today, progress).run(protocols);
         results.keySet().retainAll(program.checked());
         progress.now("following the jobs");
         List<SurveyedJob> found = program.sources().jobs();
@@ -108,6 +121,7 @@ public final class SurveyRun {
                     .forEach(part -> unread.add(part.path() + ": " + part.reason()));
         });
         program.sources().unreadable().forEach(path -> unread.add(path + ": It cannot be parsed as Java."));
+        claims.tables(today, progress).forEach(table -> jobTables.putIfAbsent(table.name(), table));
         program.close();
     }
 

@@ -19,7 +19,12 @@ import java.util.stream.Stream;
  * @param unknownEntries methods that write a table, and that an unknown framework may run as jobs
  * @param unread the inputs that were not analysed, each with the reason
  */
-public record Survey(List<Entry> jobs, List<Table> tables, List<String> unknownEntries, List<String> unread) {
+public record Survey(
+        List<Entry> jobs,
+        List<Table> tables,
+        List<String> unknownEntries,
+        List<String> unread,
+        List<SurveyedJobTable> jobTables) {
 
     static final String ORDER =
             "Jobs that can overwrite newer data come first, ordered by their riskiest write and then by how many tables they share with other writers.";
@@ -28,12 +33,18 @@ public record Survey(List<Entry> jobs, List<Table> tables, List<String> unknownE
     public record Job(SurveyedJob found, String place) {}
 
     /** A table that a job writes. {@code otherWriters} counts the classes through which other code writes it. */
-    public record Table(String name, boolean isDeclared, boolean isOfRequests, int otherWriters) {
+    public record Table(
+            String name,
+            boolean isDeclared,
+            boolean isOfRequests,
+            int otherWriters,
+            Optional<SurveyedJobTable> ofJobs) {
+
         String declaration() {
             return isDeclared
                     ? "already declared"
-                    : "@FencedTable(value = \"" + name.replace("\\", "\\\\").replace("\"", "\\\"")
-                            + "\", fence = Fence.TRANSACTION)";
+                    : ofJobs.map(SurveyedJobTable::declaration)
+                            .orElse("@FencedTable(value = " + quoted(name) + ", fence = Fence.TRANSACTION)");
         }
     }
 
@@ -115,6 +126,17 @@ public record Survey(List<Entry> jobs, List<Table> tables, List<String> unknownE
                         ? "Run the check, which judges each of its writes."
                         : "Declare its tables, so that the check judges their writes.";
             }
+            Optional<Table> claimed = uses.stream()
+                    .filter(use -> use.written().form() != Form.INSERTS)
+                    .map(Use::table)
+                    .filter(table -> table.ofJobs().isPresent())
+                    .findFirst();
+            if (claimed.isPresent()) {
+                // Its own claim may be its fence, which only the check can prove.
+                return "It writes the job table " + claimed.get().name() + ". "
+                        + (claimed.get().isDeclared() ? "Run" : "Declare that with @ClaimTable, and run")
+                        + " the check, which shows whether a stale worker can still write.";
+            }
             Use first = uses.get(0);
             Form form = first.written().form();
             if (form.isRisky()) {
@@ -160,7 +182,11 @@ public record Survey(List<Entry> jobs, List<Table> tables, List<String> unknownE
     }
 
     public static Survey of(
-            List<Job> jobs, Function<String, Table> tables, List<String> unknownEntries, List<String> unread) {
+            List<Job> jobs,
+            Function<String, Table> tables,
+            List<String> unknownEntries,
+            List<String> unread,
+            List<SurveyedJobTable> jobTables) {
         Map<String, Long> writers = jobs.stream()
                 .flatMap(job -> job.found().tables().stream())
                 .collect(Collectors.groupingBy(Written::table, Collectors.counting()));
@@ -193,12 +219,36 @@ public record Survey(List<Entry> jobs, List<Table> tables, List<String> unknownE
                         .distinct()
                         .toList(),
                 unknownEntries,
-                unread);
+                unread,
+                jobTables);
     }
 
     String headline() {
         return Counted.of(jobs.size(), "job") + " found, "
                 + jobs.stream().filter(each -> !each.uses().isEmpty()).count() + " with writes to "
                 + Counted.of(tables.size(), "table");
+    }
+
+    /** Describes the job tables, with at most {@code limit} items in each list. */
+    List<List<String>> describeJobTables(int limit) {
+        return jobTables.stream()
+                .map(each -> each.lines(writtenWith(each), limit))
+                .toList();
+    }
+
+    private List<String> writtenWith(SurveyedJobTable claimed) {
+        return jobs.stream()
+                .filter(job -> job.uses().stream()
+                        .anyMatch(use -> use.table().name().equals(claimed.name())
+                                && use.written().form() != Form.INSERTS))
+                .flatMap(job -> job.uses().stream().map(Use::table))
+                .filter(table -> table.ofJobs().isEmpty())
+                .map(Table::name)
+                .distinct()
+                .toList();
+    }
+
+    static String quoted(String text) {
+        return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
     }
 }

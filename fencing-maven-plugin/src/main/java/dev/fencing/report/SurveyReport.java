@@ -13,6 +13,7 @@ public final class SurveyReport {
     private static final int LISTED_JOBS = 8;
     private static final int LISTED_TABLES = 8;
     private static final int LISTED_PARTS = 2;
+    private static final int LISTED_STATEMENTS = 4;
     private static final int DRAWN_JOBS = 25;
     private static final int DRAWN_TABLES = 30;
     private static final int ROW = 26;
@@ -23,6 +24,13 @@ public final class SurveyReport {
 
     public static List<String> lines(Survey survey) {
         List<String> lines = new ArrayList<>(List.of(survey.headline() + "."));
+        survey.describeJobTables(LISTED_STATEMENTS).stream()
+                .limit(LISTED_TABLES)
+                .forEach(table -> {
+                    lines.add("");
+                    lines.addAll(table);
+                });
+        more("", survey.jobTables().size() - LISTED_TABLES, "more job table").ifPresent(lines::add);
         if (survey.jobs().size() > 1) {
             lines.add(Survey.ORDER);
         }
@@ -39,17 +47,21 @@ public final class SurveyReport {
             lines.add("  advice: " + entry.advice());
         });
         more("", survey.jobs().size() - LISTED_JOBS, "more job").ifPresent(lines::add);
-        if (!survey.tables().isEmpty()) {
-            lines.addAll(
-                    List.of(
-                            "",
-                            "To protect a table, declare it, annotate its jobs with @FencedJob, and its other writers with @NonJobWriter:"));
+        List<Survey.Table> business = survey.tables().stream()
+                .filter(table -> table.ofJobs().isEmpty())
+                .toList();
+        if (!business.isEmpty()) {
+            lines.addAll(List.of(
+                    "",
+                    "To protect a table, declare it, annotate its jobs with @FencedJob"
+                            + (survey.jobTables().isEmpty() ? "" : " unless they check their own claim")
+                            + ", and its other writers with @NonJobWriter:"));
         }
-        survey.tables().stream()
+        business.stream()
                 .limit(LISTED_TABLES)
                 .forEach(table -> lines.add("  " + (table.isDeclared() ? table.name() + ", " : "") + table.declaration()
                         + " // " + Counted.of(table.otherWriters(), "other writer")));
-        more("  ", survey.tables().size() - LISTED_TABLES, "more table").ifPresent(lines::add);
+        more("  ", business.size() - LISTED_TABLES, "more table").ifPresent(lines::add);
         lines.add("");
         if (!survey.unknownEntries().isEmpty()) {
             lines.add("These methods write tables, and may be jobs too: "
@@ -106,6 +118,8 @@ public final class SurveyReport {
         return (2 * row + 1) * height / (2 * rows);
     }
 
+    record Section(String heading, List<String> items) {}
+
     record Line(int end, String tone) {}
 
     record Node(String name, String tone, int y, List<Line> lines) {
@@ -117,6 +131,12 @@ public final class SurveyReport {
     @JStache(path = "dev/fencing/report/survey.mustache")
     record SurveyPage(
             String title, Survey survey, String order, String caveat, int height, List<Node> left, List<Node> right) {
+        List<Section> jobTables() {
+            return survey.describeJobTables(Integer.MAX_VALUE).stream()
+                    .map(lines -> new Section(lines.get(0), lines.subList(1, lines.size())))
+                    .toList();
+        }
+
         boolean partial() {
             return left.size() < survey.jobs().size()
                     || right.size() < survey.tables().size();

@@ -17,6 +17,7 @@ import dev.fencing.code.mappers.MappedRelations;
 import dev.fencing.code.mappers.MapperMethods;
 import dev.fencing.code.mappers.UnseenStatements;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.survey.SourceNames;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CheckResult;
@@ -310,6 +311,16 @@ public final class JavaSources {
     /** Returns the tables of the entities and repositories. */
     public Stream<TableName> mappedTables() {
         return MappedTables.in(index());
+    }
+
+    /** Returns the columns of a table's entities, by their attributes in lower case. */
+    public Map<String, String> columnsOf(String table) {
+        return new SourceNames(index()).columns(table);
+    }
+
+    /** Returns the name of the method at an offset of a file. */
+    public Optional<String> methodAt(String path, int offset) {
+        return new SourceNames(index()).methodAt(path, offset);
     }
 
     /** Returns the jobs, with the writes that the last {@link #check} has found. */

@@ -10,6 +10,7 @@ import dev.fencing.rule.context.EpochBindings;
 import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.rule.context.Protocols;
+import dev.fencing.rule.context.SeenUpdate;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.context.TableResolver;
 import dev.fencing.rule.context.WrittenTable;
@@ -48,6 +49,8 @@ final class WriteChecker {
     private final RowFenceRules rowFenceRules;
     private final ClaimCheckRules claimCheckRules;
     private final ClaimRules claimRules;
+    private final EpochBindings bindings;
+    private final Protocols protocols;
 
     /**
      * The result for one write and table.
@@ -70,6 +73,8 @@ final class WriteChecker {
             EpochCounters counters,
             Protocols protocols) {
         this.tables = tables;
+        this.bindings = bindings;
+        this.protocols = protocols;
         this.resolver = resolver;
         this.origin = origin;
         this.unknownTargetRules = new UnknownTargetRules(tables, origin);
@@ -122,6 +127,10 @@ final class WriteChecker {
                     .withWording(origin.wording(target.declared().name()));
             WriteOutcome outcome = check(new DeclaredWrite(step, write, target, schema, rules));
             TableName table = target.declared().name();
+            protocols
+                    .watcher()
+                    .ifPresent(survey ->
+                            SeenUpdate.of(step, write, table, origin, bindings).ifPresent(survey));
             PendingResult pending = PendingResult.ofWrite(step, write, List.of(table), outcome.diagnostic())
                     .settingEpoch(setsEpoch(write, target));
             Result result = new Result(

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.ToIntBiFunction;
 
 /**
@@ -39,6 +40,7 @@ public final class Protocols {
     private final Map<String, Protocol> settled = new HashMap<>();
     private ToIntBiFunction<String, Integer> lines = (path, offset) -> 0;
     private boolean isSettled;
+    private Optional<Consumer<SeenUpdate>> watcher = Optional.empty();
 
     /** @param isOfOneModule whether mapper files and other modules are out of view, as they are under javac */
     public Protocols(Declarations declarations, boolean isOfOneModule) {
@@ -120,5 +122,14 @@ public final class Protocols {
 
     public boolean isOfOneModule() {
         return isOfOneModule;
+    }
+
+    /** Passes the updates of other tables to the survey, which looks for claim tables that are not declared. */
+    public void watch(Consumer<SeenUpdate> survey) {
+        watcher = Optional.of(survey);
+    }
+
+    public Optional<Consumer<SeenUpdate>> watcher() {
+        return watcher;
     }
 }
