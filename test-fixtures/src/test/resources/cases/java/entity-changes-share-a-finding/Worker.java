@@ -3,7 +3,6 @@ package example;
 import dev.fencing.annotations.*;
 import java.util.*;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.scheduling.annotation.Scheduled;
 import jakarta.persistence.*;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -35,10 +34,9 @@ class Worker {
     @PersistenceContext EntityManager entities;
 
     // expect: UnfencedWrite
-    @Scheduled(fixedDelay = 1000)
     @Transactional
-    public void run() {
-        for (Job job : claim()) {
+    public void run(List<Job> claimed) {
+        for (Job job : claimed) {
             Invoice invoice = entities.find(Invoice.class, job.id());
             invoice.total = 100;
             invoice.tax = 19;

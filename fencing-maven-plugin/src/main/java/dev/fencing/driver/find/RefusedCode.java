@@ -112,9 +112,7 @@ final class RefusedCode {
         } else if (kind.equals("TRUNCATE")) {
             return onPostgreSql ? Need.DELETE : Need.NOTHING;
         } else if (order == GuardedTable.Order.TRANSACTION) {
-            return site.cover() != WriteSite.Cover.JOB && !kind.matches("ALTER.*|CREATE.*|DROP.*")
-                    ? Need.MARK
-                    : Need.NOTHING;
+            return !kind.matches("ALTER.*|CREATE.*|DROP.*") ? Need.MARK : Need.NOTHING;
         } else if (kind.matches("DELETE|REPLACE|(?:delete|remove).*")) {
             return Need.MARK;
         }

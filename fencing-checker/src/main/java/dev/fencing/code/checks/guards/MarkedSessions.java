@@ -4,7 +4,6 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.JobMethods;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Passage;
@@ -53,7 +52,7 @@ public final class MarkedSessions implements UnmarkedWriters {
     /**
      * A method on the way up from a write.
      *
-     * @param lacksMark false while the non-job writer that the paths have found is still ahead
+     * @param lacksMark false while the job or non-job writer that the paths have found is still ahead
      */
     private record Visit(Member member, boolean lacksMark) {}
 
@@ -78,7 +77,12 @@ public final class MarkedSessions implements UnmarkedWriters {
                         .filter(each -> !each.isCompiled()))
                 .orElseGet(() -> around(site))
                 .filter(member -> (mapperMethod.isEmpty() && leavesThread(member, site))
-                        || hasUnmarkedPath(new Visit(member, !site.isOfNonJobWriter() || !hasProxies()), epochIsEnough))
+                        || hasUnmarkedPath(
+                                new Visit(
+                                        member,
+                                        site.cover() != WriteSite.Cover.JOB
+                                                && (!site.isOfNonJobWriter() || !hasProxies())),
+                                epochIsEnough))
                 .findFirst()
                 .map(member -> new Writer(
                         KotlinLibrary.sourceName(CodeSummaries.fullName(member)),
@@ -100,16 +104,11 @@ public final class MarkedSessions implements UnmarkedWriters {
             }
             boolean isAnnotated = isAnnotated(member, epochIsEnough);
             boolean lacksMark = next.lacksMark() || isAnnotated;
-            List<Links.Link> callers = Links.of(graph).to(member);
-            boolean isEntry = callers.isEmpty()
-                    || JobCode.of(module).calledAs(member).isPresent()
-                    || (member.method().body().isPresent()
-                            && EntryPoints.of(graph).isCalledByFramework(member))
-                    || new JobMethods(graph).isLifecycleCallback(member);
-            if (isEntry && lacksMark && !(isAnnotated && proxies.ofEntry(member) == Passage.ALWAYS)) {
+
+            if (lacksMark && beginsUnmarked(member, isAnnotated)) {
                 return true;
             }
-            for (Links.Link link : callers) {
+            for (Links.Link link : Links.of(graph).to(member)) {
                 Passage passage = proxies.ofLink(link);
                 if (isAnnotated && passage == Passage.ALWAYS) {
                     continue;
@@ -125,6 +124,18 @@ public final class MarkedSessions implements UnmarkedWriters {
             }
         }
         return false;
+    }
+
+    /** Whether a framework may call a method, and no proxy then marks the session. */
+    private boolean beginsUnmarked(Member member, boolean isAnnotated) {
+        boolean isUncalled = Links.of(graph).to(member).isEmpty();
+        if (isAnnotated) {
+            return (isUncalled || new JobMethods(graph).isLifecycleCallback(member))
+                    && Proxies.of(graph).ofEntry(member) != Passage.ALWAYS;
+        }
+        return isUncalled
+                || (member.method().body().isPresent()
+                        && EntryPoints.of(graph).of(member).isPresent());
     }
 
     private boolean changesThread(Links.Link link, Passage passage) {
