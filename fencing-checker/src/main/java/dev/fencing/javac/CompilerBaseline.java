@@ -9,6 +9,7 @@ import dev.fencing.baseline.Fingerprint;
 import dev.fencing.baseline.Fingerprints;
 import dev.fencing.baseline.SourceView;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Indirection;
 import dev.fencing.sql.Chars;
 import dev.fencing.table.Declarations;
 import java.io.IOException;
@@ -67,12 +68,17 @@ final class CompilerBaseline {
 
     private final BaselineMatcher matcher;
 
+    /** Whether the baseline is that of a build with further modules, which the plugin checks together. */
+    private final boolean isOfLargerBuild;
+
     /** The path that the baseline uses for each source file. */
     private final Map<Path, String> paths = new HashMap<>();
 
     private final Map<String, String> names = new HashMap<>();
 
-    private CompilerBaseline(Baseline baseline, List<Path> roots, List<URI> sources, Declarations tables) {
+    private CompilerBaseline(
+            Baseline baseline, List<Path> roots, List<URI> sources, Declarations tables, boolean isOfLargerBuild) {
+        this.isOfLargerBuild = isOfLargerBuild;
         baseline.entries().stream()
                 .flatMap(entry -> Stream.of(entry.path(), entry.owner().source()))
                 .filter(path -> path.endsWith(".java"))
@@ -87,7 +93,7 @@ final class CompilerBaseline {
     }
 
     static CompilerBaseline none() {
-        return new CompilerBaseline(Baseline.empty(), List.of(), List.of(), Declarations.none());
+        return new CompilerBaseline(Baseline.empty(), List.of(), List.of(), Declarations.none(), false);
     }
 
     /**
@@ -110,7 +116,8 @@ final class CompilerBaseline {
                         BaselineFile.load(file, PRUNE),
                         roots.orElseGet(() -> ancestors(file).toList()),
                         sources,
-                        tables))
+                        tables,
+                        sources.stream().flatMap(each -> file(each).stream()).allMatch(each -> isInModule(each, file))))
                 .orElseGet(CompilerBaseline::none);
     }
 
@@ -122,6 +129,7 @@ final class CompilerBaseline {
         Fingerprints fingerprints = new Fingerprints(source.toString(), Chars.of(text.toString()));
         return matcher.remaining(findings.stream().map(fingerprints::of).toList(), each -> each).stream()
                 .map(Fingerprint::finding)
+                .filter(finding -> !(isOfLargerBuild && dependsOnOtherModules(finding)))
                 // A check has one severity, so only the plugin can show these as warnings.
                 .filter(finding -> !matcher.isAcceptedElsewhere(finding, Set.of()))
                 .map(finding -> matcher.mayHaveMoved(finding)
@@ -130,6 +138,33 @@ final class CompilerBaseline {
                                         + ", which accepts nothing new.")
                         : matcher.explained(finding))
                 .toList();
+    }
+
+    /**
+     * Whether the plugin may find the code correct, so that no baseline could accept it: a job is made only to be
+     * enqueued, or the only caller of a write is a fenced job in a later module. That module's compilation reports any
+     * other caller.
+     */
+    private static boolean dependsOnOtherModules(Finding finding) {
+        return finding.indirection()
+                        .filter(each -> each.role() == Indirection.Role.UNSEEN_USE)
+                        .isPresent()
+                || finding.paths()
+                        .filter(paths -> !paths.entries().isEmpty()
+                                && paths.entries().stream()
+                                        .allMatch(each ->
+                                                each.uncalled() && each.jobs().isEmpty()))
+                        .isPresent();
+    }
+
+    /** Whether the way from a baseline to a source leads through the folder of a module. */
+    private static boolean isInModule(Path source, Path baseline) {
+        return ancestors(baseline)
+                .filter(source::startsWith)
+                .findFirst()
+                .map(root -> root.relativize(source))
+                .filter(below -> below.getNameCount() > 1 && !below.startsWith("src"))
+                .isPresent();
     }
 
     private String nameInBaseline(String source) {

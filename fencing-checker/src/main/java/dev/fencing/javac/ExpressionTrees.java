@@ -303,9 +303,10 @@ final class ExpressionTrees {
         return new Expression.Operation(span, operator(last.getKind()), expressions(new ArrayList<>(operands)));
     }
 
+    /** Baselines hash the operators, so they are spelled as in the plugin's parser. */
     private static String operator(Tree.Kind kind) {
         return switch (kind) {
-            case MINUS -> "-";
+            case MINUS, UNARY_MINUS -> "-";
             case POSTFIX_INCREMENT -> "x++";
             case PREFIX_INCREMENT -> "++x";
             case POSTFIX_DECREMENT -> "x--";
@@ -319,7 +320,17 @@ final class ExpressionTrees {
             case LOGICAL_COMPLEMENT -> "!";
             case CONDITIONAL_AND -> "&&";
             case CONDITIONAL_OR -> "||";
-            case UNARY_MINUS -> "-x";
+            case UNARY_PLUS -> "+";
+            case BITWISE_COMPLEMENT -> "~";
+            case MULTIPLY -> "*";
+            case DIVIDE -> "/";
+            case REMAINDER -> "%";
+            case AND -> "&";
+            case OR -> "|";
+            case XOR -> "^";
+            case LEFT_SHIFT -> "<<";
+            case RIGHT_SHIFT -> ">>";
+            case UNSIGNED_RIGHT_SHIFT -> ">>>";
             default -> kind.name();
         };
     }

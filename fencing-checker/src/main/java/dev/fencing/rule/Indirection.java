@@ -41,7 +41,9 @@ public record Indirection(Role role, Set<String> links, String explanation, List
          * an object is made, and the links name the members that may do so. The set-ups are the places at which the
          * presenting code or its callees are known to.
          */
-        FOREIGN_EPOCH
+        FOREIGN_EPOCH,
+        /** An epoch that is put into an object of another module, of which javac cannot see whether it is presented. */
+        UNSEEN_USE
     }
 
     public Indirection {

@@ -1,17 +1,22 @@
 package dev.fencing.code.checks.claims;
 
 import dev.fencing.budget.Budget;
+import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.checks.file.DeclaredSql;
+import dev.fencing.code.checks.sql.EpochCheck;
+import dev.fencing.code.dataflow.EpochObjects;
 import dev.fencing.code.dataflow.EpochResults;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.resolve.View;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.summary.ClaimContext;
 import dev.fencing.code.summary.WriteClassifier;
+import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.Lambdas;
@@ -19,8 +24,10 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.WriteContext;
+import dev.fencing.rule.context.Origins;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.text.Expansion;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -55,7 +62,35 @@ public final class PresentedEpochs {
     List<MethodState.Passed> passedIn(MethodState body) {
         return Stream.concat(
                         body.passed().stream(), body.handed().stream().flatMap(each -> passed(each, body).stream()))
+                .flatMap(each -> wherePresented(each, body))
                 .toList();
+    }
+
+    /** Moves a finding at a compiled constructor to the calls that present its object, where the plugin reports it. */
+    private Stream<MethodState.Passed> wherePresented(MethodState.Passed made, MethodState body) {
+        if (!(made.source() instanceof Source.Other epoch) || !EpochCheck.makesObjectOfOtherModule(body, made)) {
+            return Stream.of(made);
+        }
+        BodySyntax syntax = body.types().syntax();
+        List<MethodState.Passed> found = new ArrayList<>();
+        for (Expression.Call call : syntax.calls()) {
+            for (Expression argument : call.arguments()) {
+                int position = BodySyntax.position(call.arguments(), argument);
+                syntax.sources().ends(argument).stream()
+                        .filter(end -> end.span().contains(made.at()))
+                        .findAny()
+                        .flatMap(any -> body.callees().of(call))
+                        .filter(callee -> !callee.name().equals(BodySyntax.CONSTRUCTOR)
+                                && new EpochObjects(module).carries(callee, position)
+                                && presents(callee, position))
+                        .ifPresent(callee -> found.add(new MethodState.Passed(
+                                callee.name(),
+                                argument.span(),
+                                Origins.foreign(
+                                        Names.simple(body.types().type(argument).name()), epoch.what()))));
+            }
+        }
+        return found.isEmpty() ? Stream.of(made) : found.stream();
     }
 
     private Optional<MethodState.Passed> passed(MethodState.Handed handed, MethodState body) {
@@ -92,7 +127,7 @@ public final class PresentedEpochs {
         List<Member> bodies = Lambdas.of(module).allBodies(callee);
         List<SqlUse> statements = declared.uses(callee);
         if (bodies.isEmpty() && statements.isEmpty()) {
-            return callee.isFencedWrite();
+            return callee.isFencedWrite() || passesOnInBytecode(key);
         }
         return statements.stream().anyMatch(use -> binds(use, key))
                 || bodies.stream()
@@ -114,6 +149,39 @@ public final class PresentedEpochs {
                 .orElseGet(() -> module.signature(type)
                         .filter(in -> in.type().kind() != TypeDeclaration.Kind.RECORD)
                         .isPresent());
+    }
+
+    /** Bytecode shows no values, but it shows that a method with no other epoch hands one to a fenced write. */
+    private boolean passesOnInBytecode(Argument key) {
+        Callee callee = key.callee();
+        EpochObjects objects = new EpochObjects(module);
+        if (View.of(module) != View.ONE_MODULE
+                || key.position() == EpochResults.RECEIVER
+                || !callee.epochs().isEmpty()
+                || callee.parameterTypes().stream()
+                                .map(StaticType::of)
+                                .filter(objects::carries)
+                                .count()
+                        != 1) {
+            return false;
+        }
+        CallGraph graph = CallGraph.of(module);
+        List<Callee> called = graph.declared(callee.owner(), callee.name()).stream()
+                .filter(each -> module.methods()
+                        .callee(each.in(), each.method())
+                        .parameterTypes()
+                        .equals(callee.parameterTypes()))
+                .map(graph::body)
+                .flatMap(body -> body.syntax().calls().stream().flatMap(call -> body.targets(call).stream()))
+                .map(each -> module.methods().callee(each.in(), each.method()))
+                .filter(each -> !each.name().equals(BodySyntax.CONSTRUCTOR))
+                .toList();
+        return called.stream().noneMatch(each -> each.claims() || objects.carries(StaticType.of(each.result())))
+                && called.stream()
+                        .anyMatch(each -> (each.isFencedWrite()
+                                        && !each.epochs().isEmpty())
+                                || IntStream.range(0, each.parameterTypes().size())
+                                        .anyMatch(i -> objects.carries(each, i) && presents(each, i)));
     }
 
     private boolean presents(MethodState body) {

@@ -2,16 +2,25 @@ package dev.fencing.code.checks.sql;
 
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.library.KotlinLibrary;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.View;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Permissions;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.value.Callee;
 import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.Finding;
 import dev.fencing.rule.FixKind;
+import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.context.Origins;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Checks the origin of the arguments of {@code @FencingEpoch} parameters. */
 public final class EpochCheck {
@@ -35,10 +44,14 @@ public final class EpochCheck {
                                         + "' does not come from the claim: " + other.what() + ".",
                                 Origins.isForeign(other) ? fixForeign(body) : FIX)
                         .fixedBy(Origins.isForeign(other) ? FixKind.OTHER : FixKind.TAKE_EPOCH);
+                Finding finding = problem.in(body.file());
                 findings.add(
                         body.place(),
                         Set.of(),
-                        new FormerReports(body.module()).addTo(problem.in(body.file()), other, body));
+                        makesObjectOfOtherModule(body, passed)
+                                ? finding.through(
+                                        Optional.of(new Indirection(Indirection.Role.UNSEEN_USE, Set.of(), "")))
+                                : new FormerReports(body.module()).addTo(finding, other, body));
             } else if (passed.source() instanceof Source.Unknown
                     && reportsUnknown(body)
                     && !body.place().claims()) {
@@ -75,5 +88,26 @@ public final class EpochCheck {
                 .member()
                 .filter(Permissions.of(body.module())::isCheckedAtCallers)
                 .isEmpty();
+    }
+
+    /** Whether javac sees only that an epoch goes to a compiled constructor or factory. */
+    public static boolean makesObjectOfOtherModule(MethodState body, MethodState.Passed passed) {
+        ProgramIndex module = body.module();
+        if (View.of(module) != View.ONE_MODULE) {
+            return false;
+        }
+        Stream<Callee> constructors = body.handed().stream()
+                .filter(each -> each.at().equals(passed.at()))
+                .map(MethodState.Handed::to)
+                .filter(each -> each.name().equals(BodySyntax.CONSTRUCTOR)
+                        && Names.simple(each.owner()).equals(passed.to()));
+        Stream<Callee> factories = body.types().syntax().calls().stream()
+                .filter(call -> call.name().equals(passed.to()) && call.span().contains(passed.at()))
+                .flatMap(call -> body.callees().of(call).stream())
+                .filter(each -> each.result().equals(each.owner())
+                        && !each.isFencedWrite()
+                        && !each.owner().startsWith("dev.fencing.runtime."));
+        return Stream.concat(constructors, factories)
+                .anyMatch(each -> module.type(each.owner()).isEmpty());
     }
 }
