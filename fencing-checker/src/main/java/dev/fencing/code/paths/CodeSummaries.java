@@ -169,7 +169,8 @@ public final class CodeSummaries {
             return CodeTokens.of(graph, member, List.of(whole));
         }
         Object node = Stream.concat(
-                        syntax.nodes(Statement.class).filter(each -> each.span().contains(at)),
+                        syntax.nodes(Statement.class)
+                                .filter(each -> span(member, each).contains(at)),
                         syntax.nodes(Statement.Catch.class)
                                 .filter(each -> each.span().start() == at.start()))
                 .map(Object.class::cast)
@@ -178,6 +179,14 @@ public final class CodeSummaries {
         // The name of a derived query, such as deleteByState, is its statement.
         return (member.method().body().isEmpty() ? member.method().name() : "")
                 + CodeTokens.of(graph, member, List.of(node));
+    }
+
+    /** Only javac counts the semicolon as a part of a local variable's declaration. */
+    private static Span span(Member member, Statement statement) {
+        Span span = statement.span();
+        return statement instanceof Statement.Local && member.in().file().text().startsWith(";", span.end() - 1)
+                ? new Span(span.start(), span.end() - 1)
+                : span;
     }
 
     /** Returns the expressions of a member by their start, the outermost first. */
