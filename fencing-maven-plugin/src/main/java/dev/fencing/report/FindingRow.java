@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -30,7 +29,7 @@ record FindingRow(
         String fingerprint,
         String legacyFingerprint,
         List<CallChain> chains,
-        Optional<CallChain.Call> related) {
+        List<CallChain.Call> related) {
 
     static final Comparator<FindingRow> BY_POSITION = Comparator.comparing(FindingRow::path)
             .thenComparingInt(FindingRow::line)
@@ -71,7 +70,9 @@ record FindingRow(
                         .map(each -> List.of(CallChain.of(each, paths)))
                         .or(() -> finding.paths().map(each -> CallChain.of(each, paths, lines)))
                         .orElse(List.of()),
-                finding.related().map(each -> new CallChain.Call(each.what(), paths.apply(each.path()), each.line())));
+                finding.related().stream()
+                        .map(each -> new CallChain.Call(each.what(), paths.apply(each.path()), each.line()))
+                        .toList());
     }
 
     /**

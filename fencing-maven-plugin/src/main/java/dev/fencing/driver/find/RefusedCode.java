@@ -152,7 +152,7 @@ final class RefusedCode {
                             : "    SET @fencing_epoch = ?    -- and afterwards: SET @fencing_epoch = NULL"));
         }
         remedy.add(
-                "Outside a job, use a Spring bean with @NonJobWriter and Fencing's runtime, or execute this first in the same transaction:");
+                "Outside a job, use a Spring bean with @NonJobWriter and Fencing's runtime, and call it from another bean. Or execute this first in the same transaction:");
         onPostgreSql.forEach(each -> remedy.add(
                 each
                         ? "    SELECT set_config('fencing.non_job', 'on', true)"

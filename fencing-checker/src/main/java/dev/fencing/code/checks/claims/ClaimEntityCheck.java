@@ -270,7 +270,8 @@ public final class ClaimEntityCheck {
                         + ", or excludes claimed rows, and test its count.";
         if (!claims && mapped.filter(Entity::tracked).isPresent()) {
             fix += " Or let this transaction first load the entity with a locking query on its key and " + value
-                    + ", and give it no new " + value + " or holder.";
+                    + ", and give it no new " + value
+                    + " or holder. Do not catch the failure of a database call after that query, because the lock may then be lost.";
         }
         if (!claims && ManagedEntities.insertsOrUpdates(kind)) {
             fix +=
