@@ -62,6 +62,9 @@ public final class SurveyReport {
                 .forEach(table -> lines.add("  " + (table.isDeclared() ? table.name() + ", " : "") + table.declaration()
                         + " // " + Counted.of(table.otherWriters(), "other writer")));
         more("  ", business.size() - LISTED_TABLES, "more table").ifPresent(lines::add);
+        if (!business.isEmpty() && survey.jobTables().isEmpty()) {
+            lines.add("If your workers claim their jobs from one of these tables, see 'explain claim-tables' instead.");
+        }
         lines.add("");
         if (!survey.unknownEntries().isEmpty()) {
             lines.add("These methods write tables, and may be jobs too: "

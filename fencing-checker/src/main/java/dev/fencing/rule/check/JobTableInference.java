@@ -48,7 +48,8 @@ public final class JobTableInference {
     }
 
     private Optional<Inferred> infer() {
-        List<UpdateShape> claims = updates.stream().filter(this::claims).toList();
+        Predicate<UpdateShape> isClaim = updates.stream().anyMatch(this::claims) ? this::claims : this::startsReapedLease;
+        List<UpdateShape> claims = updates.stream().filter(isClaim).toList();
         return claims.stream()
                 .max(Comparator.comparingLong(
                         claim -> Stream.of(lease(claim), holder(claim), token(claim), status(claim))
@@ -93,6 +94,15 @@ public final class JobTableInference {
                         || (takesExpired && (token.filter(TICKET).isPresent() || takesOver(update)))
                         || namesWorker
                         || (token.isPresent() && isLeftByHolder(update, token.get())));
+    }
+
+    /** A claim by key, after a query has chosen the row, may show only in its reaper. A locked account has no lease. */
+    private boolean startsReapedLease(UpdateShape update) {
+        return status(update).or(() -> holder(update)).isPresent()
+                && lease(update)
+                        .filter(named("lock").negate().and(OF_CLAIM))
+                        .filter(column -> updates.stream().anyMatch(each -> each.asksIfPast(column)))
+                        .isPresent();
     }
 
     /** Whether it also takes a row that already has the status which it sets. A clean-up of old rows does not. */
