@@ -60,6 +60,7 @@ public final class EntityChanges {
     private final FencedEntities entities;
     private final Contexts scopes;
     private final boolean withGetters;
+    private final boolean withCopies;
     private final IdentityHashMap<Object, ReachingUses> variables = new IdentityHashMap<>();
     private final Fixpoint<Member, Integer> savedParameters = new Fixpoint<>(this::findSavedParameters);
     private final Fixpoint<Result, Origin> results = new Fixpoint<>(this::traceResult);
@@ -68,10 +69,11 @@ public final class EntityChanges {
     private @Nullable Set<Member> forcing;
 
     public EntityChanges(CallGraph graph, FencedEntities entities, Contexts scopes) {
-        this(graph, entities, scopes, true);
+        this(graph, entities, scopes, true, false);
     }
 
-    private EntityChanges(CallGraph graph, FencedEntities entities, Contexts scopes, boolean withGetters) {
+    private EntityChanges(CallGraph graph, FencedEntities entities, Contexts scopes, boolean withGetters, boolean withCopies) {
+ this.withCopies = withCopies;
         this.graph = graph;
         this.entities = entities;
         this.scopes = scopes;
@@ -80,7 +82,16 @@ public final class EntityChanges {
 
     /** Returns the same analysis without the defaults and caches that getters fill. It proves nothing. */
     public EntityChanges withoutGetters() {
-        return new EntityChanges(graph, entities, scopes, false);
+        return new EntityChanges(graph, entities, scopes, false, false);
+    }
+
+    /** Returns the same analysis with an origin for each object of which a save would write every column. */
+    public EntityChanges withCopies() {
+        return new EntityChanges(graph, entities, scopes, true, true);
+    }
+
+    boolean findsCopies() {
+        return withCopies;
     }
 
     /** Returns the changes that a member makes, itself or by passing an object to a callee. */

@@ -103,6 +103,14 @@ final class OriginTrace {
                 && field.field().isFinal()
                 && field.field().initializer().orElse(null) instanceof Expression.New)) {
             origins.add(change.from(Source.MANAGED));
+            copy(change);
+        }
+    }
+
+    /** Bytecode mixes its values, and must not find a copy that the same method's source lacks. */
+    private void copy(Change change) {
+        if (analysis.findsCopies() && !body.member().isCompiled()) {
+            origins.add(change.from(Source.COPY));
         }
     }
 
@@ -249,6 +257,9 @@ final class OriginTrace {
     }
 
     private void created(Expression value, List<Expression> parts, Change change) {
+        if (analysis.findsCopies() && !body.type(value).isContainer()) {
+            copy(change);
+        }
         if (includesContents(value, change)) {
             follow(Containers.copiesElements(body.type(value).name()) ? copied(parts, change) : parts, change);
         }

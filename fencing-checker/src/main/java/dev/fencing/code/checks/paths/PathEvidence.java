@@ -3,6 +3,7 @@ package dev.fencing.code.checks.paths;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.entities.OrmCheck;
 import dev.fencing.code.checks.paths.Beginnings.Beginning;
+import dev.fencing.code.entity.EntityChanges;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.Links;
@@ -41,7 +42,7 @@ import java.util.stream.Stream;
 /** Describes the entry points and writes of a finding, for reports and baselines. */
 final class PathEvidence {
 
-    private final OrmAnalysis orm;
+    private final EntityChanges copies;
     private final CallGraph graph;
     private final Paths paths;
 
@@ -49,7 +50,7 @@ final class PathEvidence {
     private final Beginnings beginnings;
 
     PathEvidence(OrmAnalysis orm, Paths paths) {
-        this.orm = orm;
+        this.copies = orm.changes().withCopies();
         this.graph = orm.graph();
         this.beginnings = new Beginnings(graph);
         this.paths = paths;
@@ -93,7 +94,7 @@ final class PathEvidence {
             all = Stream.of(writes.computeIfAbsent(step.key(), key -> summaries.of(step.member(), write, List.of())));
         }
         String operation =
-                operation(reached, new SavedObjects(orm, paths, routes.get(0).step()));
+                operation(reached, new SavedObjects(graph, copies, paths, routes.get(0).step()));
         return all.distinct().map(each -> place(step.member(), at(step).in(each.as(operation))));
     }
 

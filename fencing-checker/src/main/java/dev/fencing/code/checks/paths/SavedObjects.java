@@ -2,7 +2,8 @@ package dev.fencing.code.checks.paths;
 
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.entity.Change;
-import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.entity.EntityChanges;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.paths.Step;
 import dev.fencing.code.resolve.Member;
@@ -16,20 +17,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Tells whether the code below one step saves a new object, also through helpers that take it as a parameter. */
+/** Tells whether the code below one step may save a new or cached object, also through helpers that take it as a parameter. */
 final class SavedObjects {
 
     private record Operand(Step call, int position) {}
 
-    private final OrmAnalysis orm;
+    private final CallGraph graph;
+ private final EntityChanges changes;
     private final Paths paths;
     private final Step top;
 
     /** Only the calls below the step count, because other code may pass other objects to the same helper. */
     private final Map<Member, List<Step>> callers = new HashMap<>();
 
-    SavedObjects(OrmAnalysis orm, Paths paths, Step top) {
-        this.orm = orm;
+    SavedObjects(CallGraph graph, EntityChanges changes, Paths paths, Step top) {
+        this.graph = graph;
+this.changes = changes;
         this.paths = paths;
         this.top = top;
     }
@@ -42,9 +45,9 @@ final class SavedObjects {
             if (!(next.call().at() instanceof Expression.Call call)) {
                 continue;
             }
-            TypedBody body = orm.graph().body(member);
-            Set<Change.Origin> origins = orm.changes().origins(body, body.operands(call, next.position(), false));
-            if (origins.isEmpty()) {
+            TypedBody body = graph.body(member);
+            Set<Change.Origin> origins = changes.origins(body, body.operands(call, next.position(), false));
+            if (origins.isEmpty() || origins.stream().anyMatch(each -> each.source() == Change.Source.COPY)) {
                 return true;
             }
             for (Change.Origin origin : origins) {
