@@ -8,5 +8,7 @@ public enum FixKind {
     COMPLETE_STATEMENT,
     /** A migration or script has no claim, so its write needs an allowance. */
     ALLOW_WRITE,
+    /** A method must hold a job's row before it changes the entity. That mends all its changes at once. */
+    HOLD_ROW,
     OTHER
 }

@@ -72,8 +72,9 @@ public final class EntityChanges {
         this(graph, entities, scopes, true, false);
     }
 
-    private EntityChanges(CallGraph graph, FencedEntities entities, Contexts scopes, boolean withGetters, boolean withCopies) {
- this.withCopies = withCopies;
+    private EntityChanges(
+            CallGraph graph, FencedEntities entities, Contexts scopes, boolean withGetters, boolean withCopies) {
+        this.withCopies = withCopies;
         this.graph = graph;
         this.entities = entities;
         this.scopes = scopes;

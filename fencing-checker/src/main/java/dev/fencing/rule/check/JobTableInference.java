@@ -48,7 +48,8 @@ public final class JobTableInference {
     }
 
     private Optional<Inferred> infer() {
-        Predicate<UpdateShape> isClaim = updates.stream().anyMatch(this::claims) ? this::claims : this::startsReapedLease;
+        Predicate<UpdateShape> isClaim =
+                updates.stream().anyMatch(this::claims) ? this::claims : this::startsReapedLease;
         List<UpdateShape> claims = updates.stream().filter(isClaim).toList();
         return claims.stream()
                 .max(Comparator.comparingLong(

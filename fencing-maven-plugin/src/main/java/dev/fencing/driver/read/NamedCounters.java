@@ -112,7 +112,7 @@ public record NamedCounters(
     public static String advice(GuardedTable table) {
         return "No shared counter is named, so each job name counts its own epochs, and the rows of " + table.name()
                 + " can refuse a second job or a renamed one. Set fencing.runtime.shared-counter=job_epoch, or build the JobTable with sharedCounter(\"job_epoch\"), and run this again."
- + " With your own claim table, let the claim take its epoch from a sequence instead.";
+                + " With your own claim table, let the claim take its epoch from a sequence instead.";
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.ModuleConfig;
 import dev.fencing.driver.read.InputState;
 import dev.fencing.driver.read.KotlinFiles;
+import dev.fencing.report.RepeatedChanges;
 import dev.fencing.report.Report;
 import dev.fencing.report.ReportedFinding;
 import dev.fencing.rule.Finding;
@@ -73,10 +74,10 @@ public record CheckedModule(
                         || each.finding().indirection().isPresent())
                 .forEach(each -> changed.put(each.fingerprint().finding(), each));
         return new Report(
-                report.shown().stream()
+                RepeatedChanges.joined(report.shown().stream()
                         .filter(each -> !suppressed.contains(each.finding()))
                         .map(each -> changed.getOrDefault(each.finding(), each))
-                        .toList(),
+                        .toList()),
                 report.shown().stream()
                         .filter(each -> suppressed.contains(each.finding()))
                         .toList(),

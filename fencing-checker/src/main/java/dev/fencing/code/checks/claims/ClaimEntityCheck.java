@@ -21,11 +21,13 @@ import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.state.Allowance;
 import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.context.Protocols;
@@ -291,9 +293,12 @@ public final class ClaimEntityCheck {
                 at.start(),
                 WriteSite.Status.VIOLATING,
                 rule.id());
-        findings.add(findings.add(member, rule, at, table.name(), message, fix)
-                .map(Allowance::reason)
-                .map(site::allowed)
-                .orElse(site));
+        Problem problem = new Problem(rule, at, Optional.of(table.name().toString()), message, Optional.of(fix))
+                .fixedBy(kind.equals("DIRTY CHECK") ? FixKind.HOLD_ROW : FixKind.OTHER);
+        findings.add(
+                findings.add(findings.allowances(member), problem.in(member.in().file()))
+                        .map(Allowance::reason)
+                        .map(site::allowed)
+                        .orElse(site));
     }
 }

@@ -93,8 +93,8 @@ final class PathEvidence {
         } else {
             all = Stream.of(writes.computeIfAbsent(step.key(), key -> summaries.of(step.member(), write, List.of())));
         }
-        String operation =
-                operation(reached, new SavedObjects(graph, copies, paths, routes.get(0).step()));
+        String operation = operation(
+                reached, new SavedObjects(graph, copies, paths, routes.get(0).step()));
         return all.distinct().map(each -> place(step.member(), at(step).in(each.as(operation))));
     }
 

@@ -1,8 +1,8 @@
 package dev.fencing.code.checks.paths;
 
+import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.entity.Change;
-import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.entity.EntityChanges;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.paths.Step;
@@ -17,13 +17,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Tells whether the code below one step may save a new or cached object, also through helpers that take it as a parameter. */
+/**
+ * Tells whether the code below one step may save a new or cached object, also through helpers that take it as a
+ * parameter.
+ */
 final class SavedObjects {
 
     private record Operand(Step call, int position) {}
 
     private final CallGraph graph;
- private final EntityChanges changes;
+    private final EntityChanges changes;
     private final Paths paths;
     private final Step top;
 
@@ -32,7 +35,7 @@ final class SavedObjects {
 
     SavedObjects(CallGraph graph, EntityChanges changes, Paths paths, Step top) {
         this.graph = graph;
-this.changes = changes;
+        this.changes = changes;
         this.paths = paths;
         this.top = top;
     }
