@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 public final class JobTableInference {
 
-    /** @param hasToken whether the table has an epoch or a ticket; otherwise the declaration names one to add */
+    /** A job table. If it has no epoch or ticket, its declaration names a column to add. */
     public record Inferred(ClaimTable table, boolean hasToken, List<SeenUpdate> claims) {}
 
     // Names only tell which column plays which part. The check never uses them.
