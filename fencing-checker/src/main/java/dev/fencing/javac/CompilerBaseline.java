@@ -8,6 +8,7 @@ import dev.fencing.baseline.BaselineMatcher;
 import dev.fencing.baseline.Fingerprint;
 import dev.fencing.baseline.Fingerprints;
 import dev.fencing.baseline.SourceView;
+import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
 import dev.fencing.sql.Chars;
@@ -28,6 +29,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.util.Elements;
 
 /**
  * The baseline of one compilation. javac does not know the root of the build, so the file is looked up in the folders
@@ -122,14 +125,14 @@ final class CompilerBaseline {
     }
 
     /** Returns the findings that the baseline does not suppress. Each finding must be passed only once. */
-    List<Finding> newFindings(URI source, CharSequence text, List<Finding> findings) {
+    List<Finding> newFindings(URI source, CharSequence text, List<Finding> findings, Elements classes) {
         if (findings.isEmpty()) {
             return findings;
         }
         Fingerprints fingerprints = new Fingerprints(source.toString(), Chars.of(text.toString()));
         return matcher.remaining(findings.stream().map(fingerprints::of).toList(), each -> each).stream()
                 .map(Fingerprint::finding)
-                .filter(finding -> !(isOfLargerBuild && dependsOnOtherModules(finding)))
+                .filter(finding -> !(isOfLargerBuild && dependsOnOtherModules(finding, classes)))
                 // A check has one severity, so only the plugin can show these as warnings.
                 .filter(finding -> !matcher.isAcceptedElsewhere(finding, Set.of()))
                 .map(finding -> matcher.mayHaveMoved(finding)
@@ -145,16 +148,28 @@ final class CompilerBaseline {
      * enqueued, or the only caller of a write is a fenced job in a later module. That module's compilation reports any
      * other caller.
      */
-    private static boolean dependsOnOtherModules(Finding finding) {
+    private static boolean dependsOnOtherModules(Finding finding, Elements classes) {
         return finding.indirection()
                         .filter(each -> each.role() == Indirection.Role.UNSEEN_USE)
                         .isPresent()
                 || finding.paths()
                         .filter(paths -> !paths.entries().isEmpty()
                                 && paths.entries().stream()
-                                        .allMatch(each ->
-                                                each.uncalled() && each.jobs().isEmpty()))
+                                        .allMatch(each -> each.uncalled()
+                                                && each.jobs().isEmpty()
+                                                && beginsInVisibleClass(each, classes)))
                         .isPresent();
+    }
+
+    /** Whether another module can call the class in which a path begins, directly or through a supertype. */
+    private static boolean beginsInVisibleClass(CallPaths.Entry entry, Elements classes) {
+        return entry.calls().stream()
+                .findFirst()
+                .map(start -> classes.getTypeElement(start.type()))
+                .filter(type -> type.getModifiers().contains(Modifier.PUBLIC)
+                        || !type.getInterfaces().isEmpty()
+                        || !Object.class.getName().equals(String.valueOf(type.getSuperclass())))
+                .isPresent();
     }
 
     /** Whether the way from a baseline to a source leads through the folder of a module. */

@@ -52,7 +52,7 @@ public abstract class FencingCheck extends BugChecker implements CompilationUnit
                 .toList();
         Compilation.of(state)
                 .baseline()
-                .newFindings(unit.getSourceFile().toUri(), source, own)
+                .newFindings(unit.getSourceFile().toUri(), source, own, state.getElements())
                 .forEach(finding -> state.reportMatch(description(finding, source)));
         return Description.NO_MATCH;
     }
