@@ -1,11 +1,11 @@
 package dev.fencing.code.summary;
 
+import dev.fencing.code.locks.Locks;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.MethodState;
-import dev.fencing.code.transaction.Locks;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;

@@ -1,10 +1,10 @@
 package dev.fencing.code.summary;
 
+import dev.fencing.code.locks.LockedValues;
+import dev.fencing.code.locks.Locks;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.MethodState;
-import dev.fencing.code.transaction.LockedValues;
-import dev.fencing.code.transaction.Locks;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;

@@ -1,9 +1,9 @@
 package dev.fencing.code.checks.claims;
 
 import dev.fencing.code.checks.file.DeclaredSql;
+import dev.fencing.code.locks.LockedValues;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.state.MethodState;
-import dev.fencing.code.transaction.LockedValues;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;

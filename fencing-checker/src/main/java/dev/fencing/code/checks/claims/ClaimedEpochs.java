@@ -2,9 +2,9 @@ package dev.fencing.code.checks.claims;
 
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Transactions;
+import dev.fencing.code.locks.LockedValues;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.MethodState;
-import dev.fencing.code.transaction.LockedValues;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;

@@ -5,7 +5,6 @@ import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.state.EnclosingMember;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Problem;
-import dev.fencing.code.transaction.TransactionFlow;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse;
@@ -23,7 +22,7 @@ public final class FencedTransactions {
 
     private final SourceFile file;
     private final SqlParser parser;
-    private final Optional<TransactionFlow> flow;
+    private final Optional<FencedConnections> flow;
 
     public FencedTransactions(ProgramIndex module, SourceFile file) {
         this.file = file;
@@ -33,7 +32,7 @@ public final class FencedTransactions {
                         .anyMatch(text -> SourceText.contains(file, text))
                 || (file.text().contains("connection")
                         && SourceText.code(file, SourceText.all(file)).contains(".connection("));
-        this.flow = relevant ? Optional.of(new TransactionFlow(module, file)) : Optional.empty();
+        this.flow = relevant ? Optional.of(new FencedConnections(module, file)) : Optional.empty();
     }
 
     public boolean covers(Span call) {

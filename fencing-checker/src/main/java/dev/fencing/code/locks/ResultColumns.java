@@ -1,4 +1,4 @@
-package dev.fencing.code.transaction;
+package dev.fencing.code.locks;
 
 import dev.fencing.budget.Budget;
 import dev.fencing.code.library.QueryResults;

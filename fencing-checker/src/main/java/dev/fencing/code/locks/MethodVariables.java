@@ -1,4 +1,4 @@
-package dev.fencing.code.transaction;
+package dev.fencing.code.locks;
 
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.LocalVariable;

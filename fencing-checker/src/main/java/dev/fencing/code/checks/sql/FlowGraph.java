@@ -1,4 +1,4 @@
-package dev.fencing.code.transaction;
+package dev.fencing.code.checks.sql;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package dev.fencing.code.transaction;
+package dev.fencing.code.checks.sql;
 
 import dev.fencing.code.library.ConnectionWrappers;
 import dev.fencing.code.library.FencingRuntime;
@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * <p>The analysis is flow-insensitive: a local variable, or a parameter of a private method, holds that connection only
  * if every value assigned or passed to it does. A field never does.
  */
-public final class TransactionFlow {
+final class FencedConnections {
 
     private static final Object UNKNOWN = new Object();
 
@@ -51,7 +51,7 @@ public final class TransactionFlow {
     private final Set<Span> fenced = new HashSet<>();
     private final List<Span> commits = new ArrayList<>();
 
-    public TransactionFlow(ProgramIndex module, SourceFile file) {
+    FencedConnections(ProgramIndex module, SourceFile file) {
         this.scopes = new BodySyntax(file.types());
         for (Member member : module.mentions().members(file)) {
             BodyTypes types = BodyTypes.in(module, member);
@@ -108,12 +108,12 @@ public final class TransactionFlow {
     }
 
     /** Whether the call or argument at this position is executed in a fenced transaction. */
-    public boolean isFenced(Span at) {
+    boolean isFenced(Span at) {
         return fenced.contains(at);
     }
 
     /** Returns the calls that may commit a fenced transaction before its claim is checked. */
-    public List<Span> commits() {
+    List<Span> commits() {
         return List.copyOf(commits);
     }
 

@@ -1,0 +1,5 @@
+/** Traces the values that a statement binds back to the locking query that has read them. */
+@NullMarked
+package dev.fencing.code.locks;
+
+import org.jspecify.annotations.NullMarked;
