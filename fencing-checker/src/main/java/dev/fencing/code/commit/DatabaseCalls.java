@@ -1,9 +1,7 @@
 package dev.fencing.code.commit;
 
-import dev.fencing.code.library.ConnectionWrappers;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Operation;
-import dev.fencing.code.library.QueryResults;
 import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.StaticType;
@@ -17,57 +15,10 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Evaluates the calls that run statements. */
+/** Sends statements, and the changes of entities, to the {@link Goal}, each on its connection. */
 record DatabaseCalls(Interpreter run) {
-
-    /** Returns the database object that a call's result is made from: its receiver, or what a wrapper is given. */
-    Tracked.Handle handleOf(SourceCalls.Invocation call, StaticType type) {
-        Set<Site> own = call.sites().stream()
-                .filter(site -> !run.model.changesEntity(call.frame().body(), call.call(), site))
-                .collect(Collectors.toSet());
-        Tracked.Handle handle =
-                wraps(call) ? call.arguments().get(0).handle() : call.receiver().handle();
-        Set<Site> prepared = call.arguments().stream()
-                .map(each -> each.handle().prepared())
-                .reduce(ClaimId.union(handle.prepared(), own), ClaimId::union);
-        return (Containers.isValue(type.name()) && !type.guessed()) || QueryResults.readsColumn(call.name())
-                ? Tracked.Handle.NONE
-                : new Tracked.Handle(connectionOfResult(call, type, handle.connection()), handle.context(), prepared);
-    }
-
-    private static ConnectionId connectionOfResult(SourceCalls.Invocation call, StaticType type, ConnectionId given) {
-        if (given.isNone() || !call.frame().body().targets(call.call()).isEmpty()) {
-            return ConnectionId.NONE;
-        }
-        return !wraps(call) && StatementApis.leadsToPool(call.name(), type.name()) ? ConnectionId.UNKNOWN : given;
-    }
-
-    private static boolean wraps(SourceCalls.Invocation call) {
-        return !call.arguments().isEmpty() && ConnectionWrappers.wraps(call.owner(), call.name());
-    }
-
-    /** Code that is not followed may commit on a connection that it is given. */
-    State handOver(SourceCalls.Invocation call, State state) {
-        run.goal.handedOver(call);
-        boolean isGiven = IntStream.range(
-                        0,
-                        Math.min(
-                                call.arguments().size(), call.call().arguments().size()))
-                .anyMatch(i -> !List.of(ConnectionId.NONE, call.receiver().connection())
-                                .contains(call.arguments().get(i).connection())
-                        && !StatementApis.isPartOfStatement(call.frame()
-                                .body()
-                                .type(call.call().arguments().get(i))
-                                .name()));
-        return isGiven && !wraps(call) && run.goal.followsDatabase()
-                ? run.mayCommit(
-                        state,
-                        Gap.mayCommit(call.name() + "() in " + call.frame().name()))
-                : state;
-    }
 
     /** The change of an entity is written by the persistence context that has loaded it. */
     State changeEntity(Frame frame, Expression change, Tracked entity, List<Tracked> operands, State state) {
@@ -95,14 +46,6 @@ record DatabaseCalls(Interpreter run) {
                                 Tracked.from(operands).claims(),
                                 List.of()),
                         state);
-    }
-
-    static Tracked loaded(Frame frame, Tracked value) {
-        return value.asExact(false)
-                .with(new Tracked.Handle(
-                        value.connection(),
-                        frame.scope().context(),
-                        value.handle().prepared()));
     }
 
     /** Runs a statement that a library's method is given. */
@@ -213,7 +156,7 @@ record DatabaseCalls(Interpreter run) {
         Set<Site> sites = call.operands().stream()
                 .map(each -> each.handle().prepared())
                 .reduce(ClaimId.union(call.sites(), frame.call().sites()), ClaimId::union);
-        Tracked value = loaded(frame, Tracked.from(call.operands()));
+        Tracked value = Handles.loaded(frame, Tracked.from(call.operands()));
         boolean isLate = sites.stream().anyMatch(Site::managed)
                 && connection.equals(frame.scope().thread());
         UnaryOperator<State> commits = state -> roles.stream().anyMatch(StatementRole::mayCommit)

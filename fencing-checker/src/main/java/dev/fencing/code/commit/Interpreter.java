@@ -48,6 +48,7 @@ final class Interpreter {
     final SourceCalls calls = new SourceCalls(this);
     final LibraryCalls libraries = new LibraryCalls(this);
     final DatabaseCalls database = new DatabaseCalls(this);
+    final Handles handles = new Handles(this);
     final ConnectionCalls connections = new ConnectionCalls(this);
     final Failures failures = new Failures(this);
     final Identities identities = new Identities(this);

@@ -37,7 +37,7 @@ record LibraryCalls(Interpreter run) {
     /** Any other method may throw, and may run its callbacks at any time. */
     List<State.Result> unknown(SourceCalls.Invocation call, State entry) {
         Frame frame = call.frame();
-        State state = run.database.handOver(call, run.escape(frame, call.arguments(), entry));
+        State state = run.handles.handOver(call, run.escape(frame, call.arguments(), entry));
         state = run.database.changeEntity(frame, call.call(), call.receiver(), call.operands(), state);
         if (!run.model.sql().logs(frame.body(), call.call())
                 && frame.body().field(call.call()).isEmpty()) {
@@ -63,7 +63,7 @@ record LibraryCalls(Interpreter run) {
         Frame frame = call.frame();
         Tracked receiver = call.receiver();
         boolean creates = call.name().equals(BodySyntax.CONSTRUCTOR);
-        Tracked.Handle handle = run.database.handleOf(call, type);
+        Tracked.Handle handle = run.handles.ofResult(call, type);
         if (call.arguments().isEmpty() && !isStatic) {
             boolean measures = Callbacks.flow(call.name()) == Callbacks.Flow.MEASURE;
             State.Result part =

@@ -287,7 +287,7 @@ record SourceCalls(Interpreter run) {
                 invocation.receiver(),
                 invocation.operands(),
                 run.escape(frame, invocation.arguments(), entry));
-        state = run.database.handOver(invocation, state);
+        state = run.handles.handOver(invocation, state);
         boolean queries = run.model.has(target, Effect.DATABASE);
         if (target.isCompiled() && queries) {
             state = run.mayCommit(state, Gap.UNFOLLOWED);
@@ -301,7 +301,7 @@ record SourceCalls(Interpreter run) {
                 && run.model.buffers().areReadBy(target)) {
             result = result.with(result.value().ofEarlierJob());
         }
-        return List.of(queries ? result.with(DatabaseCalls.loaded(frame, result.value())) : result);
+        return List.of(queries ? result.with(Handles.loaded(frame, result.value())) : result);
     }
 
     /** The result of a claim method is a new claim. A bare epoch belongs together with the key that was claimed. */
