@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param indirection the foreign keys and triggers through which it reaches the table, for internal use
  * @param passesGuards whether it sets the epoch, or a non-job writer makes it, for internal use
  * @param cover what the paths to it have shown, for internal use
+ * @param effect what it does to existing rows, for internal use
  */
 public record WriteSite(
         String table,
@@ -23,7 +24,8 @@ public record WriteSite(
         String note,
         Optional<Indirection> indirection,
         boolean passesGuards,
-        Cover cover) {
+        Cover cover,
+        Effect effect) {
 
     private static final String NON_JOB = "Not a job: ";
 
@@ -37,7 +39,7 @@ public record WriteSite(
             String note,
             Optional<Indirection> indirection,
             boolean passesGuards) {
-        this(table, kind, path, start, status, note, indirection, passesGuards, Cover.UNKNOWN);
+        this(table, kind, path, start, status, note, indirection, passesGuards, Cover.UNKNOWN, Effect.OTHER);
     }
 
     /** Creates a write of which it is not known that guards accept it. */
@@ -54,7 +56,7 @@ public record WriteSite(
 
     /** Returns a copy with this value of {@link #passesGuards}. For internal use. */
     public WriteSite passing(boolean passes) {
-        return new WriteSite(table, kind, path, start, status, note, indirection, passes, cover);
+        return new WriteSite(table, kind, path, start, status, note, indirection, passes, cover, effect);
     }
 
     /** Creates a write whose statement names the table. */
@@ -64,7 +66,8 @@ public record WriteSite(
 
     /** Returns a copy with the status {@link Status#ALLOWED}, and with {@code reason} as its note. */
     public WriteSite allowed(String reason) {
-        return new WriteSite(table, kind, path, start, Status.ALLOWED, reason, indirection, passesGuards, cover);
+        return new WriteSite(
+                table, kind, path, start, Status.ALLOWED, reason, indirection, passesGuards, cover, effect);
     }
 
     /** Returns a copy that is exempt, because this later migration starts the protection. For internal use. */
@@ -84,7 +87,25 @@ public record WriteSite(
 
     /** Returns a copy with this value of {@link #cover}. For internal use. */
     public WriteSite coveredBy(Cover other) {
-        return new WriteSite(table, kind, path, start, status, note, indirection, passesGuards, other);
+        return new WriteSite(table, kind, path, start, status, note, indirection, passesGuards, other, effect);
+    }
+
+    /** Returns a copy with this value of {@link #effect}. For internal use. */
+    public WriteSite having(Effect other) {
+        return new WriteSite(table, kind, path, start, status, note, indirection, passesGuards, cover, other);
+    }
+
+    /** What a write does to existing rows, which decides the guard that it meets. For internal use. */
+    public enum Effect {
+        UPDATE,
+        /** An update whose columns a library chooses. It may write back the epoch that it has read. */
+        GENERATED_UPDATE,
+        DELETE,
+        TRUNCATE,
+        /** Any other DDL, which fires no trigger. */
+        DDL,
+        /** It inserts, may insert, or is not known. */
+        OTHER
     }
 
     /** Why the paths to a write are accepted. For internal use. */

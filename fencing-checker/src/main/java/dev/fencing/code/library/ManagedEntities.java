@@ -112,6 +112,10 @@ public final class ManagedEntities {
         return method.matches("(save|merge|upsert|insertOrUpdate).*");
     }
 
+    public static boolean updates(String method) {
+        return method.startsWith("update");
+    }
+
     public static boolean deletes(String method) {
         return method.startsWith("delete") || method.startsWith("remove");
     }

@@ -4,6 +4,7 @@ import dev.fencing.code.library.Library;
 import dev.fencing.code.library.Operation.Language;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.Bindings;
+import dev.fencing.rule.WriteSite.Effect;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.sql.BoundValue;
@@ -110,6 +111,7 @@ public final class SqlUse {
     private final Set<Span> discarded = new LinkedHashSet<>();
     private Optional<String> generated = Optional.empty();
     private Optional<String> kind = Optional.empty();
+    private Optional<Effect> effect = Optional.empty();
     private List<TableName> among = List.of();
     private List<TableName> beside = List.of();
     private boolean amongAll;
@@ -136,6 +138,7 @@ public final class SqlUse {
                 new SqlUse(filled, call, run, Optional.empty(), generated.isPresent() ? language : Language.UNKNOWN);
         use.generated = generated;
         use.kind = kind;
+        use.effect = effect;
         use.amongAll = amongAll;
         return use;
     }
@@ -246,8 +249,14 @@ public final class SqlUse {
     }
 
     /** Notes that the string represents generated SQL. {@code what} describes the write in messages. */
-    public void generated(String what) {
+    public void generated(String what, Effect does) {
         generated = Optional.of(what);
+        effect = Optional.of(does);
+    }
+
+    /** Returns what the generated SQL does, which its stand-in does not show. */
+    public Optional<Effect> effect() {
+        return effect;
     }
 
     public Optional<String> generated() {

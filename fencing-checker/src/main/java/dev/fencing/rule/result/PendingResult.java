@@ -1,6 +1,7 @@
 package dev.fencing.rule.result;
 
 import dev.fencing.rule.Indirection;
+import dev.fencing.rule.WriteSite.Effect;
 import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.message.WriteKindNames;
 import dev.fencing.rule.parse.ParsedScript;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  * @param diagnostic the violation; empty if the write is correct
  * @param indirection the foreign keys and triggers that it concerns
  * @param setsEpoch whether it is an update that assigns the table's epoch or sequence column
+ * @param effect what it does to existing rows
  */
 public record PendingResult(
         ParsedScript script,
@@ -35,7 +37,8 @@ public record PendingResult(
         Optional<String> kind,
         Optional<Diagnostic> diagnostic,
         Optional<Indirection> indirection,
-        boolean setsEpoch) {
+        boolean setsEpoch,
+        Effect effect) {
 
     public PendingResult {
         extents = List.copyOf(extents);
@@ -60,7 +63,8 @@ public record PendingResult(
                 kind,
                 diagnostic,
                 Optional.empty(),
-                false);
+                false,
+                Effect.OTHER);
     }
 
     /** Creates the result for a write. Its range runs from the verb to the end of the table name. */
@@ -76,7 +80,33 @@ public record PendingResult(
         }
         int start = ParsedScript.start(write.at());
         int end = Math.max(start, ParsedScript.end(last));
-        return new PendingResult(step, start, end, step.statement().extentOf(write), tables, kind, diagnostic);
+        List<Extent> extents = List.of(Extent.of(step.statement().extentOf(write)));
+        return new PendingResult(
+                step.script(),
+                step.index(),
+                start,
+                end,
+                extents,
+                tables,
+                kind,
+                diagnostic,
+                Optional.empty(),
+                false,
+                effect(write));
+    }
+
+    private static Effect effect(Write write) {
+        if (write instanceof Write.Update) {
+            return Effect.UPDATE;
+        }
+        // REPLACE deletes the row that it replaces.
+        if (write instanceof Write.Delete || write.at().is(0, "REPLACE")) {
+            return Effect.DELETE;
+        }
+        if (write instanceof Write.ToTable toTable && WriteKindNames.isDdl(toTable)) {
+            return write.at().is(0, "TRUNCATE") ? Effect.TRUNCATE : Effect.DDL;
+        }
+        return Effect.OTHER;
     }
 
     /** Creates the result for a schema change. Its range covers the first three tokens. */
@@ -88,16 +118,27 @@ public record PendingResult(
 
     public PendingResult with(Optional<String> newKind, Optional<Diagnostic> newDiagnostic) {
         return new PendingResult(
-                script, statement, start, end, extents, tables, newKind, newDiagnostic, indirection, setsEpoch);
+                script, statement, start, end, extents, tables, newKind, newDiagnostic, indirection, setsEpoch, effect);
     }
 
     public PendingResult through(Indirection other) {
         return new PendingResult(
-                script, statement, start, end, extents, tables, kind, diagnostic, Optional.of(other), setsEpoch);
+                script,
+                statement,
+                start,
+                end,
+                extents,
+                tables,
+                kind,
+                diagnostic,
+                Optional.of(other),
+                setsEpoch,
+                effect);
     }
 
     public PendingResult settingEpoch(boolean sets) {
-        return new PendingResult(script, statement, start, end, extents, tables, kind, diagnostic, indirection, sets);
+        return new PendingResult(
+                script, statement, start, end, extents, tables, kind, diagnostic, indirection, sets, effect);
     }
 
     /**
@@ -120,7 +161,8 @@ public record PendingResult(
                 kind,
                 diagnostic,
                 Indirection.ofAll(Stream.of(indirection, other.indirection)),
-                setsEpoch && other.setsEpoch);
+                setsEpoch && other.setsEpoch,
+                effect);
     }
 
     /** Compares by identity, because two separate writes may have the same result. */

@@ -82,14 +82,15 @@ public final class ScriptFindings {
                 : result.tables().stream().map(TableName::toString).toList();
         return tables.stream()
                 .map(table -> new WriteSite(
-                        table,
-                        kind,
-                        script.path(),
-                        result.start(),
-                        status,
-                        note,
-                        result.indirection(),
-                        result.setsEpoch()))
+                                table,
+                                kind,
+                                script.path(),
+                                result.start(),
+                                status,
+                                note,
+                                result.indirection(),
+                                result.setsEpoch())
+                        .having(result.effect()))
                 .toList();
     }
 }

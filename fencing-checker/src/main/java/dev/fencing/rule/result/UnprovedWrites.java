@@ -55,7 +55,8 @@ public final class UnprovedWrites {
                     rule, site.path(), site.start(), end, Optional.of(site.table()), message, Optional.of(fix)));
             sites.add(new WriteSite(
                             site.table(), site.kind(), site.path(), site.start(), WriteSite.Status.VIOLATING, rule.id())
-                    .passing(site.passesGuards()));
+                    .passing(site.passesGuards())
+                    .having(site.effect()));
         }
         return new CheckResult(findings, sites);
     }

@@ -62,7 +62,8 @@ public final class KotlinFindings {
                                         site.note(),
                                         site.indirection(),
                                         site.passesGuards(),
-                                        site.cover()))
+                                        site.cover(),
+                                        site.effect()))
                                 .toList());
     }
 

@@ -106,24 +106,21 @@ final class RefusedCode {
     }
 
     private static Need need(WriteSite site, GuardedTable.Order order, boolean onPostgreSql) {
-        String kind = site.kind();
         if (order == GuardedTable.Order.COUNTER || site.cover() == WriteSite.Cover.UNCALLED) {
             return Need.NOTHING;
-        } else if (kind.equals("TRUNCATE")) {
-            return onPostgreSql ? Need.DELETE : Need.NOTHING;
-        } else if (order == GuardedTable.Order.TRANSACTION) {
-            return !kind.matches("ALTER.*|CREATE.*|DROP.*") ? Need.MARK : Need.NOTHING;
-        } else if (kind.matches("DELETE|REPLACE|(?:delete|remove).*")) {
-            return Need.MARK;
         }
-        // Only PostgreSQL can tell that an update of a reentrant table left the epoch out.
         boolean isStrict = order == GuardedTable.Order.STRICT;
-        return (kind.equals("UPDATE") && (isStrict || onPostgreSql))
-                        || (isStrict
-                                && site.status() != WriteSite.Status.FENCED
-                                && kind.matches("DIRTY CHECK|update.*"))
-                ? Need.NEW_EPOCH
-                : Need.NOTHING;
+        boolean hasEpoch = order != GuardedTable.Order.TRANSACTION;
+        Need ofAnyWrite = hasEpoch ? Need.NOTHING : Need.MARK;
+        return switch (site.effect()) {
+            case DDL -> Need.NOTHING;
+            case TRUNCATE -> onPostgreSql ? Need.DELETE : Need.NOTHING;
+            case DELETE -> Need.MARK;
+            // Only PostgreSQL can tell that an update of a reentrant table left the epoch out.
+            case UPDATE -> isStrict || (hasEpoch && onPostgreSql) ? Need.NEW_EPOCH : ofAnyWrite;
+            case GENERATED_UPDATE -> isStrict && site.status() != WriteSite.Status.FENCED ? Need.NEW_EPOCH : ofAnyWrite;
+            case OTHER -> ofAnyWrite;
+        };
     }
 
     private static Finding finding(String table, List<Refused> refused, Set<Boolean> onPostgreSql, boolean enforces) {

@@ -107,8 +107,7 @@ public final class GuardedSession {
     void run(WriteSite site) {
         for (GuardedTable table : tables.guarded().values()) {
             boolean always = table.order() == GuardedTable.Order.TRANSACTION
-                    || (table.order() != GuardedTable.Order.COUNTER
-                            && site.kind().equals("DELETE"));
+                    || (table.order() != GuardedTable.Order.COUNTER && site.effect() == WriteSite.Effect.DELETE);
             if (always && table.name().toString().equals(site.table())) {
                 guardOf(table)
                         .filter(guard -> !marks.isNonJobWriter(guard.function().isPresent()))

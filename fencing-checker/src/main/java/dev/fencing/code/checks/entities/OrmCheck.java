@@ -36,6 +36,7 @@ import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.WriteSite.Effect;
 import dev.fencing.sql.StatementDigest;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
@@ -57,16 +58,17 @@ public final class OrmCheck {
     /** How a write appears in the report and in a finding. */
     private record Wording(
             String kind,
+            Effect effect,
             Rule rule,
             String subject,
             Optional<Indirection> indirection,
             List<StatementDigest> statements) {
-        Wording(String kind, Rule rule, String subject, Optional<Indirection> indirection) {
-            this(kind, rule, subject, indirection, List.of());
+        Wording(String kind, Effect effect, Rule rule, String subject, Optional<Indirection> indirection) {
+            this(kind, effect, rule, subject, indirection, List.of());
         }
 
         Wording(String kind, Rule rule, String subject) {
-            this(kind, rule, subject, Optional.empty());
+            this(kind, Effect.OTHER, rule, subject, Optional.empty());
         }
     }
 
@@ -205,8 +207,10 @@ public final class OrmCheck {
         }
         Wording wording = new Wording(
                 use.generated().orElseThrow(),
+                use.effect().orElseThrow(),
                 known ? Rule.UnfencedWrite : Rule.UnverifiableWrite,
-                known ? "This call writes" : "This call may write");
+                known ? "This call writes" : "This call may write",
+                Optional.empty());
         Set<String> names = own.stream()
                 .flatMap(table -> Stream.concat(
                         Stream.of(table.name().name()), orm.declarations().aliases(table.name()).stream()))
@@ -269,6 +273,7 @@ public final class OrmCheck {
                                 .map(each -> objects.saved(at.member(), at.at(), each))),
                 new Wording(
                         method,
+                        use.effect().orElseThrow(),
                         Rule.IndirectWrite,
                         known.isPresent() ? "This call also writes" : "This call may also write",
                         Optional.of(how)),
@@ -370,6 +375,7 @@ public final class OrmCheck {
                         new Reach(table, true, true).of(objects.changed(member, site, written.getValue())),
                         new Wording(
                                 DIRTY_CHECK,
+                                Effect.GENERATED_UPDATE,
                                 Rule.UnfencedWrite,
                                 site.at() instanceof Expression.Call call
                                                 && orm.changes().forcesVersion(member, call)
@@ -398,13 +404,14 @@ public final class OrmCheck {
         Member member = at.member();
         FencedTable table = reach.table();
         WriteSite site = new WriteSite(
-                table.name().toString(),
-                wording.kind(),
-                member.in().file().path(),
-                span.start(),
-                fault.isEmpty() ? WriteSite.Status.FENCED : WriteSite.Status.VIOLATING,
-                fault.isEmpty() ? "" : wording.rule().id(),
-                wording.indirection());
+                        table.name().toString(),
+                        wording.kind(),
+                        member.in().file().path(),
+                        span.start(),
+                        fault.isEmpty() ? WriteSite.Status.FENCED : WriteSite.Status.VIOLATING,
+                        fault.isEmpty() ? "" : wording.rule().id(),
+                        wording.indirection())
+                .having(wording.effect());
         if (fault.isEmpty()) {
             writes.add(
                     member,

@@ -74,12 +74,16 @@ public final class FileFindings {
         String kind = WRITE_KINDS.get(problem.rule());
         if (kind != null && problem.table().isPresent()) {
             WriteSite site = new WriteSite(
-                    problem.table().get(),
-                    kind,
-                    file.path(),
-                    problem.at().start(),
-                    WriteSite.Status.VIOLATING,
-                    problem.rule().id());
+                            problem.table().get(),
+                            kind,
+                            file.path(),
+                            problem.at().start(),
+                            WriteSite.Status.VIOLATING,
+                            problem.rule().id())
+                    .having(
+                            problem.rule() == Rule.MutableFencedEntity
+                                    ? WriteSite.Effect.GENERATED_UPDATE
+                                    : WriteSite.Effect.OTHER);
             add(allowance.map(each -> site.allowed(each.reason())).orElse(site));
         }
     }

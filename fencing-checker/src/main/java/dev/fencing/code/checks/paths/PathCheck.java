@@ -211,6 +211,7 @@ public final class PathCheck {
                                 own.map(WriteSite::start).orElse(finding.start()),
                                 WriteSite.Status.VIOLATING,
                                 finding.rule().id())
+                        .having(own.map(WriteSite::effect).orElse(WriteSite.Effect.OTHER))
                         .passing(group.stream()
                                 .allMatch(each -> each.step().reach().isCovered()));
                 findings.add(allowance.map(each -> site.allowed(each.reason())).orElse(site));

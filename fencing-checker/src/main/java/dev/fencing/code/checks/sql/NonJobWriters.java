@@ -72,6 +72,7 @@ public final class NonJobWriters {
                                                 use.at().start(),
                                                 WriteSite.Status.FENCED,
                                                 "")
+                                        .having(use.effect().orElseThrow())
                                         .ofNonJobWriter(reason))));
     }
 

@@ -184,7 +184,8 @@ public record SqlCheck(
                 site.note(),
                 site.indirection(),
                 site.passesGuards(),
-                site.cover());
+                site.cover(),
+                use.effect().orElse(site.effect()));
     }
 
     /** Checks SQL with the permissions that apply at its use. */

@@ -336,7 +336,8 @@ public final class EntityQueries {
                         site.status(),
                         site.note())
                 .passing(site.passesGuards())
-                .coveredBy(site.cover());
+                .coveredBy(site.cover())
+                .having(site.effect());
     }
 
     private static String table(String entity, EntityTables mapping) {

@@ -1,6 +1,7 @@
 package dev.fencing.code.models.orm;
 
 import dev.fencing.code.library.Libraries;
+import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.generated.BuilderNames;
 import dev.fencing.code.models.mapping.Entities;
@@ -23,6 +24,7 @@ import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteSite.Effect;
 import dev.fencing.table.TableName;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
@@ -276,7 +278,13 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
         String method = call.name().equals(BodySyntax.CONSTRUCTOR) ? "new " + Names.simple(owner) : call.name();
         SqlUse use = named(name, table.span(), method);
         writes.verb().ifPresent(verb -> {
-            use.generated("the " + verb + " of " + method + "()");
+            use.generated(
+                    "the " + verb + " of " + method + "()",
+                    switch (verb) {
+                        case "UPDATE" -> Effect.UPDATE;
+                        case "DELETE" -> Effect.DELETE;
+                        default -> Effect.OTHER;
+                    });
             use.kind(verb);
         });
     }
@@ -303,9 +311,16 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
     public static SqlUse add(MethodState body, TextExpression table, Span at, String method) {
         SqlUse use =
                 new SqlUse(literal(PLACEHOLDER, at).then(table), at, true, Optional.empty(), Operation.Language.SQL);
-        use.generated(method + "()");
+        use.generated(method + "()", effectOf(method));
         body.uses().add(use);
         return use;
+    }
+
+    private static Effect effectOf(String method) {
+        if (ManagedEntities.deletes(method)) {
+            return Effect.DELETE;
+        }
+        return ManagedEntities.updates(method) ? Effect.GENERATED_UPDATE : Effect.OTHER;
     }
 
     /** Returns the table of a generated write, if it is known. */
