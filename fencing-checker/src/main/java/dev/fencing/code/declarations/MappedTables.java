@@ -1,9 +1,11 @@
 package dev.fencing.code.declarations;
 
+import dev.fencing.code.models.mapping.ClassMappings;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.EntityTables;
 import dev.fencing.code.models.mapping.NameFacts;
+import dev.fencing.code.models.mapping.PrimaryNames;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.StaticType;
@@ -43,17 +45,19 @@ public final class MappedTables {
 
     /** Returns a warning for each class whose declarations may not protect its rows. */
     public static List<String> doubts(ProgramIndex module, boolean seesBuild) {
+        ClassMappings mappings = new ClassMappings(module);
         EntityTables tables = EntityTables.of(module);
         Stream<String> ofEntities = module.allTypes()
                 .filter(in -> !tables.doubtful(in).isEmpty() && isStored(module, in))
                 .map(in -> "Cannot tell whether the rows of " + in.type().qualifiedName() + " are in "
                         + tables.doubtful(in).stream().map(TableName::toString).collect(Collectors.joining(" or "))
-                        + ", so writes of that entity are checked only as writes of " + tables.provisionalName(in)
+                        + ", so writes of that entity are checked only as writes of "
+                        + new PrimaryNames(mappings).provisional(in)
                         + ": give its real table name in its mapping, or move the declarations of other tables to a"
                         + " class that is not an entity.");
         Stream<String> ofSuperclasses = module.allTypes()
                 .filter(in -> seesBuild
-                        && tables.declaresForEntities(in).findAny().isPresent()
+                        && mappings.declaresForEntities(in).findAny().isPresent()
                         && Entities.of(module).below(in.type().qualifiedName()).stream()
                                 .allMatch(each -> each.in().isSame(in)))
                 .map(in -> "No entity extends " + in.type().qualifiedName() + ", which has no table of its own, so its"

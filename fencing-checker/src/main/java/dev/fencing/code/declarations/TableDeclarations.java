@@ -1,7 +1,9 @@
 package dev.fencing.code.declarations;
 
 import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.models.mapping.ClassMappings;
 import dev.fencing.code.models.mapping.EntityTables;
+import dev.fencing.code.models.mapping.PrimaryNames;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.tree.Annotation;
@@ -41,7 +43,7 @@ public final class TableDeclarations {
     private final Map<TableName, Spelling> spellings = new HashMap<>();
 
     private final Map<TableName, EntityName> entities = new HashMap<>();
-    private final EntityTables mapping;
+    private final ClassMappings mapping;
 
     /** The names that entities declare in more than one schema. Such a table is known by its qualified name. */
     private final Set<String> namesakes;
@@ -50,7 +52,7 @@ public final class TableDeclarations {
 
     private TableDeclarations(ProgramIndex module, Set<String> namesakes) {
         this.module = module;
-        this.mapping = EntityTables.of(module);
+        this.mapping = new ClassMappings(module);
         this.namesakes = namesakes;
     }
 
@@ -120,7 +122,8 @@ public final class TableDeclarations {
     private void addInherited(Known entity) {
         mapping.above(entity)
                 .forEach(above -> mapping.declaresForEntities(above)
-                        .filter(any -> mapping.primaryNames(entity).noneMatch(this::isDeclared))
+                        .filter(any ->
+                                EntityTables.of(module).primaryNames(entity).noneMatch(this::isDeclared))
                         .forEach(each -> add(each, above, table(each, entity, false))));
     }
 
@@ -215,13 +218,13 @@ public final class TableDeclarations {
             throw new DeclarationException("The @" + annotation.type() + " on package "
                     + in.file().packageName() + " names no table: set its value to the table name.");
         }
-        String name = written.orElseGet(() -> mapping.provisionalName(in));
+        String name = written.orElseGet(() -> new PrimaryNames(mapping).provisional(in));
         TableName parsed = TableName.parse(name)
                 .orElseThrow(() -> new DeclarationException("The @" + annotation.type() + " on "
                         + in.type().qualifiedName() + " declares '" + name
                         + "', which is not a valid table name: use table or schema.table."));
         TableName table = Optional.of(in)
-                .map(mapping::primary)
+                .map(new PrimaryNames(mapping)::of)
                 .filter(mapped -> !onPackage
                         && (mapped.kind() == EntityName.Kind.PREFIXED
                                 || (mapped.kind() == EntityName.Kind.ABSTRACT && written.isEmpty())

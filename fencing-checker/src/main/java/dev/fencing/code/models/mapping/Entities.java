@@ -53,6 +53,7 @@ public final class Entities {
     private static final Pattern CLASS_NAME = Pattern.compile("(?<![\\w.@])\\p{Lu}\\w*+");
 
     private final ProgramIndex module;
+    private final ClassMappings mappings;
     private final EntityTables tables;
 
     private final Map<String, Entity> entities = new LinkedHashMap<>();
@@ -64,6 +65,7 @@ public final class Entities {
 
     private Entities(ProgramIndex module) {
         this.module = module;
+        this.mappings = new ClassMappings(module);
         this.tables = EntityTables.of(module);
     }
 
@@ -230,13 +232,13 @@ public final class Entities {
     private Optional<Known> embedded(Known in, Field field) {
         return module.mappedType(module.names(in.file())
                         .qualified(field.type(), in.type().qualifiedName()))
-                .filter(type -> tables.has(type, EntityMapping::isEmbedded));
+                .filter(type -> mappings.has(type, EntityMapping::isEmbedded));
     }
 
     private Optional<String> column(Known in, List<Annotation> annotations) {
         return annotations.stream()
-                .filter(each -> EntityMapping.isColumn(tables.type(in, each)))
-                .flatMap(each -> tables.text(each, "name", in).or(() -> tables.text(each, "value", in)).stream())
+                .filter(each -> EntityMapping.isColumn(mappings.type(in, each)))
+                .flatMap(each -> mappings.text(each, "name", in).or(() -> mappings.text(each, "value", in)).stream())
                 .findFirst();
     }
 
@@ -257,17 +259,17 @@ public final class Entities {
 
     private void add(Known known) {
         TypeDeclaration type = known.type();
-        if (tables.isMapped(known)) {
-            boolean readOnly = tables.has(known, EntityMapping::isReadOnly)
+        if (mappings.isMapped(known)) {
+            boolean readOnly = mappings.has(known, EntityMapping::isReadOnly)
                     || module.mapped(type.qualifiedName())
                             .filter(MappedClass::readOnly)
                             .isPresent();
             Entity entity = new Entity(
                     known,
-                    tables.name(known),
+                    mappings.name(known),
                     tables.rows(known),
                     tables.collections(known),
-                    tables.isEntity(known) && !readOnly);
+                    mappings.isEntity(known) && !readOnly);
             entities.put(type.qualifiedName(), entity);
             module.withSupertypes(type.qualifiedName())
                     .forEach(each -> below.computeIfAbsent(each, key -> new ArrayList<>())

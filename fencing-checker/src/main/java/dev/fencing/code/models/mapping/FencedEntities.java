@@ -443,7 +443,7 @@ public final class FencedEntities {
         return attribute
                 .annotation(annotation)
                 .flatMap(found -> module.signature(attribute.owner())
-                        .flatMap(in -> EntityTables.of(module).text(found, element, in)));
+                        .flatMap(in -> new ClassMappings(module).text(found, element, in)));
     }
 
     private static String normalized(String sql) {

@@ -26,6 +26,7 @@ final class OwnTables {
     private static final int PLURAL = 2;
 
     private final ProgramIndex module;
+    private final ClassMappings mappings;
     private final EntityTables tables;
     private final Predicate<String> isCreated;
     private @Nullable Set<String> mapped;
@@ -33,6 +34,7 @@ final class OwnTables {
 
     OwnTables(ProgramIndex module, EntityTables tables) {
         this.module = module;
+        this.mappings = new ClassMappings(module);
         this.tables = tables;
         this.isCreated = NameFacts.of(module).isCreated();
     }
@@ -42,7 +44,7 @@ final class OwnTables {
         if (byMappedName == null) {
             Map<String, List<TableName>> found = new HashMap<>();
             module.allTypes()
-                    .filter(tables::isMapped)
+                    .filter(mappings::isMapped)
                     .forEach(each -> declaredBy(each)
                             .ifPresent(name -> found.computeIfAbsent(mappedName(each), key -> new ArrayList<>())
                                     .add(name)));
@@ -51,7 +53,7 @@ final class OwnTables {
         Set<String> rows = names(tables.mappedRows(entity));
         Map<String, List<TableName>> ofOthers = byMappedName;
         return Stream.concat(
-                tables.line(entity).stream()
+                mappings.line(entity).stream()
                         .filter(each -> rows.contains(mappedName(each)))
                         .flatMap(each -> declaredBy(each).stream()),
                 rows.stream().flatMap(name -> ofOthers.getOrDefault(name, List.of()).stream()));
@@ -82,10 +84,10 @@ final class OwnTables {
 
     /** Returns the declared tables that no mapping explains, unless the table of the class is known to be another. */
     private List<TableName> candidates(Known type) {
-        List<Optional<TableName>> declared = tables.declarations(type.type().annotations(), type)
-                .map(each -> tables.text(each, "value", type).flatMap(TableName::parse))
+        List<Optional<TableName>> declared = mappings.declarations(type.type().annotations(), type)
+                .map(each -> mappings.text(each, "value", type).flatMap(TableName::parse))
                 .toList();
-        if (declared.isEmpty() || declared.contains(Optional.empty()) || tables.isAbstract(type)) {
+        if (declared.isEmpty() || declared.contains(Optional.empty()) || mappings.isAbstract(type)) {
             return List.of();
         }
         List<TableName> named = declared.stream().flatMap(Optional::stream).toList();
@@ -102,7 +104,7 @@ final class OwnTables {
     private Set<String> mapped() {
         if (mapped == null) {
             mapped = names(module.allTypes()
-                    .filter(tables::isMapped)
+                    .filter(mappings::isMapped)
                     .flatMap(each -> Stream.concat(tables.mappedRows(each).stream(), tables.collections(each).stream()))
                     .toList());
         }
@@ -110,7 +112,7 @@ final class OwnTables {
     }
 
     private String mappedName(Known type) {
-        return tables.primary(type).table().lowerCase();
+        return new PrimaryNames(mappings).of(type).table().lowerCase();
     }
 
     private static Set<String> names(List<TableName> tables) {
