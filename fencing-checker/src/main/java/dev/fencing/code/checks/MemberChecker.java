@@ -5,8 +5,11 @@ import dev.fencing.code.checks.claims.ClaimMethodCheck;
 import dev.fencing.code.checks.claims.FetchedClaimCheck;
 import dev.fencing.code.checks.claims.PresentedEpochs;
 import dev.fencing.code.checks.claims.SharedClaimCheck;
+import dev.fencing.code.checks.entities.ChangeCheck;
 import dev.fencing.code.checks.entities.EntityCheck;
-import dev.fencing.code.checks.entities.OrmCheck;
+import dev.fencing.code.checks.entities.JobFence;
+import dev.fencing.code.checks.entities.OrmWrites;
+import dev.fencing.code.checks.entities.SaveCheck;
 import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.checks.file.EvaluatedMember;
 import dev.fencing.code.checks.file.FileFindings;
@@ -107,7 +110,10 @@ public final class MemberChecker {
     private final EntityQueries queries;
     private final FencedTransactions transactions;
     private final NonJobWriters nonJobWriters;
-    private final OrmCheck orm;
+    private final OrmWrites ormWrites;
+    private final SaveCheck saves;
+    private final ChangeCheck changes;
+    private final JobFence jobFence;
     private final FileWrites writes;
     private final ThreadSql threadSql;
 
@@ -129,8 +135,12 @@ public final class MemberChecker {
         this.transactions = new FencedTransactions(module, file);
         this.nonJobWriters = new NonJobWriters(module);
         this.writes = new FileWrites(analysis, file);
-        this.orm = new OrmCheck(analysis, inFile, writes);
-        this.findings = new SqlCheck(module, file, declarations, checker, queries, transactions, orm, false);
+        this.ormWrites = new OrmWrites(analysis, inFile, writes);
+        this.saves = new SaveCheck(analysis, inFile, writes);
+        this.changes = new ChangeCheck(analysis, inFile, ormWrites);
+        this.jobFence = new JobFence(analysis, writes);
+        this.findings =
+                new SqlCheck(module, file, declarations, checker, queries, transactions, saves, jobFence, false);
         this.threadSql = new ThreadSql(analysis, findings, inFile, writes);
         this.messages = new MessageStrings(module);
         this.literals = SqlLiterals.of(module, declarations);
@@ -156,8 +166,8 @@ public final class MemberChecker {
 
     /** Runs the checks that look at the whole file. */
     public void checkFile(List<MethodState> bodies, UnexplainedCalls unexplained) {
-        orm.checkFile(file);
-        unexplained.in(file, () -> statements(bodies)).forEach(orm::possible);
+        changes.checkFile(file);
+        unexplained.in(file, () -> statements(bodies)).forEach(ormWrites::possible);
         transactions.earlyCommits(bodies).forEach(inFile::put);
         file.types()
                 .forEach(type -> nonJobWriters
@@ -190,7 +200,7 @@ public final class MemberChecker {
     private boolean isFencedByTransaction(CallSite call, Span at) {
         return call.callee()
                 .filter(Callee::isFencedWrite)
-                .filter(any -> transactions.covers(at) || orm.reliesOnJob(at))
+                .filter(any -> transactions.covers(at) || jobFence.reliesOnJob(at))
                 .filter(callee -> {
                     List<String> named = callee.fencedTables().orElseThrow();
                     List<FencedTable> tables = named.isEmpty()
@@ -219,7 +229,7 @@ public final class MemberChecker {
             if (byRecord.isEmpty()
                     && !isLeftToCallers(body, use)
                     && !isGeneratedText(use)
-                    && !orm.accepts(use)
+                    && !saves.accepts(use)
                     && !isOfInheritingMapper(body, use)
                     && use(body, use, names)) {
                 counted.add(use);
@@ -431,7 +441,7 @@ public final class MemberChecker {
         if (use.generated().isEmpty()
                 && !found.findings().isEmpty()
                 && found.findings().stream().allMatch(each -> each.rule() == Rule.UnverifiableWrite)
-                && (orm.isFencedForAnyTable(use, text.atUse().text()) || names.areOtherTables(use))) {
+                && (jobFence.isFencedForAnyTable(use, text.atUse().text()) || names.areOtherTables(use))) {
             found.findings().forEach(finding -> inFile.addRuledOut(body.place(), text.constants(), finding));
             return false;
         }

@@ -48,8 +48,9 @@ record EntityUsers(CallGraph graph, FencedEntities entities, EntityChanges chang
         ProgramIndex module = graph.module();
         String owner = known.in().type().qualifiedName();
         String name = known.field().name();
-        boolean isMutable = changes.mayHaveContents(
-                new TypeScope(module, known.in()).resolve(known.field().type()));
+        boolean isMutable = new EntityTypes(graph, entities)
+                .mayHaveContents(
+                        new TypeScope(module, known.in()).resolve(known.field().type()));
         String property = Names.property(name);
         List<String> accessors = Stream.of(name, property)
                 .map(each -> Character.toUpperCase(each.charAt(0)) + each.substring(1))
@@ -125,7 +126,7 @@ record EntityUsers(CallGraph graph, FencedEntities entities, EntityChanges chang
                         graph.compiled().calling(names::contains, copies),
                         Stream.concat(graph.members(), graph.compiled().withAnnotation(ManagedEntities.MAPPING_TARGET))
                                 .filter(member ->
-                                        !EntityChanges.mappingTargets(member).isEmpty()))
+                                        !EntityTypes.mappingTargets(member).isEmpty()))
                 .flatMap(members -> members);
     }
 }

@@ -69,13 +69,13 @@ public final class NewChildren {
 
     private final CallGraph graph;
     private final FencedEntities entities;
-    private final EntityChanges changes;
+    private final EntityTypes types;
     private final Fixpoint<Question, State> states = new Fixpoint<>(this::find);
 
-    NewChildren(CallGraph graph, FencedEntities entities, EntityChanges changes) {
+    NewChildren(CallGraph graph, FencedEntities entities) {
         this.graph = graph;
         this.entities = entities;
-        this.changes = changes;
+        this.types = new EntityTypes(graph, entities);
     }
 
     /** Whether an object of an entity class may hold an unsaved entity from which a cascade reaches a table. */
@@ -154,8 +154,8 @@ public final class NewChildren {
             boolean empty = !entities.of(owner).isEmpty()
                     && isLeftEmpty(owner, BodySyntax.CONSTRUCTOR, question.associations())
                     && call.arguments().stream()
-                            .allMatch(each ->
-                                    !changes.mayHoldEntity(body.type(each).name())
+                            .allMatch(
+                                    each -> !types.mayHoldEntity(body.type(each).name())
                                             || each instanceof Expression.Value
                                             || isLoaded(question.about(each)));
             return empty ? Set.of(State.NEW) : UNKNOWN;
@@ -266,7 +266,7 @@ public final class NewChildren {
 
     private boolean addsNothing(Question question, TypedBody body, Expression use, Expression.Call call) {
         BodySyntax syntax = body.syntax();
-        if (changes.saves(body, call)) {
+        if (SavingCalls.saves(body, call)) {
             return true;
         } else if (syntax.consumer(use).isPresent()) {
             return false;

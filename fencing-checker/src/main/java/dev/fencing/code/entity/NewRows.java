@@ -74,7 +74,7 @@ public final class NewRows {
             visit(pending.pop());
         }
         isTraced &= isCreated;
-        if (!isTraced && orm.changes().mayBeLoaded(member, orm.changes().saved(body, save))) {
+        if (!isTraced && orm.origins().mayBeLoaded(member, orm.origins().saved(body, save))) {
             return false;
         }
         if (save.name().startsWith("save") && orm.entities().isNewWhateverItsKey(entity)) {
@@ -169,7 +169,7 @@ public final class NewRows {
                 }
                 isTraced &= ManagedEntities.copiesInto(body.owner(call), call.name())
                                 .isEmpty()
-                        && !(body.type(use).isContainer() && orm.changes().mayFill(body, call, use));
+                        && !(body.type(use).isContainer() && orm.types().mayFill(body, call, use));
             }
         }
     }

@@ -89,9 +89,10 @@ public final class NonJobUpdates {
     }
 
     private boolean mayUpdate(TypedBody body, Expression.Call call) {
-        if (changes.saves(body, call)) {
+        if (SavingCalls.saves(body, call)) {
             return ManagedEntities.deletes(call.name())
-                    || changes.mayBeLoaded(body.member(), changes.saved(body, call));
+                    || changes.origins()
+                            .mayBeLoaded(body.member(), changes.origins().saved(body, call));
         }
         List<Member> targets = FrameworkCalls.of(graph).inPlace(body, call);
         List<Member> implemented = targets.stream()

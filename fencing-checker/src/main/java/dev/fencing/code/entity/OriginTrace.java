@@ -33,7 +33,8 @@ final class OriginTrace {
 
     private record Step(Expression value, Change change) {}
 
-    private final EntityChanges analysis;
+    private final EntityOrigins analysis;
+    private final EntityTypes types;
     private final FencedEntities entities;
     private final ProgramIndex module;
     private final TypedBody body;
@@ -42,10 +43,11 @@ final class OriginTrace {
     private final IdentityHashMap<Expression, Set<Change>> visited = new IdentityHashMap<>();
     private final Set<Origin> origins = new LinkedHashSet<>();
 
-    OriginTrace(EntityChanges analysis, FencedEntities entities, ProgramIndex module, TypedBody body) {
+    OriginTrace(EntityOrigins analysis, EntityTypes types, TypedBody body) {
         this.analysis = analysis;
-        this.entities = entities;
-        this.module = module;
+        this.types = types;
+        this.entities = types.entities();
+        this.module = types.graph().module();
         this.body = body;
         this.syntax = body.syntax();
     }
@@ -125,7 +127,7 @@ final class OriginTrace {
                 if (!found || change.kind() == Change.Kind.FIELDS) {
                     visit(step.value(), found ? change.of(type) : change);
                 }
-            } else if ((analysis.mayHoldEntity(type) && analysis.mayBeChanged(body.type(step.value()), change))
+            } else if ((types.mayHoldEntity(type) && types.mayBeChanged(body.type(step.value()), change))
                     || body.type(step.value()).arguments().size() > 1) {
                 boolean narrower = change.depth() != Depth.REACHABLE
                         && module.withSupertypes(type).contains(change.entity());
@@ -222,7 +224,7 @@ final class OriginTrace {
                 }
             } else if (parent.get() instanceof Expression.Call call) {
                 if (syntax.consumer(operand).isPresent()
-                        && analysis.mayFill(body, call, operand)
+                        && types.mayFill(body, call, operand)
                         && !(isTraced && keepsElements(operand, change))) {
                     origins.add(change.from(Source.MANAGED));
                 } else if ((body.type(operand).isContainer()
@@ -279,7 +281,7 @@ final class OriginTrace {
         List<Member> callees = body.targets(call).stream()
                 .filter(each -> each.method().body().isPresent())
                 .toList();
-        if (analysis.creates(body, call)) {
+        if (types.creates(body, call)) {
             syntax.chain(call)
                     .forEach(step -> created(
                             call,
@@ -304,7 +306,7 @@ final class OriginTrace {
             origins.add(change.from(Source.ROW_LOCKED));
         } else if (Containers.returnsArgument(call.name())) {
             follow(call.arguments(), change);
-        } else if (analysis.saves(body, call)) {
+        } else if (SavingCalls.saves(body, call)) {
             origins.add(change.from(Source.SAVED));
             follow(call.arguments(), change);
         } else if (Containers.isContainer(body.owner(call))) {

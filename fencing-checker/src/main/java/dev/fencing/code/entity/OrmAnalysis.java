@@ -52,7 +52,7 @@ public final class OrmAnalysis {
         this.scopes = new Contexts(graph, otherFiles);
         this.entities = withCallbacks(indirect);
         this.changes = new EntityChanges(graph, entities, scopes);
-        this.children = new NewChildren(graph, entities, changes);
+        this.children = new NewChildren(graph, entities);
         this.hasEntities = entities.all().stream()
                 .anyMatch(entity -> !entities.fenced(entity.tables()).isEmpty()
                         || !entities.changed(entity, Optional.empty()).isEmpty());
@@ -111,6 +111,14 @@ public final class OrmAnalysis {
         return children;
     }
 
+    public EntityTypes types() {
+        return new EntityTypes(graph, entities);
+    }
+
+    public EntityOrigins origins() {
+        return changes.origins();
+    }
+
     public EntityChanges changes() {
         return changes;
     }
@@ -155,7 +163,7 @@ public final class OrmAnalysis {
      * Returns the fenced tables that a call such as {@code save()} may write, each with the entities for which it does.
      */
     public Map<FencedTable, List<Entity>> saved(TypedBody body, Expression.Call call) {
-        if (!changes.saves(body, call)) {
+        if (!SavingCalls.saves(body, call)) {
             return Map.of();
         }
         String type = savedType(body, call);

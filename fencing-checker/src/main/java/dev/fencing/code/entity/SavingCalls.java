@@ -1,15 +1,17 @@
 package dev.fencing.code.entity;
 
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.tree.Expression;
 import dev.fencing.code.types.Repositories;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Finds the members that may call a library's method which saves or deletes an entity. */
+/** Finds the calls of a library's methods that save or delete entities, and the members that may have one. */
 public final class SavingCalls {
     private SavingCalls() {}
 
@@ -32,7 +34,12 @@ public final class SavingCalls {
         return saves(Libraries.ALL.sinksNamed(method));
     }
 
-    static boolean saves(List<Operation> operations) {
+    /** Whether a call is one of a library's methods that save or delete entities. */
+    public static boolean saves(TypedBody body, Expression.Call call) {
+        return body.targets(call).stream().allMatch(Member::isCompiled) && saves(body.operations(call));
+    }
+
+    private static boolean saves(List<Operation> operations) {
         return operations.stream()
                 .anyMatch(each -> each instanceof Operation.WritesOwn || each instanceof Operation.WritesEntity);
     }

@@ -3,10 +3,11 @@ package dev.fencing.code.survey;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.WriterAdvice;
-import dev.fencing.code.checks.entities.OrmCheck;
+import dev.fencing.code.checks.entities.OrmWrites;
 import dev.fencing.code.entity.Change;
 import dev.fencing.code.entity.EntityChanges;
 import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.entity.SavingCalls;
 import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.DeclaredTransactions;
 import dev.fencing.code.execution.EntryPoints;
@@ -57,11 +58,11 @@ final class StoredValues {
 
     /** Whether a write only changes an object, and leaves the statement to dirty checking. */
     static boolean isChange(Step write) {
-        return isOfKind(write, OrmCheck.DIRTY_CHECK);
+        return isOfKind(write, OrmWrites.DIRTY_CHECK);
     }
 
     static boolean isCascade(Step write) {
-        return isOfKind(write, OrmCheck.CASCADE);
+        return isOfKind(write, OrmWrites.CASCADE);
     }
 
     private static boolean isOfKind(Step write, String kind) {
@@ -118,7 +119,7 @@ final class StoredValues {
         return touched.computeIfAbsent(member, key -> {
             TypedBody body = graph.body(member);
             Stream<Entity> created = body.syntax().calls().stream()
-                    .filter(call -> edits.creates(body, call))
+                    .filter(call -> orm.types().creates(body, call))
                     .map(call -> call.name().equals(BodySyntax.CONSTRUCTOR)
                             ? body.owner(call)
                             : body.type(call).content().name())
@@ -187,7 +188,7 @@ final class StoredValues {
     boolean isOfNewParent(Step write, List<Step> steps) {
         return isCascade(write)
                 && write.at() instanceof Expression.Call call
-                && !isLoaded(write.member(), orm.changes().saved(graph.body(write.member()), call), members(steps));
+                && !isLoaded(write.member(), orm.origins().saved(graph.body(write.member()), call), members(steps));
     }
 
     private static Set<Member> members(List<Step> steps) {
@@ -203,9 +204,9 @@ final class StoredValues {
         Stream<Entity> saved = body.syntax().calls().stream()
                 .filter(call -> call.arguments().size() == 1
                         && call.name().matches("(?:save|update|merge)\\w*")
-                        && orm.changes().saves(body, call)
+                        && SavingCalls.saves(body, call)
                         && !isBuilt(body, call.arguments().get(0))
-                        && isLoaded(member, orm.changes().saved(body, call), ofJob))
+                        && isLoaded(member, orm.origins().saved(body, call), ofJob))
                 .flatMap(call ->
                         Entities.of(graph.module())
                                 .of(body.type(call.arguments().get(0)).content().name())
@@ -222,14 +223,14 @@ final class StoredValues {
             Map.Entry<Member, Change.Origin> next = pending.pop();
             Member member = next.getKey();
             Change.Origin origin = next.getValue();
-            if (seen.add(next) && orm.changes().mayBeLoaded(member, Set.of(origin))) {
+            if (seen.add(next) && orm.origins().mayBeLoaded(member, Set.of(origin))) {
                 List<CallGraph.Site> calls = graph.callers(member).stream()
                         .filter(site -> ofJob.contains(site.caller()))
                         .toList();
                 if (origin.source() != Change.Source.PARAMETER || calls.isEmpty()) {
                     return true;
                 }
-                calls.forEach(site -> orm.changes()
+                calls.forEach(site -> orm.origins()
                         .passedAt(site, member, origin)
                         .forEach(each -> pending.add(Map.entry(site.caller(), each))));
             }

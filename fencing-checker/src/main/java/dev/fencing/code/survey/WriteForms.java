@@ -5,6 +5,7 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.WriterAdvice;
 import dev.fencing.code.entity.Change;
 import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.entity.SavingCalls;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.Operation;
@@ -137,7 +138,7 @@ final class WriteForms {
             return Form.SAVES_LOADED;
         } else if (StoredValues.isCascade(write)) {
             return Form.INSERTS;
-        } else if (!orm.changes().saves(body, call) || !(name.startsWith("save") || name.equals("merge"))) {
+        } else if (!SavingCalls.saves(body, call) || !(name.startsWith("save") || name.equals("merge"))) {
             return Form.UNKNOWN;
         } else if (WriterAdvice.isGeneric(write) && source != EarlierReads.Source.OTHER) {
             // A helper for any entity does not show whether it gets the one that was read, or a new one made from it.

@@ -295,4 +295,9 @@ public final class Trees {
                 ? Optional.of(assignment.target())
                 : Optional.empty();
     }
+
+    /** Whether one of some annotations has this simple name. */
+    public static boolean hasAnnotation(List<Annotation> annotations, String name) {
+        return annotations.stream().anyMatch(each -> each.is(name));
+    }
 }

@@ -97,7 +97,7 @@ public record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) im
                                                         .contains(table)))
                                 .isPresent()
                         && call.at() instanceof Expression.Call each
-                ? orm.changes().saved(orm.graph().body(call.member()), each)
+                ? orm.origins().saved(orm.graph().body(call.member()), each)
                 : Set.of();
         return fault(call, table, !origins.isEmpty() && origins.stream().allMatch(OrmRules::isLocked));
     }

@@ -3,9 +3,9 @@ package dev.fencing.code.checks.paths;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.advice.PathFixes;
 import dev.fencing.code.checks.advice.PathMessages;
-import dev.fencing.code.checks.entities.OrmCheck;
 import dev.fencing.code.checks.entities.OrmRules;
 import dev.fencing.code.checks.entities.OrmRules.Fault;
+import dev.fencing.code.checks.entities.OrmWrites;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.commit.CheckedWrites;
 import dev.fencing.code.commit.Gap;
@@ -252,7 +252,7 @@ public final class PathCheck {
                 : Optional.empty();
         if (fault.isPresent()) {
             return at.saying(
-                    OrmCheck.message(subject, step.reach().table(), fault.get()),
+                    OrmWrites.message(subject, step.reach().table(), fault.get()),
                     fault.get().fix());
         }
         CallPaths evidence = descriptions.of(routes);

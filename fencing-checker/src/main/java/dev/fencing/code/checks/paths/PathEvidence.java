@@ -1,9 +1,9 @@
 package dev.fencing.code.checks.paths;
 
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.entities.OrmCheck;
+import dev.fencing.code.checks.entities.OrmWrites;
 import dev.fencing.code.checks.paths.Beginnings.Beginning;
-import dev.fencing.code.entity.EntityChanges;
+import dev.fencing.code.entity.EntityOrigins;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.Links;
@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 /** Describes the entry points and writes of a finding, for reports and baselines. */
 final class PathEvidence {
 
-    private final EntityChanges copies;
+    private final EntityOrigins copies;
     private final CallGraph graph;
     private final Paths paths;
 
@@ -50,7 +50,7 @@ final class PathEvidence {
     private final Beginnings beginnings;
 
     PathEvidence(OrmAnalysis orm, Paths paths) {
-        this.copies = orm.changes().withCopies();
+        this.copies = orm.origins().withCopies();
         this.graph = orm.graph();
         this.beginnings = new Beginnings(graph);
         this.paths = paths;
@@ -128,7 +128,7 @@ final class PathEvidence {
 
     private static boolean isDirtyCheck(Write write) {
         return write.site()
-                .filter(site -> site.kind().equals(OrmCheck.DIRTY_CHECK))
+                .filter(site -> site.kind().equals(OrmWrites.DIRTY_CHECK))
                 .isPresent();
     }
 

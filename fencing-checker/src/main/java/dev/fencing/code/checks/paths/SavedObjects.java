@@ -3,7 +3,7 @@ package dev.fencing.code.checks.paths;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.entity.Change;
-import dev.fencing.code.entity.EntityChanges;
+import dev.fencing.code.entity.EntityOrigins;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.paths.Step;
 import dev.fencing.code.resolve.Member;
@@ -26,16 +26,16 @@ final class SavedObjects {
     private record Operand(Step call, int position) {}
 
     private final CallGraph graph;
-    private final EntityChanges changes;
+    private final EntityOrigins copies;
     private final Paths paths;
     private final Step top;
 
     /** Only the calls below the step count, because other code may pass other objects to the same helper. */
     private final Map<Member, List<Step>> callers = new HashMap<>();
 
-    SavedObjects(CallGraph graph, EntityChanges changes, Paths paths, Step top) {
+    SavedObjects(CallGraph graph, EntityOrigins copies, Paths paths, Step top) {
         this.graph = graph;
-        this.changes = changes;
+        this.copies = copies;
         this.paths = paths;
         this.top = top;
     }
@@ -49,7 +49,7 @@ final class SavedObjects {
                 continue;
             }
             TypedBody body = graph.body(member);
-            Set<Change.Origin> origins = changes.origins(body, body.operands(call, next.position(), false));
+            Set<Change.Origin> origins = copies.of(body, body.operands(call, next.position(), false));
             if (origins.isEmpty() || origins.stream().anyMatch(each -> each.source() == Change.Source.COPY)) {
                 return true;
             }

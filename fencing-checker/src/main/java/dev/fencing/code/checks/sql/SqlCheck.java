@@ -1,7 +1,8 @@
 package dev.fencing.code.checks.sql;
 
 import dev.fencing.budget.Budget;
-import dev.fencing.code.checks.entities.OrmCheck;
+import dev.fencing.code.checks.entities.JobFence;
+import dev.fencing.code.checks.entities.SaveCheck;
 import dev.fencing.code.checks.file.BoundTickets;
 import dev.fencing.code.checks.file.StatementParameters;
 import dev.fencing.code.library.Library;
@@ -58,7 +59,8 @@ public record SqlCheck(
         SqlChecker checker,
         EntityQueries queries,
         FencedTransactions transactions,
-        OrmCheck orm,
+        SaveCheck saves,
+        JobFence jobFence,
         boolean assumesJob) {
 
     /** The rules that concern the statement itself, and are reported where it is written. */
@@ -71,7 +73,7 @@ public record SqlCheck(
             Rule.RevivedJob);
 
     SqlCheck inJob() {
-        return new SqlCheck(module, file, declarations, checker, queries, transactions, orm, true);
+        return new SqlCheck(module, file, declarations, checker, queries, transactions, saves, jobFence, true);
     }
 
     /**
@@ -152,7 +154,7 @@ public record SqlCheck(
                 // An edit for one value of the string may miss or break the others.
                 placed = placed.withoutEdits();
             }
-            all.add(orm.explain(placed, use));
+            all.add(saves.explain(placed, use));
         }
         if (UnprovedWrites.looksFenced(found)) {
             if (use.is(SqlUse.Trait.INCOMPLETE)) {
@@ -193,7 +195,7 @@ public record SqlCheck(
         EnclosingMember place = body.place();
         Permissions.Rights own = body.rights(use);
         CheckResult found = check(body, own, use, text, notation, bindings);
-        if (!assumesJob && !found.findings().isEmpty() && found.isAccepted() && orm.runsOnlyInJobs(use)) {
+        if (!assumesJob && !found.findings().isEmpty() && found.isAccepted() && jobFence.runsOnlyInJobs(use)) {
             return inJob().check(body, own, use, text, notation, bindings);
         }
         if (!use.is(SqlUse.Trait.RETURNED) || own.isSome() || found.findings().isEmpty()) {
@@ -247,7 +249,7 @@ public record SqlCheck(
                 body,
                 use,
                 new WriteContext(
-                        transactions.covers(body.place(), use) || orm.isInJob(use),
+                        transactions.covers(body.place(), use) || jobFence.isInJob(use),
                         use.generated().isPresent(),
                         unseen ? Map.of() : new NonJobWriters(module).at(body, use)));
     }

@@ -1,43 +1,31 @@
 package dev.fencing.code.checks.entities;
 
 import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.checks.advice.OrmMessages;
 import dev.fencing.code.checks.entities.OrmRules.Fault;
+import dev.fencing.code.checks.entities.OrmWrites.Wording;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.file.FileWrites;
 import dev.fencing.code.entity.Change;
 import dev.fencing.code.entity.EntityChanges;
 import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.Roles;
+import dev.fencing.code.entity.SavingCalls;
 import dev.fencing.code.models.mapping.Cascade;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.FencedEntities;
 import dev.fencing.code.models.orm.ImplicitWrites;
-import dev.fencing.code.models.orm.RestExports;
-import dev.fencing.code.paths.JobConnections;
 import dev.fencing.code.paths.OpenType;
-import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.UnexplainedCalls;
-import dev.fencing.code.paths.Write;
 import dev.fencing.code.paths.WrittenObjects;
-import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.WriteSite.Effect;
-import dev.fencing.sql.StatementDigest;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
@@ -48,133 +36,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the writes of entities in a file, reports those that are wrong anywhere, and records the others. */
-public final class OrmCheck {
-
-    /** How a write appears in the report and in a finding. */
-    private record Wording(
-            String kind,
-            Effect effect,
-            Rule rule,
-            String subject,
-            Optional<Indirection> indirection,
-            List<StatementDigest> statements) {
-        Wording(String kind, Effect effect, Rule rule, String subject, Optional<Indirection> indirection) {
-            this(kind, effect, rule, subject, indirection, List.of());
-        }
-
-        Wording(String kind, Rule rule, String subject) {
-            this(kind, Effect.OTHER, rule, subject, Optional.empty());
-        }
-    }
-
-    public static final String DIRTY_CHECK = "DIRTY CHECK";
-    public static final String CASCADE = "CASCADE";
-
-    private static final Pattern ROW_WRITE = Pattern.compile("(?i)\\s*+(?:INSERT|UPDATE|DELETE|MERGE)\\s[^;]*+");
+/** Checks the calls that save or delete entities, with the tables that their cascades, keys and triggers write. */
+public final class SaveCheck {
 
     private final OrmAnalysis orm;
     private final FencedEntities entities;
-    private final Roles roles;
+    private final OrmWrites recorder;
     private final OrmRules rules;
     private final WrittenObjects objects;
     private final FileFindings findings;
     private final FileWrites writes;
 
-    public OrmCheck(OrmAnalysis orm, FileFindings findings, FileWrites writes) {
+    public SaveCheck(OrmAnalysis orm, FileFindings findings, FileWrites writes) {
         this.orm = orm;
         this.entities = orm.entities();
-        this.roles = new Roles(orm.graph().module());
+        this.recorder = new OrmWrites(orm, findings, writes);
         this.rules = new OrmRules(orm);
         this.objects = new WrittenObjects(orm.graph());
         this.findings = findings;
         this.writes = writes;
-    }
-
-    /** Checks REST exports and the changes to managed entities. */
-    public void checkFile(SourceFile file) {
-        if (!orm.isNeeded()) {
-            return;
-        }
-        RestExports exports = new RestExports(orm.graph().module(), entities);
-        for (Known type : Known.in(file)) {
-            exports.at(type)
-                    .forEach(export ->
-                            findings.add(findings.allowances(type.type().annotations(), type), export));
-        }
-        for (Member member : orm.graph().members(file)) {
-            orm.changesIn(member).forEach(site -> check(member, site));
-        }
-    }
-
-    /**
-     * Records a call that may write a table. No path can supply an epoch predicate, so a job's call needs an allowance.
-     */
-    public void possible(UnexplainedCalls.Found found) {
-        Mention at = found.call();
-        FencedTable table = found.table();
-        record(
-                at,
-                at.at().span(),
-                writes.reach(at, table).of(found.open()),
-                new Wording(
-                        "CALL", Rule.UnverifiableWrite, "The SQL of " + found.callee() + " is unknown, and may write"),
-                rules.fault(at, table, false)
-                        .map(fault -> table.hasEpochColumn()
-                                ? new Fault(
-                                        fault.problem(),
-                                        "Use an explicit statement with the epoch predicate in a @FencedWrite method, or declare"
-                                                + " the table with fence = Fence.TRANSACTION.")
-                                : fault));
-    }
-
-    /** Whether SQL runs only in fenced jobs, which makes an insert into a table with an epoch column safe. */
-    public boolean isInJob(SqlUse use) {
-        return orm.isNeeded() && runsOnlyInJobs(use);
-    }
-
-    /** The same, even if nothing else in the program needs the callers of its writes. */
-    public boolean runsOnlyInJobs(SqlUse use) {
-        return use.isRun() && orm.hasEpochFence() && isOnJobConnection(use);
-    }
-
-    private boolean isOnJobConnection(SqlUse use) {
-        return writes.at(use.at())
-                .filter(at -> new JobConnections(orm.graph(), orm.scopes()).cover(at.member(), at.at()))
-                .isPresent();
-    }
-
-    /** Whether a job fences a statement whichever table it writes, so that a computed name does not matter. */
-    public boolean isFencedForAnyTable(SqlUse use, String sql) {
-        return use.isRun()
-                && orm.declarations().claims().isEmpty()
-                && orm.declarations().fenced().stream()
-                        .allMatch(table ->
-                                !table.hasEpochColumn() && table.repository().isEmpty())
-                && ROW_WRITE.matcher(sql).matches()
-                && isOnJobConnection(use);
-    }
-
-    /** Whether a callee has no epoch to compare, so that its result says nothing about the claim. */
-    public boolean reliesOnJob(Span call) {
-        return orm.isNeeded()
-                && writes.at(call).stream()
-                        .flatMap(at -> at.at() instanceof Expression.Call each
-                                ? orm.graph().body(at.member()).targets(each).stream()
-                                : Stream.empty())
-                        .anyMatch(callee -> !roles.takesEpoch(callee)
-                                && (!orm.changes().in(callee).isEmpty() || writesWithoutEpoch(callee)));
-    }
-
-    private boolean writesWithoutEpoch(Member callee) {
-        TypedBody body = orm.graph().body(callee);
-        return body.syntax().calls().stream().anyMatch(each -> orm.changes().saves(body, each))
-                || (orm.hasTransactionFence()
-                        && !JobCode.of(orm.graph().module()).hasClaim(callee));
     }
 
     /**
@@ -190,8 +73,8 @@ public final class OrmCheck {
         recordIndirect(use, at);
         List<FencedTable> own = entities.fenced(named(use));
         if (use.is(SqlUse.Trait.POSSIBLE) && own.stream().noneMatch(FencedTable::hasEpochColumn) && !own.isEmpty()) {
-            own.forEach(table ->
-                    possible(new UnexplainedCalls.Found(at, use.generated().orElseThrow(), table, Optional.empty())));
+            own.forEach(table -> recorder.possible(
+                    new UnexplainedCalls.Found(at, use.generated().orElseThrow(), table, Optional.empty())));
             return true;
         }
         boolean known = ImplicitWrites.table(use).isPresent();
@@ -225,7 +108,7 @@ public final class OrmCheck {
             Optional<OpenType> open = known || writers.isEmpty()
                     ? Optional.empty()
                     : Optional.of(objects.saved(at.member(), at.at(), writers).unchecked(deferred));
-            record(at, use.at(), writes.reach(at, table).of(open), wording, Optional.empty());
+            recorder.record(at, use.at(), writes.reach(at, table).of(open), wording, Optional.empty());
         }
         return true;
     }
@@ -264,7 +147,7 @@ public final class OrmCheck {
                 }
             });
         }
-        reached.forEach((table, how) -> record(
+        reached.forEach((table, how) -> recorder.record(
                 at,
                 use.at(),
                 writes.reach(at, table)
@@ -307,12 +190,12 @@ public final class OrmCheck {
                             : Optional.of(objects.saved(at.member(), at.at(), parents)
                                     .ofChildren(ofChildren)
                                     .unchecked(deferred));
-                    record(
+                    recorder.record(
                             at,
                             use.at(),
                             writes.reach(at, table).of(open),
                             new Wording(
-                                    CASCADE,
+                                    OrmWrites.CASCADE,
                                     Rule.IndirectWrite,
                                     parents.stream()
                                                     .anyMatch(each -> entities.ofCallbacks(each, Cascade.of(method))
@@ -339,102 +222,17 @@ public final class OrmCheck {
                 .flatMap(at -> tables.stream()
                         .flatMap(table -> fault(use, at, table).stream()
                                 .map(fault -> finding.saying(
-                                        message(generic ? "This call may write" : "This call writes", table, fault),
+                                        OrmWrites.message(
+                                                generic ? "This call may write" : "This call writes", table, fault),
                                         fault.fix()))))
                 .findFirst()
                 .orElse(finding);
     }
 
-    private void check(Member member, EntityChanges.Site site) {
-        Change change = site.origin().change();
-        Mention at = new Mention(member, site.at());
-        for (Map.Entry<FencedTable, List<Entity>> written :
-                orm.changed(member, site).entrySet()) {
-            FencedTable table = written.getKey();
-            Optional<Indirection> indirection = orm.indirection(member, site, table, written.getValue());
-            for (Entity entity : written.getValue()) {
-                String name = entity.in().type().name();
-                boolean own = entities.fenced(entity.rows()).contains(table);
-                if (own && !entity.tracked()) {
-                    findings.add(
-                            member,
-                            Rule.MutableFencedEntity,
-                            site.at().span(),
-                            table.name(),
-                            "Hibernate discards this change, because " + name + " is @Immutable.",
-                            OrmMessages.MUTABLE);
-                    continue;
-                }
-                boolean epoch = own
-                        && change.attribute()
-                                .filter(each -> entities.isEpoch(each, table))
-                                .isPresent();
-                record(
-                        at,
-                        site.at().span(),
-                        new Reach(table, true, true).of(objects.changed(member, site, written.getValue())),
-                        new Wording(
-                                DIRTY_CHECK,
-                                Effect.GENERATED_UPDATE,
-                                Rule.UnfencedWrite,
-                                site.at() instanceof Expression.Call call
-                                                && orm.changes().forcesVersion(member, call)
-                                        ? "This lock increments the version of " + name + ", and so writes"
-                                        : "This changes a managed " + name + ", so dirty checking writes",
-                                indirection,
-                                List.of(statement(change))),
-                        indirection.isPresent()
-                                ? Optional.empty()
-                                : epoch
-                                        ? Optional.of(
-                                                new Fault("with an epoch that is set by hand", OrmMessages.KEEP_EPOCH))
-                                        : rules.fault(at, table, own && OrmRules.isLocked(site.origin())));
-            }
-        }
-    }
-
-    /** A baseline knows a change by its attribute, whichever setter or helper makes it. */
-    private static StatementDigest statement(Change change) {
-        String text = "dirty checking"
-                + change.attribute().map(each -> " of " + each.name()).orElse("");
-        return new StatementDigest(text, true, text, List.of());
-    }
-
-    private void record(Mention at, Span span, Reach reach, Wording wording, Optional<Fault> fault) {
-        Member member = at.member();
-        FencedTable table = reach.table();
-        WriteSite site = new WriteSite(
-                        table.name().toString(),
-                        wording.kind(),
-                        member.in().file().path(),
-                        span.start(),
-                        fault.isEmpty() ? WriteSite.Status.FENCED : WriteSite.Status.VIOLATING,
-                        fault.isEmpty() ? "" : wording.rule().id(),
-                        wording.indirection())
-                .having(wording.effect());
-        if (fault.isEmpty()) {
-            writes.add(
-                    member,
-                    new Write(at.at(), reach, wording.rule(), wording.subject(), Optional.of(site))
-                            .running(wording.statements()));
-            return;
-        }
-        String message = message(wording.subject(), table, fault.get());
-        findings.add(findings.add(
-                        member,
-                        wording.rule(),
-                        span,
-                        table.name(),
-                        message,
-                        fault.get().fix())
-                .map(allowance -> site.allowed(allowance.reason()))
-                .orElse(site));
-    }
-
     private Optional<Fault> fault(SqlUse use, Mention at, FencedTable table) {
         boolean locked = table.hasEpochColumn() && savesLockedEntity(use, at);
         Optional<Fault> fault = rules.fault(at, table, locked);
-        return fault.isPresent() && locked && insertsWithEpoch(at) && runsOnlyInJobs(use)
+        return fault.isPresent() && locked && insertsWithEpoch(at) && new JobFence(orm, writes).runsOnlyInJobs(use)
                 ? rules.ofInsert(at, table)
                 : fault;
     }
@@ -450,7 +248,7 @@ public final class OrmCheck {
                 .methods()
                 .callee(save.member().in(), method)
                 .epochs();
-        return orm.changes().saved(body, call).isEmpty()
+        return orm.origins().saved(body, call).isEmpty()
                 && call.arguments().stream()
                         .flatMap(row -> Stream.concat(
                                 Stream.of(row),
@@ -470,10 +268,10 @@ public final class OrmCheck {
         TypedBody body = orm.graph().body(at.member());
         if (!(at.at() instanceof Expression.Call call)
                 || !orm.isManaged(body, call)
-                || !orm.changes().saves(body, call)) {
+                || !SavingCalls.saves(body, call)) {
             return false;
         }
-        Set<Change.Origin> origins = orm.changes().saved(body, call);
+        Set<Change.Origin> origins = orm.origins().saved(body, call);
         // Merging a new object with an assigned id may overwrite a row whose epoch nobody checked.
         return origins.isEmpty()
                 ? call.name().startsWith("persist")
@@ -504,9 +302,5 @@ public final class OrmCheck {
                 : entities.all().stream()
                         .filter(entity -> !Collections.disjoint(entity.rows(), tables))
                         .toList();
-    }
-
-    public static String message(String subject, FencedTable table, Fault fault) {
-        return subject + " the fenced table " + table.name() + " " + fault.problem() + ".";
     }
 }

@@ -1,0 +1,101 @@
+package dev.fencing.code.checks.entities;
+
+import dev.fencing.code.checks.advice.OrmMessages;
+import dev.fencing.code.checks.entities.OrmRules.Fault;
+import dev.fencing.code.checks.entities.OrmWrites.Wording;
+import dev.fencing.code.checks.file.FileFindings;
+import dev.fencing.code.entity.Change;
+import dev.fencing.code.entity.EntityChanges;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.models.orm.RestExports;
+import dev.fencing.code.paths.Reach;
+import dev.fencing.code.paths.WrittenObjects;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.rule.Indirection;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteSite.Effect;
+import dev.fencing.sql.StatementDigest;
+import dev.fencing.table.FencedTable;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Checks the writes of entities that no call saves: those of dirty checking and of REST exports. */
+public record ChangeCheck(OrmAnalysis orm, FileFindings findings, OrmWrites recorder) {
+
+    public void checkFile(SourceFile file) {
+        if (!orm.isNeeded()) {
+            return;
+        }
+        RestExports exports = new RestExports(orm.graph().module(), orm.entities());
+        for (Known type : Known.in(file)) {
+            exports.at(type)
+                    .forEach(export ->
+                            findings.add(findings.allowances(type.type().annotations(), type), export));
+        }
+        for (Member member : orm.graph().members(file)) {
+            orm.changesIn(member).forEach(site -> check(member, site));
+        }
+    }
+
+    private void check(Member member, EntityChanges.Site site) {
+        Change change = site.origin().change();
+        Mention at = new Mention(member, site.at());
+        for (Map.Entry<FencedTable, List<Entity>> written :
+                orm.changed(member, site).entrySet()) {
+            FencedTable table = written.getKey();
+            Optional<Indirection> indirection = orm.indirection(member, site, table, written.getValue());
+            for (Entity entity : written.getValue()) {
+                String name = entity.in().type().name();
+                boolean own = orm.entities().fenced(entity.rows()).contains(table);
+                if (own && !entity.tracked()) {
+                    findings.add(
+                            member,
+                            Rule.MutableFencedEntity,
+                            site.at().span(),
+                            table.name(),
+                            "Hibernate discards this change, because " + name + " is @Immutable.",
+                            OrmMessages.MUTABLE);
+                    continue;
+                }
+                boolean epoch = own
+                        && change.attribute()
+                                .filter(each -> orm.entities().isEpoch(each, table))
+                                .isPresent();
+                recorder.record(
+                        at,
+                        site.at().span(),
+                        new Reach(table, true, true)
+                                .of(new WrittenObjects(orm.graph()).changed(member, site, written.getValue())),
+                        new Wording(
+                                OrmWrites.DIRTY_CHECK,
+                                Effect.GENERATED_UPDATE,
+                                Rule.UnfencedWrite,
+                                site.at() instanceof Expression.Call call
+                                                && orm.changes().forcesVersion(member, call)
+                                        ? "This lock increments the version of " + name + ", and so writes"
+                                        : "This changes a managed " + name + ", so dirty checking writes",
+                                indirection,
+                                List.of(statement(change))),
+                        indirection.isPresent()
+                                ? Optional.empty()
+                                : epoch
+                                        ? Optional.of(
+                                                new Fault("with an epoch that is set by hand", OrmMessages.KEEP_EPOCH))
+                                        : new OrmRules(orm).fault(at, table, own && OrmRules.isLocked(site.origin())));
+            }
+        }
+    }
+
+    /** A baseline knows a change by its attribute, whichever setter or helper makes it. */
+    private static StatementDigest statement(Change change) {
+        String text = "dirty checking"
+                + change.attribute().map(each -> " of " + each.name()).orElse("");
+        return new StatementDigest(text, true, text, List.of());
+    }
+}

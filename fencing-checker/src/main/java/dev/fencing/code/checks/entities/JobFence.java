@@ -1,0 +1,66 @@
+package dev.fencing.code.checks.entities;
+
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.checks.file.FileWrites;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.entity.SavingCalls;
+import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.Roles;
+import dev.fencing.code.paths.JobConnections;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.value.SqlUse;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Decides whether a statement or call is fenced by the job that runs it, and so needs no epoch of its own. */
+public record JobFence(OrmAnalysis orm, FileWrites writes) {
+
+    private static final Pattern ROW_WRITE = Pattern.compile("(?i)\\s*+(?:INSERT|UPDATE|DELETE|MERGE)\\s[^;]*+");
+
+    /** Whether SQL runs only in fenced jobs, which makes an insert into a table with an epoch column safe. */
+    public boolean isInJob(SqlUse use) {
+        return orm.isNeeded() && runsOnlyInJobs(use);
+    }
+
+    /** The same, even if nothing else in the program needs the callers of its writes. */
+    public boolean runsOnlyInJobs(SqlUse use) {
+        return use.isRun() && orm.hasEpochFence() && isOnJobConnection(use);
+    }
+
+    /** Whether a job fences a statement whichever table it writes, so that a computed name does not matter. */
+    public boolean isFencedForAnyTable(SqlUse use, String sql) {
+        return use.isRun()
+                && orm.declarations().claims().isEmpty()
+                && orm.declarations().fenced().stream()
+                        .allMatch(table ->
+                                !table.hasEpochColumn() && table.repository().isEmpty())
+                && ROW_WRITE.matcher(sql).matches()
+                && isOnJobConnection(use);
+    }
+
+    /** Whether a callee has no epoch to compare, so that its result says nothing about the claim. */
+    public boolean reliesOnJob(Span call) {
+        return orm.isNeeded()
+                && writes.at(call).stream()
+                        .flatMap(at -> at.at() instanceof Expression.Call each
+                                ? orm.graph().body(at.member()).targets(each).stream()
+                                : Stream.empty())
+                        .anyMatch(callee -> !new Roles(orm.graph().module()).takesEpoch(callee)
+                                && (!orm.changes().in(callee).isEmpty() || writesWithoutEpoch(callee)));
+    }
+
+    private boolean isOnJobConnection(SqlUse use) {
+        return writes.at(use.at())
+                .filter(at -> new JobConnections(orm.graph(), orm.scopes()).cover(at.member(), at.at()))
+                .isPresent();
+    }
+
+    private boolean writesWithoutEpoch(Member callee) {
+        TypedBody body = orm.graph().body(callee);
+        return body.syntax().calls().stream().anyMatch(each -> SavingCalls.saves(body, each))
+                || (orm.hasTransactionFence()
+                        && !JobCode.of(orm.graph().module()).hasClaim(callee));
+    }
+}

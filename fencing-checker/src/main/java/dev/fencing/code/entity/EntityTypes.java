@@ -1,0 +1,122 @@
+package dev.fencing.code.entity;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.entity.Change.Origin;
+import dev.fencing.code.entity.Change.Source;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.models.mapping.FencedEntities;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.tree.TypeDeclaration;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Tells from types and signatures whether a value may hold an entity, and whether a call creates or fills one. */
+public record EntityTypes(CallGraph graph, FencedEntities entities) {
+
+    private static final Pattern VALUE_TYPE = Pattern.compile(
+            "[a-z]+|Boolean|Double|java\\.(?:lang\\.(?!Object|Comparable|Iterable)|math\\.|time\\.|util\\.UUID).*");
+
+    /** Whether a call returns a new object: a constructor, a generated builder or a converter. */
+    public boolean creates(TypedBody body, Expression.Call call) {
+        if (call.name().equals(BodySyntax.CONSTRUCTOR) || ManagedEntities.isConverter(Names.simple(body.owner(call)))) {
+            return true;
+        }
+        List<Member> targets = body.targets(call);
+        if (call.name().equals("build") || call.name().equals("clone")) {
+            return targets.stream().allMatch(Member::isCompiled) && !Containers.isContainer(body.owner(call));
+        }
+        return !targets.isEmpty()
+                && targets.stream()
+                        .allMatch(each -> each.method().body().isEmpty()
+                                && mappingTargets(each).isEmpty()
+                                && each.in().type().annotations().stream()
+                                        .anyMatch(annotation ->
+                                                isMapper(annotation, each.in().file())));
+    }
+
+    private boolean isMapper(Annotation annotation, SourceFile file) {
+        String type = graph.module().names(file).qualified(annotation.type(), "");
+        return type.equals(ManagedEntities.MAPPER)
+                || file.imports().stream()
+                        .anyMatch(each -> each.onDemand() && (each.name() + "." + type).equals(ManagedEntities.MAPPER));
+    }
+
+    static List<Origin> mappingTargets(Member member) {
+        List<Parameter> parameters = member.method().parameters();
+        return IntStream.range(0, parameters.size())
+                .filter(i -> Trees.hasAnnotation(parameters.get(i).annotations(), ManagedEntities.MAPPING_TARGET))
+                .mapToObj(i -> new Origin(Change.ANY, Source.PARAMETER, i))
+                .toList();
+    }
+
+    /** Whether a callee may store entities in an argument. */
+    boolean mayFill(TypedBody body, Expression.Call call, Expression argument) {
+        return mayHoldEntity(body.type(argument).content().name())
+                && body.targets(call).stream()
+                        .filter(callee -> !isMapped(callee.className()))
+                        .anyMatch(callee -> {
+                            TypedBody code = graph.body(callee);
+                            return code.syntax().calls().stream()
+                                    .anyMatch(inner -> (Containers.mutates(inner.name())
+                                                    || !code.targets(inner).isEmpty())
+                                            && inner.arguments().stream()
+                                                    .anyMatch(each -> isMapped(code.type(each)
+                                                            .content()
+                                                            .name())));
+                        });
+    }
+
+    /** Whether an expression of a type may be, or hold, the changed entity, if that is one of a fenced table. */
+    boolean mayBeChanged(StaticType type, Change change) {
+        StaticType content = type.content();
+        boolean isObject = change.depth() == Change.Depth.SELF
+                || (change.depth() == Change.Depth.ELEMENT
+                        && isMapped(content.name())
+                        && graph.module().withSupertypes(content.name()).stream()
+                                .noneMatch(Containers::isContainer));
+        if (!isObject || content.guessed()) {
+            return true;
+        }
+        List<String> fenced = entities.writing(change.entity());
+        return fenced.isEmpty() || fenced.stream().anyMatch(entity -> graph.mayBe(content.name(), entity));
+    }
+
+    /** Whether changing an operand can change an entity. Most calls have no such operand, and need no summary. */
+    boolean mayBeStored(String content, boolean inContainer) {
+        return graph.isApplication(content)
+                ? isMapped(content) || entities.isPart(content)
+                : inContainer || mayHoldEntity(content);
+    }
+
+    /** Whether a value of a type may be a collection, array or date, which changes without an assignment to a field. */
+    boolean mayHaveContents(StaticType type) {
+        return type.isVariable()
+                || type.isAny()
+                || graph.module().withSupertypes(type.name()).stream()
+                        .anyMatch(each -> Containers.isContainer(each) || Containers.isMutableValue(each));
+    }
+
+    boolean mayHoldEntity(String type) {
+        return !VALUE_TYPE.matcher(type).matches()
+                && !Containers.isValue(type)
+                && graph.module()
+                        .type(type)
+                        .filter(known -> known.type().kind() == TypeDeclaration.Kind.ENUM)
+                        .isEmpty();
+    }
+
+    boolean isMapped(String type) {
+        return !entities.of(type).isEmpty() || entities.isEmbeddable(type);
+    }
+}
