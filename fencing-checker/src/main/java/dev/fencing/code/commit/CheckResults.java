@@ -1,6 +1,7 @@
 package dev.fencing.code.commit;
 
 import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.EmptyRows;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.resolve.Member;
@@ -33,8 +34,8 @@ record CheckResults(TransactionModel model) {
                     && call.call().arguments().stream().anyMatch(Expression.ClassLiteral.class::isInstance);
             return giving(state, isNumber ? Constant.count(found) : Constant.UNKNOWN);
         }
-        StatementApis.Rows rows = StatementApis.rowsOf(call.name(), mapsEachRow(call));
-        if (rows == StatementApis.Rows.ONE && !found) {
+        EmptyRows.Rows rows = EmptyRows.rowsOf(call.name(), mapsEachRow(call));
+        if (rows == EmptyRows.Rows.ONE && !found) {
             call.frame().exits().raise(state, Thrown.OF_LIBRARY);
             return List.of();
         }
@@ -68,7 +69,7 @@ record CheckResults(TransactionModel model) {
         if (!role.returnsRows()
                 || role.check().filter(StatementRole.Check::counts).isPresent()) {
             return isCount(type) ? count : Constant.UNKNOWN;
-        } else if (StatementApis.holdsRows(type)) {
+        } else if (EmptyRows.holdsRows(type)) {
             return Constant.rows(found);
         } else if (!role.isQuery() && isCount(type) && !model.sql().isDeclaredAsQuery(method)) {
             // The number may be the update count or the returned column.

@@ -8,6 +8,7 @@ import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Exceptions;
 import java.lang.reflect.Executable;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +36,7 @@ record Failures(Interpreter run) {
             frame.exits().raise(failed, Thrown.OF_DATABASE);
         }
         if (PlainCalls.throwsSneakily(call.name())) {
-            frame.exits().raise(state, Thrown.anyOf(Thrown.EXCEPTION));
+            frame.exits().raise(state, Thrown.anyOf(Exceptions.EXCEPTION));
         }
         checked(frame, owner, call.name(), isKnown, mayRunOwnCode)
                 .forEach(each -> frame.exits().raise(failed, each));
@@ -90,7 +91,7 @@ record Failures(Interpreter run) {
         Optional<List<String>> declared = declaredBy(owner, method);
         // The exception of a method such as orElseThrow is that of its callback.
         Predicate<String> isDeclared = type -> declared.orElse(List.of()).stream()
-                .filter(each -> mayRunOwnCode || !each.equals(Thrown.THROWABLE))
+                .filter(each -> mayRunOwnCode || !each.equals(Exceptions.THROWABLE))
                 .anyMatch(each -> Thrown.anyOf(each).mayBe(module, type));
         return frame.checked().stream()
                 .filter(type -> isDeclared.test(type)
@@ -124,7 +125,7 @@ record Failures(Interpreter run) {
     private record Declared(Optional<List<String>> types) {}
 
     private Stream<List<String>> overloads(String type, String method) {
-        Class<?> inJdk = Thrown.inJdk(type);
+        Class<?> inJdk = Exceptions.inJdk(type);
         if (inJdk != null) {
             Stream<? extends Executable> all = method.equals(BodySyntax.CONSTRUCTOR)
                     ? Stream.of(inJdk.getConstructors())

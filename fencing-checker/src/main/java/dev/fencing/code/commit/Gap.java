@@ -5,6 +5,7 @@ import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.paths.CodeSummaries;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.types.Exceptions;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -121,7 +122,7 @@ public record Gap(String problem, String fix, Optional<Position> exit) {
     static Gap commitsOn(String code, Thrown thrown, Optional<Position> exit) {
         String type = Names.simple(thrown.type());
         return new Gap(
-                code + " may commit on " + (thrown.type().equals(Thrown.EXCEPTION) ? "a checked exception" : type)
+                code + " may commit on " + (thrown.type().equals(Exceptions.EXCEPTION) ? "a checked exception" : type)
                         + where(" from ", exit) + ", before a claim check has succeeded",
                 "Check the claim before the write. Or roll back on every exception: use rollbackFor = Exception.class, and no noRollbackFor.",
                 exit);

@@ -3,8 +3,8 @@ package dev.fencing.code.commit;
 import dev.fencing.code.library.CallbackUse;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.EmptyRows;
 import dev.fencing.code.library.PlainCalls;
-import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
@@ -64,7 +64,8 @@ record InPlaceCallbacks(Interpreter run) {
                 return results;
             }
         } else if (isEmpty && PlainCalls.visitsRows(call.name())) {
-            return List.of(entry.giving(StatementApis.keepsNoRows(call.name()) ? rows : Tracked.UNKNOWN));
+            return List.of(
+                    entry.giving(EmptyRows.answer(call.name()) == EmptyRows.Answer.EMPTY ? rows : Tracked.UNKNOWN));
         }
         List<Tracked> returned = new ArrayList<>(List.of(rows));
         List<Tracked> given = Stream.concat(

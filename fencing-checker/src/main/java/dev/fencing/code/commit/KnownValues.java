@@ -1,6 +1,6 @@
 package dev.fencing.code.commit;
 
-import dev.fencing.code.library.StatementApis;
+import dev.fencing.code.library.EmptyRows;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
@@ -133,15 +133,17 @@ final class KnownValues {
         boolean none = rows.constant().equals(Constant.NO_ROWS);
         if (!none && !rows.constant().equals(Constant.ROWS)) {
             return Optional.empty();
+        } else if (method.equals("hasNext")) {
+            return Optional.of(Tracked.UNKNOWN.is(none ? Constant.FALSE : Constant.UNKNOWN));
         }
         return Optional.ofNullable(
-                switch (method) {
-                    case "isEmpty" -> Tracked.UNKNOWN.is(Constant.of(none));
-                    case "isPresent", "isNotEmpty" -> Tracked.UNKNOWN.is(Constant.of(!none));
-                    case "size" -> Tracked.UNKNOWN.is(none ? Constant.of(0) : Constant.UNKNOWN);
-                    case "hasNext" -> Tracked.UNKNOWN.is(none ? Constant.FALSE : Constant.UNKNOWN);
-                    case "orElse" -> none && argument.closure().isEmpty() ? argument : null;
-                    default -> none && StatementApis.keepsNoRows(method) ? rows : null;
+                switch (EmptyRows.answer(method)) {
+                    case TRUE -> Tracked.UNKNOWN.is(Constant.of(none));
+                    case FALSE -> Tracked.UNKNOWN.is(Constant.of(!none));
+                    case ZERO -> Tracked.UNKNOWN.is(none ? Constant.of(0) : Constant.UNKNOWN);
+                    case ITS_ARGUMENT -> none && argument.closure().isEmpty() ? argument : null;
+                    case EMPTY -> none ? rows : null;
+                    case UNKNOWN -> null;
                 });
     }
 }

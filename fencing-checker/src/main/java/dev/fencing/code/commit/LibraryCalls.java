@@ -2,8 +2,8 @@ package dev.fencing.code.commit;
 
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.EmptyRows;
 import dev.fencing.code.library.PlainCalls;
-import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import java.util.List;
@@ -106,8 +106,9 @@ record LibraryCalls(Interpreter run) {
                 : call.receiver().constant().equals(Constant.NO_ROWS)
                         && call.arguments().stream()
                                 .allMatch(each -> each.closure().isEmpty())
-                        && StatementApis.requiresRow(
-                                call.name(), call.arguments().size());
+                        && (call.name().equals("get")
+                                || (EmptyRows.requiresRow(call.name())
+                                        && call.arguments().isEmpty()));
         if (fails) {
             run.failures.ofLibrary(call, state, state);
         }

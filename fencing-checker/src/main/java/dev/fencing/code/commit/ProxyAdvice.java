@@ -20,6 +20,7 @@ import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.types.Exceptions;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashSet;
@@ -60,7 +61,7 @@ record ProxyAdvice(
 
         /** Returns rules under which no exception is known to roll back. */
         static Rules unreliable(ProgramIndex module, Propagation propagation) {
-            return new Rules(module, propagation, Optional.of(""), List.of(), List.of(), List.of(Thrown.THROWABLE));
+            return new Rules(module, propagation, Optional.of(""), List.of(), List.of(), List.of(Exceptions.THROWABLE));
         }
 
         /**
@@ -242,7 +243,7 @@ record ProxyAdvice(
                         .toList(),
                 Stream.concat(
                                 Stream.of("noRollbackFor", "dontRollbackOn").flatMap(types),
-                                annotation.value("noRollbackForClassName").map(any -> Thrown.THROWABLE).stream())
+                                annotation.value("noRollbackForClassName").map(any -> Exceptions.THROWABLE).stream())
                         .toList());
     }
 }

@@ -20,6 +20,7 @@ import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.TypeParameter;
+import dev.fencing.code.types.Exceptions;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.check.StatementRole;
 import dev.fencing.table.Declarations;
@@ -194,16 +195,16 @@ public final class TransactionModel {
         return Stream.concat(
                         member.method().thrown().stream()
                                 .map(type -> variables.contains(type)
-                                        ? Thrown.EXCEPTION
+                                        ? Exceptions.EXCEPTION
                                         : module().qualified(type, member.in())),
-                        Stream.of(Thrown.EXCEPTION).filter(any -> isFree))
+                        Stream.of(Exceptions.EXCEPTION).filter(any -> isFree))
                 .toList();
     }
 
     /** Returns those that a call of it may throw. */
     List<String> thrownBy(Member member) {
         return has(member, Effect.SNEAKS)
-                ? Stream.concat(checkedIn(member).stream(), Stream.of(Thrown.EXCEPTION))
+                ? Stream.concat(checkedIn(member).stream(), Stream.of(Exceptions.EXCEPTION))
                         .toList()
                 : checkedIn(member);
     }

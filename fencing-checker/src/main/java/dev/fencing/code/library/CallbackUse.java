@@ -42,6 +42,22 @@ public enum CallbackUse {
         return staysOnThread(type, method) ? ON_THIS_THREAD : UNKNOWN;
     }
 
+    /** Whether a method of this name runs its callback at most once, on whichever thread. This needs no type. */
+    public static boolean runsOnce(String method) {
+        return switch (method) {
+            case "execute", "withHandle", "inTransaction", "transactionResult" -> true;
+            default -> runsAsBlock(method);
+        };
+    }
+
+    /** Whether it has also done so when it returns, and takes no result from the callback. */
+    public static boolean runsAsBlock(String method) {
+        return switch (method) {
+            case "executeWithoutResult", "useTransaction", "useHandle", "transaction", "ifPresent" -> true;
+            default -> false;
+        };
+    }
+
     /** Whether the callback runs on the calling thread, before the method returns. */
     public boolean isInPlace() {
         return this != UNKNOWN;

@@ -55,8 +55,6 @@ public final class Callbacks {
     private static final Set<String> ASSERTIONS =
             Set.of("state", "isTrue", "checkState", "checkArgument", "verify", "validState", "assertTrue");
     private static final Set<String> FAILURES = Set.of("error", "failure", "failedFuture", "failedStage");
-    private static final Set<String> SYNCHRONOUS =
-            Set.of("executeWithoutResult", "useTransaction", "useHandle", "transaction", "ifPresent");
     private static final Set<String> WRAPPERS = Set.of("of", "ofNullable", "just", "completedFuture");
     private static final Set<String> CURSORS = Set.of("next", "hasNext", "hasMoreElements", "poll", "take");
     private static final Set<String> STREAM_SOURCES =
@@ -145,18 +143,6 @@ public final class Callbacks {
     /** Whether a method creates a failed future or publisher. */
     public static boolean createsFailure(String method) {
         return FAILURES.contains(method);
-    }
-
-    /** Whether a method has run its callback when it returns. */
-    public static boolean runsInPlace(String method) {
-        return SYNCHRONOUS.contains(method);
-    }
-
-    /** Whether a method runs its callback at most once. */
-    public static boolean runsOnce(String method) {
-        return runsInPlace(method)
-                || Set.of("execute", "withHandle", "inTransaction", "transactionResult")
-                        .contains(method);
     }
 
     /** Whether a method puts its argument in a container. */

@@ -45,23 +45,6 @@ public final class QueryResults {
             "fetchSingleInto",
             "fetchOptionalInto");
 
-    private static final Set<String> REQUIRING_ROW =
-            Set.of("orElseThrow", "single", "singleRow", "singleValue", "one", "first", "getFirst");
-
-    private static final Set<String> KEEPING_ROWS = Set.of(
-            "optional",
-            "optionalValue",
-            "list",
-            "listOfRows",
-            "set",
-            "stream",
-            "findFirst",
-            "findAny",
-            "findOne",
-            "toList",
-            "map",
-            "mapTo");
-
     private static final Pattern READS = Pattern.compile(
             "(?:select|get|find|query|list|count|exist|is|has|search|load|fetch|read|sum|max|min|check|total|page)"
                     + "(?!\\p{Ll}).*|exists.*");
@@ -71,27 +54,6 @@ public final class QueryResults {
     /** Whether the name of a repository's or mapper's method is that of a query. */
     public static boolean isQuery(String method) {
         return READS.matcher(method).matches();
-    }
-
-    /** Whether a method of a result throws if there is no row. */
-    public static boolean requiresRow(String method) {
-        return REQUIRING_ROW.contains(method);
-    }
-
-    /** Whether a method of an empty result returns an empty one. */
-    public static boolean staysEmpty(String method) {
-        return KEEPING_ROWS.contains(method);
-    }
-
-    /** Whether a method that executes a statement throws if it returns no row. */
-    public static boolean executesForOneRow(String method) {
-        return method.startsWith("fetchSingle")
-                || Set.of("queryForObject", "queryForMap", "getSingleResult").contains(method);
-    }
-
-    /** Whether a method that executes a statement returns null if there is no row. */
-    public static boolean executesForRowOrNull(String method) {
-        return method.startsWith("fetchOne") || method.startsWith("fetchAny") || method.equals("uniqueResult");
     }
 
     /** Whether a library returns rows only later, in a future or publisher. */

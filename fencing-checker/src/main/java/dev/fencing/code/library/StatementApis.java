@@ -5,19 +5,8 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** How the database libraries run statements on connections, and what they return for a statement without a row. */
+/** How the database libraries run statements on connections. */
 public final class StatementApis {
-
-    /** What a call returns for the rows of its statement. */
-    public enum Rows {
-        /** A list or an optional. */
-        ALL,
-        CURSOR,
-        /** One row, or else it throws. */
-        ONE,
-        ONE_OR_NULL,
-        UNKNOWN
-    }
 
     /** The code by which MyBatis is made to batch its updates. */
     public static final String BATCH_EXECUTOR = "ExecutorType.BATCH";
@@ -33,8 +22,6 @@ public final class StatementApis {
             "commit|rollback\\w*|setAutoCommit|begin\\w*|abort|startTransaction|(in|use)Transaction|transaction(Result)?"
                     + "|prepareCall|create(Named)?StoredProcedure\\w+|create(Call|Script)|executeSqlScript");
     private static final Pattern SWITCHES = Pattern.compile("getTransaction|suspend|resume|unbindResource\\w*");
-    private static final Pattern HOLDS_ROWS =
-            Pattern.compile("java\\.(util\\.(List|Set|Collection|Optional)|lang\\.Iterable)");
 
     private StatementApis() {}
 
@@ -157,37 +144,6 @@ public final class StatementApis {
 
     public static boolean isRowMapper(String type) {
         return type.startsWith(SPRING_JDBC) && type.endsWith("RowMapper");
-    }
-
-    /** {@code mapsEachRow} is whether the call has no callback that could return anything else. */
-    public static Rows rowsOf(String method, boolean mapsEachRow) {
-        if (QueryResults.executesForOneRow(method)) {
-            return Rows.ONE;
-        } else if (Set.of("fetchOne", "fetchAny", "uniqueResult").contains(method)) {
-            return Rows.ONE_OR_NULL;
-        } else if (method.equals("executeQuery") || method.equals("queryForRowSet")) {
-            return Rows.CURSOR;
-        }
-        return method.matches("queryForList|getResultList|list|fetch(Into|Optional)?|map(To|ToMap)?")
-                        || (method.equals("query") && mapsEachRow)
-                ? Rows.ALL
-                : Rows.UNKNOWN;
-    }
-
-    /** Whether a mapper or repository returns an empty object of this type if there is no row. */
-    public static boolean holdsRows(String type) {
-        return HOLDS_ROWS.matcher(type).matches();
-    }
-
-    /** Whether a method of an empty result returns an empty one. */
-    public static boolean keepsNoRows(String method) {
-        return QueryResults.staysEmpty(method)
-                || Set.of("filter", "flatMap", "iterator").contains(method);
-    }
-
-    /** Whether a method of an empty result throws. */
-    public static boolean requiresRow(String method, int arguments) {
-        return (QueryResults.requiresRow(method) && arguments == 0) || method.equals("get");
     }
 
     public static boolean isOfMapper(String annotation) {

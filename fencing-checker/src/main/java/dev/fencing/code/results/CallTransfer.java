@@ -1,5 +1,6 @@
 package dev.fencing.code.results;
 
+import dev.fencing.code.library.CallbackUse;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Callbacks.Flow;
 import dev.fencing.code.library.KotlinLibrary;
@@ -8,6 +9,7 @@ import dev.fencing.code.results.Fact.Dependence;
 import dev.fencing.code.results.Rejection.Phase;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Exceptions;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -239,7 +241,7 @@ final class CallTransfer {
             result = evaluator.lambda(lambda, element, calls.iterates(call));
             if (evaluator.hidRejection()
                     && call instanceof Expression.Call named
-                    && Callbacks.runsInPlace(named.name())
+                    && CallbackUse.runsAsBlock(named.name())
                     && !calls.runsExecution(call.span())
                     && !calls.claimsPerIteration(lambda.span())) {
                 path.advance(Phase.NOTICED);

@@ -1,5 +1,7 @@
 package dev.fencing.code.results;
 
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.types.Exceptions;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -55,7 +57,7 @@ final class Comparisons {
     }
 
     static Fact instanceOf(Fact value, String type) {
-        String name = Exceptions.simpleName(type);
+        String name = Names.simple(type);
         if (value.constant().startsWith(Fact.EXCEPTION)) {
             return value.with(Exceptions.catches(name, value.constant().substring(Fact.EXCEPTION.length())));
         }

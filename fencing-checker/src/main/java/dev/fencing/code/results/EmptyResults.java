@@ -1,9 +1,11 @@
 package dev.fencing.code.results;
 
-import dev.fencing.code.library.QueryResults;
+import dev.fencing.code.library.EmptyRows;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Exceptions;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -21,33 +23,31 @@ record EmptyResults(PathState path) {
     /** Returns the exception that the call throws, unless a handler in this body may know one of its supertypes. */
     Optional<String> thrownBy(Expression.Call call) {
         boolean byIndex = call.name().equals("get") && call.arguments().size() == 1;
-        if (!(byIndex || QueryResults.requiresRow(call.name())) || Exceptions.isGuarded(path.rejection.body, call)) {
+        if (!(byIndex || EmptyRows.requiresRow(call.name())) || Exceptions.isGuarded(path.rejection.body, call)) {
             return Optional.empty();
         }
         return call.arguments().stream()
                 .flatMap(supplier -> supplier instanceof Expression.Reference reference
                         ? Stream.of(Trees.nameOf(reference.target()))
                         : Trees.find(supplier, Expression.New.class).map(Expression.New::type))
-                .map(Exceptions::simpleName)
+                .map(Names::simple)
                 .findFirst()
                 .or(() -> Optional.of(Exceptions.UNNAMED));
     }
 
     /** Returns the value of the call, if it follows from the absence of rows. */
     Optional<Fact> valueOf(Expression.Call call) {
-        if (QueryResults.staysEmpty(call.name())) {
-            return Optional.of(Fact.NO_ROWS);
-        }
         return Optional.ofNullable(
-                switch (call.name()) {
-                    case "isEmpty" -> Fact.OPAQUE.with(true);
-                    case "isPresent" -> Fact.FALSE;
-                    case "size" -> Fact.ZERO_ROWS;
-                    // A loop over the rows expects that there may be none.
-                    case "next" -> isLoopCondition(call) ? null : Fact.FALSE;
-                    case "orElse" ->
+                switch (EmptyRows.answer(call.name())) {
+                    // The callback of a filter or flatMap may test the result, which CallTransfer follows.
+                    case EMPTY -> EmptyRows.staysEmpty(call.name()) ? Fact.NO_ROWS : null;
+                    case TRUE -> Fact.OPAQUE.with(true);
+                    case FALSE -> call.name().equals("isPresent") ? Fact.FALSE : null;
+                    case ZERO -> Fact.ZERO_ROWS;
+                    case ITS_ARGUMENT ->
                         call.arguments().stream().anyMatch(each -> Trees.isLiteral(each, "null")) ? Fact.NULL : null;
-                    default -> null;
+                    // A loop over the rows expects that there may be none.
+                    case UNKNOWN -> call.name().equals("next") && !isLoopCondition(call) ? Fact.FALSE : null;
                 });
     }
 

@@ -7,6 +7,7 @@ import dev.fencing.code.cfg.Edge.Kind;
 import dev.fencing.code.cfg.Instruction;
 import dev.fencing.code.cfg.Node;
 import dev.fencing.code.cfg.Solver;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.results.Fact.Dependence;
 import dev.fencing.code.results.Rejection.Phase;
 import dev.fencing.code.tree.Expression;
@@ -226,7 +227,7 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
             rejection.usedOnSomePath = used;
             if (path.reacting) {
                 String type = thrown.value() instanceof Expression.New created
-                        ? Exceptions.simpleName(created.type())
+                        ? Names.simple(created.type())
                         : value.replace(Fact.EXCEPTION, "");
                 rejection.thrown.add(new Rejection.Thrown(statement.span(), type));
             }

@@ -5,12 +5,14 @@ import dev.fencing.code.cfg.Taint;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.models.async.AsyncOperators;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.results.Rejection.Phase;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Exceptions;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -211,7 +213,7 @@ public final class ResultAnalysis {
                 if (rejection.continues) {
                     continuesAfterGeneralCatch |= clause.types().stream().noneMatch(Exceptions::isFencedOut);
                     boolean named = clause.types().stream()
-                            .map(Exceptions::simpleName)
+                            .map(Names::simple)
                             .anyMatch(type -> Exceptions.isFencedOut(type)
                                     || (type.equals(exception.get()) && !type.equals(Exceptions.UNNAMED)));
                     defects.add(new Defect(

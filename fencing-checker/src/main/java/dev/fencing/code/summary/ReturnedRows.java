@@ -1,12 +1,13 @@
 package dev.fencing.code.summary;
 
+import dev.fencing.code.library.EmptyRows;
 import dev.fencing.code.library.QueryResults;
-import dev.fencing.code.results.Exceptions;
 import dev.fencing.code.results.Fact;
 import dev.fencing.code.results.RejectionSummary;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Exceptions;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.parse.StatementKinds;
 import dev.fencing.text.Expansion;
@@ -28,11 +29,11 @@ final class ReturnedRows {
                         .allMatch(StatementKinds::returnsOnlyWrittenRows)) {
             return RejectionSummary.returning(Fact.OPAQUE);
         }
-        if (QueryResults.executesForOneRow(method)) {
+        if (EmptyRows.executesForOneRow(method)) {
             return body.code().stream().anyMatch(code -> Exceptions.isGuarded(code, call))
                     ? RejectionSummary.returning(Fact.OPAQUE)
                     : RejectionSummary.throwing(Set.of(Exceptions.UNNAMED));
         }
-        return RejectionSummary.returning(QueryResults.executesForRowOrNull(method) ? Fact.NULL : Fact.NO_ROWS);
+        return RejectionSummary.returning(EmptyRows.executesForRowOrNull(method) ? Fact.NULL : Fact.NO_ROWS);
     }
 }

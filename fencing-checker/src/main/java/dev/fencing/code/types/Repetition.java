@@ -1,6 +1,6 @@
 package dev.fencing.code.types;
 
-import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.CallbackUse;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.QueryResults;
 import dev.fencing.code.resolve.Member;
@@ -77,7 +77,7 @@ record Repetition(BodyTypes types) {
     private boolean libraryRunsOnce(Expression closure) {
         return types.syntax()
                 .consumer(closure)
-                .filter(call -> Callbacks.runsOnce(call.name())
+                .filter(call -> CallbackUse.runsOnce(call.name())
                         || (types.callees().receiverType(call).equals("java.util.Optional") && !types.isStatic(call))
                         || preparesStatement(call, closure))
                 .isPresent();

@@ -6,6 +6,7 @@ import dev.fencing.code.checks.claims.ClaimValue.Plain;
 import dev.fencing.code.checks.claims.ClaimValue.Range;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.EmptyRows;
 import dev.fencing.code.library.QueryResults;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
@@ -136,14 +137,14 @@ record ClaimCallbacks(WonClaims method) {
 
     private List<ClaimPath> ofEmpty(Expression.Call call, ClaimPath path) {
         String name = call.name();
-        if (QueryResults.requiresRow(name)
+        if (EmptyRows.requiresRow(name)
                 || (name.equals("get")
                         && !method.typeOf(call.receiver().orElse(call)).endsWith("Map"))) {
             return List.of();
         } else if (Callbacks.advancesCursor(name) || name.equals("contains")) {
             return List.of(path.giving(Plain.FALSE));
         }
-        return QueryResults.staysEmpty(name) || Callbacks.flow(name) != Callbacks.Flow.UNKNOWN || name.equals("limit")
+        return EmptyRows.staysEmpty(name) || Callbacks.flow(name) != Callbacks.Flow.UNKNOWN || name.equals("limit")
                 ? List.of(path)
                 : unknown(call, path);
     }

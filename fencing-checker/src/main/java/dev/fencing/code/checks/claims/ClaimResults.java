@@ -4,8 +4,8 @@ import dev.fencing.code.checks.claims.ClaimPath.Outcome;
 import dev.fencing.code.checks.claims.ClaimValue.Plain;
 import dev.fencing.code.checks.claims.ClaimValue.Range;
 import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.EmptyRows;
 import dev.fencing.code.library.Operation;
-import dev.fencing.code.library.QueryResults;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.value.Callee;
@@ -28,8 +28,8 @@ record ClaimResults(MethodState body, ClaimSteps.Claim claim) {
         if (claim.output() == ClaimOutput.ANY_ROWS) {
             return Optional.of(new ClaimValue.OtherRows(claim.call().span()));
         } else if (kinds.contains(Operation.Outcome.ROWS)) {
-            ClaimValue none = QueryResults.executesForRowOrNull(method) ? Plain.NULL : Plain.EMPTY;
-            return isLost && QueryResults.executesForOneRow(method)
+            ClaimValue none = EmptyRows.executesForRowOrNull(method) ? Plain.NULL : Plain.EMPTY;
+            return isLost && EmptyRows.executesForOneRow(method)
                     ? Optional.empty()
                     : Optional.of(isLost ? none : Plain.WON);
         } else if (kinds.contains(Operation.Outcome.FLAG) || kinds.contains(Operation.Outcome.NOTHING)) {

@@ -4,7 +4,7 @@ import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.CallbackUse;
 import dev.fencing.code.library.IdleCalls;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.resolve.Member;
@@ -130,7 +130,7 @@ final class JobWork {
                         .filter(site -> site.is(Operation.Binds.class))
                         .isPresent()
                 || (!body.executedBy(statement).isEmpty() && statement.span().contains(code.span()))
-                || (Callbacks.runsOnce(call.name())
+                || (CallbackUse.runsOnce(call.name())
                         && call.arguments().stream()
                                 .anyMatch(each -> each instanceof Expression.Lambda
                                         && each.span().contains(statement.span())));

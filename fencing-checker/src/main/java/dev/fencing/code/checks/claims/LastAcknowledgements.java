@@ -8,6 +8,7 @@ import dev.fencing.code.dataflow.EpochFields;
 import dev.fencing.code.execution.DeclaredTransactions;
 import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.Links;
+import dev.fencing.code.library.CallbackUse;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.PlainCalls;
 import dev.fencing.code.resolve.EpochTypes;
@@ -230,7 +231,7 @@ public final class LastAcknowledgements {
         // Any other method that runs a callback may run it in a transaction.
         return (isTask
                         || runner.name().equals("ifPresent")
-                        || (Callbacks.runsOnce(runner.name()) && !passed.hasWorked()))
+                        || (CallbackUse.runsOnce(runner.name()) && !passed.hasWorked()))
                 && endsAfter(body, runner, passed);
     }
 

@@ -2,7 +2,6 @@ package dev.fencing.code.checks.results;
 
 import dev.fencing.code.checks.claims.LastAcknowledgements;
 import dev.fencing.code.models.effects.Retries;
-import dev.fencing.code.results.Exceptions;
 import dev.fencing.code.results.Mistake;
 import dev.fencing.code.results.ResultAnalysis;
 import dev.fencing.code.results.ResultAnalysis.Defect;
@@ -12,6 +11,7 @@ import dev.fencing.code.summary.BodyCalls;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
+import dev.fencing.code.types.Exceptions;
 import dev.fencing.rule.Rule;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,13 +2,13 @@ package dev.fencing.code.models.effects;
 
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
-import dev.fencing.code.results.Exceptions;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Exceptions;
 import dev.fencing.code.types.Usages;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.message.Language;
