@@ -1,5 +1,6 @@
 package dev.fencing.source;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.ConfiguredModule;
 import dev.fencing.code.Module;
 import dev.fencing.code.Outside;
@@ -9,11 +10,8 @@ import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.Callee;
 import dev.fencing.table.DeclarationException;
 import dev.fencing.table.Declarations;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -22,7 +20,6 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -45,15 +42,13 @@ public record SourceDeclarations(Declarations tables, List<String> unparsable, L
      */
     public static SourceDeclarations in(
             Stream<JavaFile> files, Function<String, List<JavaFile>> named, OptionalInt release) {
-        Set<JavaFile> seen =
-                files.filter(SourceDeclarations::declares).collect(Collectors.toCollection(LinkedHashSet::new));
-        Deque<JavaFile> pending = new ArrayDeque<>(seen);
+        Worklist<JavaFile> pending =
+                Worklist.of(files.filter(SourceDeclarations::declares).toList());
         Set<String> identifiers = new HashSet<>();
         SourceParser parser = new SourceParser(release);
         List<SourceFile> parsed = new ArrayList<>();
         List<String> unparsable = new ArrayList<>();
-        while (!pending.isEmpty()) {
-            JavaFile file = pending.remove();
+        for (JavaFile file : pending) {
             SourceParser.Parsed result = parser.parse(file);
             if (result instanceof SourceParser.Parsed.Read read) {
                 parsed.add(read.file());
@@ -73,7 +68,6 @@ public record SourceDeclarations(Declarations tables, List<String> unparsable, L
                         .map(MatchResult::group)
                         .filter(identifiers::add)
                         .flatMap(name -> named.apply(name).stream())
-                        .filter(seen::add)
                         .forEach(pending::add);
             }
         }

@@ -1,17 +1,15 @@
 package dev.fencing.code.classpath;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.resolve.CompiledPackage;
 import dev.fencing.code.resolve.Methods;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -41,13 +39,9 @@ final class CompiledClasses implements CompiledPackage {
 
     @Override
     public List<String> subtypes(String type) {
-        Set<String> found = new TreeSet<>();
-        for (Deque<String> pending = new ArrayDeque<>(List.of(type)); !pending.isEmpty(); ) {
-            children.getOrDefault(pending.pop(), List.of()).stream()
-                    .filter(found::add)
-                    .forEach(pending::add);
-        }
-        return List.copyOf(found);
+        Set<String> found = Worklist.closure(
+                children.getOrDefault(type, List.of()), next -> children.getOrDefault(next, List.of()).stream());
+        return found.stream().sorted().toList();
     }
 
     @Override

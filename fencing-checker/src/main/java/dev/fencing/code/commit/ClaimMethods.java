@@ -1,5 +1,6 @@
 package dev.fencing.code.commit;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.Links;
@@ -11,8 +12,6 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.check.StatementRole;
 import dev.fencing.table.ClaimTable;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -76,13 +75,11 @@ final class ClaimMethods {
     /** Whether the claims of a table are in view, and none of them stores one ticket in several rows. */
     boolean giveEachRowItsTicket(ClaimTable table) {
         return single.computeIfAbsent(table, key -> {
-            Set<Member> below = new HashSet<>(methods);
-            for (Deque<Member> pending = new ArrayDeque<>(methods); !pending.isEmpty(); ) {
-                Links.of(graph).from(pending.pop()).stream()
-                        .map(Links.Link::callee)
-                        .filter(each -> model.has(each, Effect.DATABASE) && below.add(each))
-                        .forEach(pending::add);
-            }
+            Set<Member> below = Worklist.closure(
+                    methods,
+                    next -> Links.of(graph).from(next).stream()
+                            .map(Links.Link::callee)
+                            .filter(each -> model.has(each, Effect.DATABASE)));
             List<StatementRole> roles = below.stream()
                     .flatMap(each -> model.statementsIn(each).stream())
                     .toList();

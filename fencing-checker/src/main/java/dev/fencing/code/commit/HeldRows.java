@@ -1,5 +1,6 @@
 package dev.fencing.code.commit;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Passage;
@@ -8,11 +9,8 @@ import dev.fencing.code.execution.Start;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Span;
 import dev.fencing.table.RowLock;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -93,8 +91,8 @@ public final class HeldRows {
             }
         }
         List<HeldRowProof> all = new ArrayList<>();
-        for (Deque<Member> pending = new ArrayDeque<>(asked); !pending.isEmpty(); ) {
-            Member next = pending.pop();
+        Worklist<Member> pending = Worklist.of(asked);
+        for (Member next : pending) {
             HeldRowProof proof = new HeldRowProof(model, question, member, code, chain);
             if (!next.isCompiled()
                     && next.method().body().isPresent()
@@ -108,10 +106,7 @@ public final class HeldRows {
                             && EntryPoints.of(model.graph()).of(next).isPresent())) {
                 return List.of();
             } else {
-                links.to(next).stream()
-                        .map(Links.Link::caller)
-                        .filter(asked::add)
-                        .forEach(pending::add);
+                links.to(next).stream().map(Links.Link::caller).forEach(pending::add);
             }
         }
         return all;
@@ -122,17 +117,13 @@ public final class HeldRows {
         if (!EntryPoints.of(model.graph()).of(entry).equals(Optional.of(Start.REQUEST))) {
             return false;
         }
-        Set<Member> onThread = new HashSet<>(Set.of(member));
-        for (Deque<Member> pending = new ArrayDeque<>(onThread); !pending.isEmpty(); ) {
-            Member next = pending.pop();
-            if (!(model.advice(next).isAsynchronous() && model.passage(next) == Passage.ALWAYS)) {
-                Links.of(model.graph()).to(next).stream()
-                        .filter(link -> !link.places().equals(Set.of(Placement.ELSEWHERE)))
-                        .map(Links.Link::caller)
-                        .filter(onThread::add)
-                        .forEach(pending::add);
-            }
-        }
+        Set<Member> onThread = Worklist.closure(
+                List.of(member),
+                next -> model.advice(next).isAsynchronous() && model.passage(next) == Passage.ALWAYS
+                        ? Stream.empty()
+                        : Links.of(model.graph()).to(next).stream()
+                                .filter(link -> !link.places().equals(Set.of(Placement.ELSEWHERE)))
+                                .map(Links.Link::caller));
         return onThread.contains(entry);
     }
 }

@@ -1,5 +1,6 @@
 package dev.fencing.code.commit;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.DeclaredTransactions;
@@ -21,9 +22,6 @@ import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.Exceptions;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -147,19 +145,16 @@ record ProxyAdvice(
     /** Returns the types of some annotations, and of all that the application has composed them of. */
     private static Stream<String> typesOf(CallGraph graph, Known in, List<Annotation> annotations) {
         ProgramIndex module = graph.module();
-        Set<String> types = new LinkedHashSet<>();
-        Deque<String> pending = new ArrayDeque<>();
-        annotations.forEach(each -> pending.add(module.qualified(each.type(), in)));
-        while (!pending.isEmpty()) {
-            String type = pending.pop();
-            if (types.add(type) && graph.isApplication(type)) {
-                module.signature(type)
-                        .ifPresent(composed -> composed.type().annotations().stream()
-                                .map(each -> module.qualified(each.type(), composed))
-                                .filter(each -> !each.startsWith("java.lang."))
-                                .forEach(pending::add));
-            }
-        }
+        Set<String> types = Worklist.closure(
+                annotations.stream()
+                        .map(each -> module.qualified(each.type(), in))
+                        .toList(),
+                type -> Stream.of(type)
+                        .filter(graph::isApplication)
+                        .flatMap(each -> module.signature(each).stream())
+                        .flatMap(composed -> composed.type().annotations().stream()
+                                .map(each -> module.qualified(each.type(), composed)))
+                        .filter(each -> !each.startsWith("java.lang.")));
         return types.stream();
     }
 

@@ -1,5 +1,6 @@
 package dev.fencing.code.counters;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.FencingRuntime;
@@ -13,10 +14,6 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Usages;
 import dev.fencing.sql.SqlText;
 import dev.fencing.table.TableName;
-import java.util.ArrayDeque;
-import java.util.Collections;
-import java.util.Deque;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -79,9 +76,8 @@ record CounterSettings(List<Chain> jobTables, List<Chain> rows) {
         boolean isOfOneJob = false;
         boolean isKnown = true;
         boolean isBound = false;
-        Set<Expression> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-        for (Deque<Mention> pending = new ArrayDeque<>(List.of(start)); !pending.isEmpty(); ) {
-            Mention next = pending.pop();
+        Worklist<Mention> pending = Worklist.byIdentity(start, Mention::at);
+        for (Mention next : pending) {
             if (next.at() instanceof Expression.Call call) {
                 String argument = argument(graph, next.member(), call);
                 counter = call.name().equals(FencingRuntime.SHARED_COUNTER) ? Optional.of(argument) : counter;
@@ -96,7 +92,7 @@ record CounterSettings(List<Chain> jobTables, List<Chain> rows) {
                     .map(body::owner)
                     .filter(Set.of(FencingRuntime.STATEMENT, FencingRuntime.READ)::contains)
                     .isPresent();
-            uses(graph, next).filter(use -> seen.add(use.at())).forEach(pending::add);
+            uses(graph, next).forEach(pending::add);
         }
         Expression.Call first = (Expression.Call) start.at();
         return new Chain(

@@ -1,5 +1,6 @@
 package dev.fencing.code.counters;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
@@ -23,10 +24,8 @@ import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.sql.SqlText;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
-import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -92,9 +91,8 @@ final class EpochSources {
     /** Returns the nearest claim on each path that leads to some methods. */
     Set<Source> above(List<Member> writers) {
         Set<Source> sources = new HashSet<>();
-        Set<Member> seen = new HashSet<>(writers);
-        for (Deque<Member> pending = new ArrayDeque<>(writers); !pending.isEmpty(); ) {
-            Member member = pending.pop();
+        Worklist<Member> pending = Worklist.of(writers);
+        for (Member member : pending) {
             Set<Counter> own = new Roles(module).takesEpoch(member) ? Set.of() : takenBy(member);
             Optional<Annotation> job = new JobMethods(graph).annotation(member);
             if (!own.isEmpty()) {
@@ -108,7 +106,7 @@ final class EpochSources {
                     if (lease.isPresent()) {
                         ofRuntime(caller, lease.get())
                                 .ifPresent(counter -> sources.add(new Source(link.caller(), counter)));
-                    } else if (seen.add(link.caller())) {
+                    } else {
                         pending.add(link.caller());
                     }
                 }

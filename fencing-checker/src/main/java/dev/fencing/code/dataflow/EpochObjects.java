@@ -1,6 +1,7 @@
 package dev.fencing.code.dataflow;
 
 import dev.fencing.budget.Budget;
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Names;
@@ -15,9 +16,6 @@ import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.context.Origins;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -94,12 +92,12 @@ public record EpochObjects(ProgramIndex module) {
             return ofObject(value);
         }
         // A loop can put a list into itself.
-        Set<Value> seen = new HashSet<>(row.elements());
-        for (Deque<Value> pending = new ArrayDeque<>(row.elements()); !pending.isEmpty(); ) {
+        Worklist<Value> pending = Worklist.of(row.elements());
+        for (Value element : pending) {
             Budget.spend(1);
-            Value next = pending.pop().current();
+            Value next = element.current();
             if (next instanceof Value.Row inner) {
-                inner.elements().stream().filter(seen::add).forEach(pending::add);
+                inner.elements().forEach(pending::add);
             } else if (ofObject(next).isPresent()) {
                 return ofObject(next);
             }

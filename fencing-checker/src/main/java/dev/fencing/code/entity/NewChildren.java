@@ -1,5 +1,6 @@
 package dev.fencing.code.entity;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
@@ -20,8 +21,6 @@ import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.table.FencedTable;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -294,9 +293,8 @@ public final class NewChildren {
      */
     private boolean isLeftEmpty(String type, String method, Set<String> associations) {
         List<String> hierarchy = graph.module().withSupertypes(type);
-        Set<String> seen = new HashSet<>(Set.of(method));
-        for (Deque<String> pending = new ArrayDeque<>(seen); !pending.isEmpty(); ) {
-            String name = pending.pop();
+        Worklist<String> pending = Worklist.of(List.of(method));
+        for (String name : pending) {
             for (Member member :
                     hierarchy.stream().flatMap(each -> code(each, name)).toList()) {
                 TypedBody body = graph.body(member);
@@ -308,9 +306,7 @@ public final class NewChildren {
                     return false;
                 }
                 for (Expression each : body.syntax().expressions()) {
-                    if (each instanceof Expression.Call call
-                            && Trees.isItself(body.receiver(call))
-                            && seen.add(call.name())) {
+                    if (each instanceof Expression.Call call && Trees.isItself(body.receiver(call))) {
                         pending.add(call.name());
                     }
                     boolean names = associations.contains(

@@ -1,5 +1,6 @@
 package dev.fencing.code.execution;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.BackgroundWork;
@@ -18,14 +19,10 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.Usages;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -190,11 +187,12 @@ public final class Proxies {
     /** Returns the expressions at which the search for a value's object ends, or may be incomplete. */
     private List<Mention> origins(Member member, Expression value) {
         List<Mention> origins = new ArrayList<>();
-        Set<Expression> visited = Collections.newSetFromMap(new IdentityHashMap<>());
-        for (Deque<Mention> pending = new ArrayDeque<>(List.of(new Mention(member, value))); !pending.isEmpty(); ) {
-            Mention next = pending.pop();
-            if (visited.add(next.at())
-                    && (isBare(next.at()) || !pending.addAll(sources(next).toList()) || mayRunOtherCode(next))) {
+        Worklist<Mention> pending = Worklist.byIdentity(new Mention(member, value), Mention::at);
+        for (Mention next : pending) {
+            List<Mention> sources =
+                    isBare(next.at()) ? List.of() : sources(next).toList();
+            sources.forEach(pending::add);
+            if (sources.isEmpty() || mayRunOtherCode(next)) {
                 origins.add(next);
             }
         }

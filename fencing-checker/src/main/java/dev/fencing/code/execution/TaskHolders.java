@@ -1,5 +1,6 @@
 package dev.fencing.code.execution;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
@@ -9,14 +10,11 @@ import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds, by their text, the members that may have an object of a class at hand, and so may hand it to a library. */
@@ -40,11 +38,10 @@ final class TaskHolders {
     private List<Member> find(String type) {
         List<Known> classes = Stream.concat(module.type(type).stream(), module.implementations().named(type).stream())
                 .toList();
-        Set<String> types =
-                classes.stream().map(in -> in.type().name()).collect(Collectors.toCollection(LinkedHashSet::new));
+        Worklist<String> pending =
+                Worklist.of(classes.stream().map(in -> in.type().name()).toList());
         Set<String> words = new LinkedHashSet<>();
-        for (Deque<String> pending = new ArrayDeque<>(types); !pending.isEmpty(); ) {
-            String name = pending.pop();
+        for (String name : pending) {
             words.add(name);
             for (Known in : module.mentions().filesWith(name).stream()
                     .flatMap(file -> Known.in(file).stream())
@@ -54,7 +51,7 @@ final class TaskHolders {
                 boolean passesOn = in.type().supertypes().stream()
                         .flatMap(each -> each.arguments().stream())
                         .anyMatch(each -> Names.simple(each).equals(name));
-                if (passesOn && types.add(in.type().name())) {
+                if (passesOn) {
                     pending.add(in.type().name());
                 }
             }

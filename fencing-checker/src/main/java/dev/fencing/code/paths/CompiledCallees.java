@@ -1,5 +1,6 @@
 package dev.fencing.code.paths;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.JobCode;
@@ -7,11 +8,10 @@ import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Links.Link;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.resolve.Member;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,20 +53,18 @@ final class CompiledCallees {
     private Set<Member> findBelowJobCode() {
         Links links = Links.of(graph);
         JobCode code = JobCode.of(graph.module());
-        Deque<Link> pending = new ArrayDeque<>();
-        graph.members()
+        List<Member> called = graph.members()
                 .filter(mayReach)
                 .flatMap(member -> links.from(member).stream())
                 .filter(link -> code.of(link.caller()).isPresent()
                         || code.at(graph.body(link.caller()), link.call()).isPresent())
-                .forEach(pending::add);
-        Set<Member> found = new HashSet<>();
-        while (!pending.isEmpty()) {
-            Member callee = pending.pop().callee();
-            if (mayReach.test(callee) && found.add(callee) && !callee.isCompiled()) {
-                pending.addAll(links.from(callee));
-            }
-        }
-        return found;
+                .map(Link::callee)
+                .filter(mayReach)
+                .toList();
+        return Worklist.closure(
+                called,
+                next -> next.isCompiled()
+                        ? Stream.empty()
+                        : links.from(next).stream().map(Link::callee).filter(mayReach));
     }
 }

@@ -1,5 +1,6 @@
 package dev.fencing.code.paths;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.Placements;
@@ -18,10 +19,8 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Usages;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -139,17 +138,14 @@ public final class Pools {
     /** Returns a value and all from which it gets its pool, or nothing if that is another pool than a job's. */
     public Optional<List<Mention>> origins(Mention start) {
         List<Mention> origins = new ArrayList<>();
-        Set<Expression> visited = Collections.newSetFromMap(new IdentityHashMap<>());
-        for (Deque<Mention> pending = new ArrayDeque<>(List.of(start)); !pending.isEmpty(); ) {
-            Mention next = pending.pop();
-            if (visited.add(next.at())) {
-                Optional<Stream<Mention>> sources = sources(next);
-                if (sources.isEmpty()) {
-                    return Optional.empty();
-                }
-                origins.add(next);
-                sources.get().forEach(pending::add);
+        Worklist<Mention> pending = Worklist.byIdentity(start, Mention::at);
+        for (Mention next : pending) {
+            Optional<Stream<Mention>> sources = sources(next);
+            if (sources.isEmpty()) {
+                return Optional.empty();
             }
+            origins.add(next);
+            sources.get().forEach(pending::add);
         }
         return Optional.of(origins);
     }

@@ -1,5 +1,6 @@
 package dev.fencing.code.resolve;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.TypeParameter;
@@ -123,9 +124,8 @@ public record Generics(ProgramIndex module) {
 
     private Set<String> findPossibleTypes(StaticType type) {
         Set<String> found = new LinkedHashSet<>();
-        Set<StaticType> visited = new HashSet<>(Set.of(type));
-        for (Deque<StaticType> pending = new ArrayDeque<>(visited); !pending.isEmpty(); ) {
-            StaticType next = pending.pop();
+        Worklist<StaticType> pending = Worklist.of(List.of(type));
+        for (StaticType next : pending) {
             List<StaticType> given = module
                     .type(next.variable().split("#", -1)[0])
                     .filter(in -> module.mentions()
@@ -137,7 +137,7 @@ public record Generics(ProgramIndex module) {
                             .filter(parent -> parent.name().equals(in.type().qualifiedName()))
                             .map(parent -> bindings(parent, in).getOrDefault(next.variable(), StaticType.ANY)))
                     .toList();
-            given.stream().filter(visited::add).forEach(pending::add);
+            given.forEach(pending::add);
             if (given.isEmpty()) {
                 found.add(next.isKnown() ? next.name() : Names.OBJECT);
             }

@@ -1,16 +1,14 @@
 package dev.fencing.code.scope;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Deque;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -68,11 +66,17 @@ public record Sources(BodySyntax syntax) {
 
     /** Returns the expressions at which the steps from a value end. */
     public List<Expression> ends(Expression value) {
+        return ends(value, this::of);
+    }
+
+    /** The same for any other step from an expression to its sources. */
+    public static List<Expression> ends(Expression value, Function<Expression, List<Expression>> step) {
         List<Expression> ends = new ArrayList<>();
-        Set<Expression> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-        for (Deque<Expression> pending = new ArrayDeque<>(List.of(value)); !pending.isEmpty(); ) {
-            Expression next = pending.pop();
-            if (seen.add(next) && !pending.addAll(of(next))) {
+        Worklist<Expression> pending = Worklist.byIdentity(value, each -> each);
+        for (Expression next : pending) {
+            List<Expression> sources = step.apply(next);
+            sources.forEach(pending::add);
+            if (sources.isEmpty()) {
                 ends.add(next);
             }
         }

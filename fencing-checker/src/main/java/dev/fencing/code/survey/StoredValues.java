@@ -1,5 +1,6 @@
 package dev.fencing.code.survey;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.WriterAdvice;
@@ -26,10 +27,7 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -216,14 +214,12 @@ final class StoredValues {
 
     /** A helper may get a new entity from this job, and a loaded one from other code. */
     private boolean isLoaded(Member helper, Set<Change.Origin> origins, Set<Member> ofJob) {
-        Set<Map.Entry<Member, Change.Origin>> seen = new HashSet<>();
-        Deque<Map.Entry<Member, Change.Origin>> pending = new ArrayDeque<>();
+        Worklist<Map.Entry<Member, Change.Origin>> pending = Worklist.of(List.of());
         origins.forEach(origin -> pending.add(Map.entry(helper, origin)));
-        while (!pending.isEmpty()) {
-            Map.Entry<Member, Change.Origin> next = pending.pop();
+        for (Map.Entry<Member, Change.Origin> next : pending) {
             Member member = next.getKey();
             Change.Origin origin = next.getValue();
-            if (seen.add(next) && orm.origins().mayBeLoaded(member, Set.of(origin))) {
+            if (orm.origins().mayBeLoaded(member, Set.of(origin))) {
                 List<CallGraph.Site> calls = graph.callers(member).stream()
                         .filter(site -> ofJob.contains(site.caller()))
                         .toList();

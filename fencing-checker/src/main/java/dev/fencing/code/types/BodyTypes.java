@@ -13,19 +13,18 @@ import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.LocalVariable;
+import dev.fencing.code.scope.Sources;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Facts;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -125,14 +124,7 @@ public final class BodyTypes {
      * contents of {@code List.of(a, b)}. Their types say more than the one type that they share.
      */
     public Stream<Expression> alternatives(Expression value) {
-        List<Expression> found = new ArrayList<>();
-        Set<Expression> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-        for (Deque<Expression> pending = new ArrayDeque<>(List.of(value)); !pending.isEmpty(); ) {
-            Expression next = pending.pop();
-            if (seen.add(next) && !pending.addAll(choices(next))) {
-                found.add(next);
-            }
-        }
+        List<Expression> found = Sources.ends(value, this::choices);
         return found.size() > 1 ? found.stream().filter(each -> !Trees.isLiteral(each, "null")) : Stream.of(value);
     }
 

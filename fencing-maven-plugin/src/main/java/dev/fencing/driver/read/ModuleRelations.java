@@ -1,10 +1,8 @@
 package dev.fencing.driver.read;
 
-import java.util.ArrayDeque;
+import dev.fencing.budget.Worklist;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -53,13 +51,8 @@ final class ModuleRelations {
     /** Returns the modules to which a chain of dependencies, in either direction, leads from one. */
     Set<LoadedModule> connectedTo(LoadedModule one) {
         if (!connected.containsKey(one)) {
-            Set<LoadedModule> found = new HashSet<>(Set.of(one));
-            for (Deque<LoadedModule> pending = new ArrayDeque<>(found); !pending.isEmpty(); ) {
-                LoadedModule next = pending.pop();
-                Stream.concat(withUsed(next).stream(), withUsers(next).stream())
-                        .filter(found::add)
-                        .forEach(pending::add);
-            }
+            Set<LoadedModule> found = Worklist.closure(
+                    List.of(one), next -> Stream.concat(withUsed(next).stream(), withUsers(next).stream()));
             found.forEach(each -> connected.put(each, found));
         }
         return connected.getOrDefault(one, Set.of());

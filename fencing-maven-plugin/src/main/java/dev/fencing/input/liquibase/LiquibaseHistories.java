@@ -1,5 +1,6 @@
 package dev.fencing.input.liquibase;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.input.config.Setting;
 import dev.fencing.input.config.Settings;
 import dev.fencing.input.file.IncludedFiles;
@@ -10,9 +11,7 @@ import dev.fencing.input.format.TextFile;
 import dev.fencing.rule.check.UnreadPart;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -117,10 +116,9 @@ public final class LiquibaseHistories {
         List<UnreadPart> unread = new ArrayList<>();
         List<ChangelogWalk> walks = new ArrayList<>();
         for (Settings settings : configurations) {
-            Set<String> seen = new HashSet<>(Set.of(""));
-            Deque<String> conditions = new ArrayDeque<>(seen);
-            while (!conditions.isEmpty()) {
-                Environment environment = new Environment(conditions.remove());
+            Worklist<String> conditions = Worklist.of(List.of(""));
+            for (String condition : conditions) {
+                Environment environment = new Environment(condition);
                 ChangelogWalk walk = new ChangelogWalk(file, settings, environment, parser, resolver, ledger);
                 ChangeSetReader reader = new ChangeSetReader(environment, resolver, ledger, dialects, javaSources);
                 walks.add(walk);
@@ -136,7 +134,7 @@ public final class LiquibaseHistories {
                 files.addAll(reader.files());
                 unread.addAll(walk.unread());
                 unread.addAll(reader.unread());
-                environment.conditions().stream().filter(seen::add).forEach(conditions::add);
+                environment.conditions().forEach(conditions::add);
             }
         }
         histories.addAll(deployed);

@@ -1,5 +1,6 @@
 package dev.fencing.code.checks.advice;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.library.RequestHandlers;
@@ -14,15 +15,11 @@ import dev.fencing.rule.Rule;
 import dev.fencing.rule.result.Results;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
-import java.util.ArrayDeque;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Replaces the advice to take a claim's epoch in code that only web requests reach. An admin's request has no claim, so
@@ -77,10 +74,9 @@ public final class RequestAdvice {
 
     /** The search ends at the first caller that is job code, or that neither has callers nor handles requests. */
     private boolean isOnlyInRequests(Member start) {
-        Set<Member> seen = new HashSet<>(Set.of(start));
         boolean hasHandler = false;
-        for (Deque<Member> pending = new ArrayDeque<>(seen); !pending.isEmpty(); ) {
-            Member member = pending.pop();
+        Worklist<Member> pending = Worklist.of(List.of(start));
+        for (Member member : pending) {
             // A mapper's @Delete has the name of a handler's annotation, but its method has no body.
             boolean isHandler = member.method().body().isPresent()
                     && graph.methodAnnotations(member).anyMatch(RequestHandlers::isHandler);
@@ -93,9 +89,8 @@ public final class RequestAdvice {
             for (CallGraph.Site site : callers) {
                 if (JobCode.covers(graph, site.caller(), site.call())) {
                     return false;
-                } else if (seen.add(site.caller())) {
-                    pending.push(site.caller());
                 }
+                pending.add(site.caller());
             }
         }
         return hasHandler;

@@ -1,5 +1,6 @@
 package dev.fencing.code.checks.claims;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.entity.NewRows;
@@ -17,13 +18,9 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
-import java.util.ArrayDeque;
 import java.util.Comparator;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -90,15 +87,14 @@ record GeneratedWrites(OrmAnalysis orm) {
     /** Whether generic code is given an entity, as an argument or as a type argument of its receiver. */
     boolean isCalledWith(Member generic, Entity entity) {
         CallGraph graph = orm.graph();
-        Set<Member> seen = new HashSet<>(Set.of(generic));
-        for (Deque<Member> pending = new ArrayDeque<>(seen); !pending.isEmpty(); ) {
-            Member callee = pending.pop();
+        Worklist<Member> pending = Worklist.of(List.of(generic));
+        for (Member callee : pending) {
             for (CallGraph.Site site : graph.callers(callee)) {
                 for (StaticType type : typesAt(site, callee)) {
                     String name = entity.in().type().qualifiedName();
                     if (type.name().equals(name)) {
                         return true;
-                    } else if ((type.isVariable() || graph.mayBe(type.name(), name)) && seen.add(site.caller())) {
+                    } else if (type.isVariable() || graph.mayBe(type.name(), name)) {
                         pending.add(site.caller());
                     }
                 }

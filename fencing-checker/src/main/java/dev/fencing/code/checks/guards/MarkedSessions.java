@@ -1,5 +1,6 @@
 package dev.fencing.code.checks.guards;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.Components;
@@ -29,8 +30,6 @@ import dev.fencing.code.types.Usages;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.result.UnmarkedWriters;
 import java.io.Writer;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -94,10 +93,8 @@ public final class MarkedSessions implements UnmarkedWriters {
 
     private boolean hasUnmarkedPath(Visit writer, boolean epochIsEnough) {
         Proxies proxies = Proxies.of(graph);
-        Deque<Visit> pending = new ArrayDeque<>(List.of(writer));
-        Set<Visit> seen = new HashSet<>(pending);
-        while (!pending.isEmpty()) {
-            Visit next = pending.pop();
+        Worklist<Visit> pending = Worklist.of(List.of(writer));
+        for (Visit next : pending) {
             Member member = next.member();
             if (marksItself(member, epochIsEnough)) {
                 continue;
@@ -117,10 +114,7 @@ public final class MarkedSessions implements UnmarkedWriters {
                 if (lacksMark && changesThread(link, passage)) {
                     return true;
                 }
-                Visit caller = new Visit(link.caller(), lacksMark);
-                if (seen.add(caller)) {
-                    pending.add(caller);
-                }
+                pending.add(new Visit(link.caller(), lacksMark));
             }
         }
         return false;

@@ -1,5 +1,6 @@
 package dev.fencing.code.checks.jobs;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.JobAdvice;
@@ -10,9 +11,6 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.rule.Rule;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -94,16 +92,11 @@ final class LostWorkCheck {
     /** Returns the members that acknowledge, themselves or through their callees. The search starts at those calls. */
     private Set<Member> acknowledging() {
         if (acknowledging == null) {
-            acknowledging = new HashSet<>();
-            Deque<Member> pending = new ArrayDeque<>(graph.calling(Brokers::mayAcknowledge)
-                    .filter(each -> acknowledges(graph.body(each)))
-                    .toList());
-            while (!pending.isEmpty()) {
-                Member next = pending.remove();
-                if (acknowledging.add(next)) {
-                    graph.callers(next).forEach(site -> pending.add(site.caller()));
-                }
-            }
+            acknowledging = Worklist.closure(
+                    graph.calling(Brokers::mayAcknowledge)
+                            .filter(each -> acknowledges(graph.body(each)))
+                            .toList(),
+                    next -> graph.callers(next).stream().map(CallGraph.Site::caller));
         }
         return acknowledging;
     }

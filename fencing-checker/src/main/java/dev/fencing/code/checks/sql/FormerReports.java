@@ -1,6 +1,7 @@
 package dev.fencing.code.checks.sql;
 
 import dev.fencing.budget.Budget;
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.file.Suppressions;
@@ -22,13 +23,11 @@ import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.context.Origins;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -68,15 +67,15 @@ record FormerReports(ProgramIndex module) {
 
     /** Returns a member with all that it reaches, apart from the claims. */
     private Stream<Member> withCallees(Member start) {
-        Set<Member> seen = new LinkedHashSet<>();
-        for (Deque<Member> pending = new ArrayDeque<>(List.of(start)); !pending.isEmpty(); ) {
-            Member next = pending.pop();
-            if (!next.isCompiled() && !new EpochResults(module).isClaimMethod(next) && seen.add(next)) {
-                TypedBody body = CallGraph.of(module).body(next);
-                body.syntax().calls().forEach(call -> pending.addAll(body.targets(call)));
-            }
-        }
-        return seen.stream();
+        Predicate<Member> isFollowed = each -> !each.isCompiled() && !new EpochResults(module).isClaimMethod(each);
+        Set<Member> reached =
+                Worklist.closure(Stream.of(start).filter(isFollowed).toList(), next -> {
+                    TypedBody body = CallGraph.of(module).body(next);
+                    return body.syntax().calls().stream()
+                            .flatMap(call -> body.targets(call).stream())
+                            .filter(isFollowed);
+                });
+        return reached.stream();
     }
 
     /** Returns where a member gives a constructor or factory an epoch that is not the claim's. */

@@ -1,5 +1,6 @@
 package dev.fencing.code.models.mybatis;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.MyBatis;
@@ -16,12 +17,8 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.BodyTypes;
 import dev.fencing.code.value.Callee;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -110,9 +107,9 @@ public record InheritedWrites(ProgramIndex module) {
 
     /** Whether a method, or one that it calls on the same mapper, writes the mapper's rows. */
     private boolean writes(Member start) {
-        Set<Member> seen = new HashSet<>(Set.of(start));
-        for (Deque<Member> pending = new ArrayDeque<>(seen); !pending.isEmpty(); ) {
-            BodyTypes types = BodyTypes.in(module, pending.pop());
+        Worklist<Member> pending = Worklist.of(List.of(start));
+        for (Member member : pending) {
+            BodyTypes types = BodyTypes.in(module, member);
             for (Expression.Call call : types.syntax().calls()) {
                 boolean onItself = Trees.isItself(types.receiver(call));
                 if (types.callees().operations(call).stream()
@@ -124,8 +121,7 @@ public record InheritedWrites(ProgramIndex module) {
                         .of(call)
                         .filter(any -> onItself)
                         .flatMap(module.methods()::signature)
-                        .filter(seen::add)
-                        .ifPresent(pending::push);
+                        .ifPresent(pending::add);
             }
         }
         return false;

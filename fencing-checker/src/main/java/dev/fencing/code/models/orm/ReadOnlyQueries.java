@@ -1,18 +1,14 @@
 package dev.fencing.code.models.orm;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.library.Persistence;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.types.BodyTypes;
-import java.util.ArrayDeque;
-import java.util.Collections;
-import java.util.Deque;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Recognises a JPQL or HQL query that cannot write, whatever its text, because it never reaches {@code executeUpdate}.
@@ -25,17 +21,13 @@ public record ReadOnlyQueries(ProgramIndex module) {
      * and {@code getResultList}. The object is followed into private methods.
      */
     public boolean isOne(BodyTypes types, Expression.Call created) {
-        Set<Expression> visited = Collections.newSetFromMap(new IdentityHashMap<>());
-        Deque<Use> pending = new ArrayDeque<>(List.of(new Use(types, created)));
-        while (!pending.isEmpty()) {
-            Use use = pending.pop();
-            if (visited.add(use.query())) {
-                Optional<List<Use>> next = next(use);
-                if (next.isEmpty()) {
-                    return false;
-                }
-                pending.addAll(next.get());
+        Worklist<Use> pending = Worklist.byIdentity(new Use(types, created), Use::query);
+        for (Use use : pending) {
+            Optional<List<Use>> next = next(use);
+            if (next.isEmpty()) {
+                return false;
             }
+            next.get().forEach(pending::add);
         }
         return true;
     }
