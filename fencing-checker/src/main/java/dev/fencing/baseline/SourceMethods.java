@@ -28,10 +28,6 @@ public final class SourceMethods {
                                 IntStream.range(boundary(name, -1) + 1, name).anyMatch(i -> is(i, "@")));
     }
 
-    public boolean declaresWriter(BaselineEntry entry) {
-        return declarations(entry.owner().writer()).findAny().isPresent();
-    }
-
     /** Whether the writer of an entry has no body here any more, or calls a method such as {@code Stock.reserve}. */
     public boolean mayPassWrite(BaselineEntry entry, String member) {
         String callee = member.substring(member.indexOf('.') + 1);

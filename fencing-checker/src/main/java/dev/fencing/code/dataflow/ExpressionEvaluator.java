@@ -238,7 +238,7 @@ public final class ExpressionEvaluator implements Evaluator {
         }
     }
 
-    @Override
+    /** Records that SQL is stored under a name, which may show that it is only a message. */
     public void consume(Value value, Span at, String into) {
         if (MessageNames.isOne(into)) {
             markMessage(value, at);

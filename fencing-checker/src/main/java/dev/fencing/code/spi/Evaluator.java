@@ -63,9 +63,6 @@ public interface Evaluator {
     /** Records that SQL escapes or, if {@code run} is set, is executed. */
     void consume(Value value, Span at, boolean run);
 
-    /** Records that SQL is stored under a name, which may show that it is only a message. */
-    void consume(Value value, Span at, String into);
-
     /** Records that a string is a message. */
     void markMessage(Value value, Span at);
 

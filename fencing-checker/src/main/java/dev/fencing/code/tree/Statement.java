@@ -36,11 +36,7 @@ public sealed interface Statement {
     record Yield(Span span, Expression value) implements Statement {}
 
     /** {@code break}, or {@code continue} if {@code again} is set. The label is empty if there is none. */
-    record Leave(Span span, boolean again, String label) implements Statement {
-        public Leave(Span span, boolean again) {
-            this(span, again, "");
-        }
-    }
+    record Leave(Span span, boolean again, String label) implements Statement {}
 
     record Labeled(Span span, String label, Statement body) implements Statement {}
 
