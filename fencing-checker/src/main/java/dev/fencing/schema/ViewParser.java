@@ -45,7 +45,7 @@ final class ViewParser {
         }
         List<ViewQuery> branches = new ArrayList<>(List.of(branch(names, query.first())));
         // The first SELECT of a UNION names the columns, and the others supply them by position.
-        Optional<List<String>> unionNames = names.or(() -> columnNames(query.first()));
+        Optional<List<String>> unionNames = names.or(() -> query.first().columnNames());
         query.branches().stream().skip(1).forEach(select -> branches.add(branch(unionNames, select)));
         if (subqueries) {
             branches.addAll(subqueries(query, dialect));
@@ -114,15 +114,6 @@ final class ViewParser {
             }
         }
         return true;
-    }
-
-    /** Returns the names of the result columns; empty if a {@code *} hides them. */
-    private static Optional<List<String>> columnNames(Select select) {
-        return select.hasStar()
-                ? Optional.empty()
-                : Optional.of(select.items().stream()
-                        .map(item -> item.name().orElse(""))
-                        .toList());
     }
 
     private static ViewQuery branch(Optional<List<String>> names, Select select) {

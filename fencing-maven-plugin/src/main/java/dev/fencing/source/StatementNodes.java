@@ -119,7 +119,7 @@ final class StatementNodes {
         } else if (node instanceof ForStmt loop) {
             to.add(new Statement.Loop(
                     span,
-                    initialization(loop),
+                    initialization(loop.getInitialization()),
                     Optional.empty(),
                     loop.getCompare().map(this::expression),
                     expressions(loop.getUpdate()),
@@ -161,9 +161,9 @@ final class StatementNodes {
         }
     }
 
-    private List<Statement> initialization(ForStmt loop) {
+    private List<Statement> initialization(List<com.github.javaparser.ast.expr.Expression> parts) {
         List<Statement> before = new ArrayList<>();
-        for (com.github.javaparser.ast.expr.Expression each : loop.getInitialization()) {
+        for (com.github.javaparser.ast.expr.Expression each : parts) {
             if (each instanceof VariableDeclarationExpr locals) {
                 before.addAll(locals(locals));
             } else {
@@ -205,14 +205,7 @@ final class StatementNodes {
     }
 
     private Statement attempt(TryStmt attempt, Span span) {
-        List<Statement> resources = new ArrayList<>();
-        for (com.github.javaparser.ast.expr.Expression resource : attempt.getResources()) {
-            if (resource instanceof VariableDeclarationExpr locals) {
-                resources.addAll(locals(locals));
-            } else {
-                resources.add(new Statement.Run(offsets.span(resource), expression(resource)));
-            }
-        }
+        List<Statement> resources = initialization(attempt.getResources());
         List<Statement.Catch> catches = new ArrayList<>();
         for (CatchClause each : attempt.getCatchClauses()) {
             Type type = each.getParameter().getType();

@@ -183,9 +183,20 @@ public final class CallGraph {
                 .filter(each -> module.methods().overrides(member, each));
     }
 
+    public Stream<Member> withOverridden(Member member) {
+        return Stream.concat(Stream.of(member), overridden(member));
+    }
+
+    /** Returns the members of the files that contain a text, as candidates for a search of their trees. */
+    public Stream<Member> inFilesWith(String text) {
+        return module.files().stream()
+                .filter(file -> file.text().contains(text))
+                .flatMap(file -> members(file).stream());
+    }
+
     /** Returns the compiled implementations of a compiled abstract method. This searches the class path. */
     public Stream<Member> compiledImplementations(Member member) {
-        return !member.isCompiled() || member.method().body().isPresent()
+        return !member.isCompiled() || member.hasBody()
                 ? Stream.empty()
                 : compiled.subtypes(member.className(), member.className()).stream()
                         .flatMap(type -> declared(type, member.method().name()).stream())

@@ -10,6 +10,7 @@ import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Trees;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -62,7 +63,7 @@ public final class FrameworkCalls {
         Stream<Member> passed = arguments.stream()
                 .flatMap(type -> module.type(type).stream())
                 .flatMap(in -> in.type().methods().stream()
-                        .filter(method -> method.annotations().stream().anyMatch(each -> each.is("Override")))
+                        .filter(method -> Trees.hasAnnotation(method.annotations(), "Override"))
                         .flatMap(method -> graph.declared(in.type().qualifiedName(), method.name()).stream()))
                 .filter(each -> graph.overridden(each).findAny().isEmpty());
         return Stream.concat(injected(body, call), passed).toList();

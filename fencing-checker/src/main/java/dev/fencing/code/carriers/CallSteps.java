@@ -37,7 +37,7 @@ record CallSteps(ForeignFlow flow, Place site) {
         }
         if (call.name().equals(BodySyntax.CONSTRUCTOR) || isDelegation()) {
             construct(targets, position);
-        } else if (targets.stream().anyMatch(each -> each.method().body().isPresent()) || !accessField(position)) {
+        } else if (targets.stream().anyMatch(Member::hasBody) || !accessField(position)) {
             dispatch(targets, position);
         }
     }
@@ -59,7 +59,7 @@ record CallSteps(ForeignFlow flow, Place site) {
     }
 
     void enter(Member target, int position) {
-        if (target.isCompiled() || target.method().body().isEmpty()) {
+        if (target.isCompiled() || !target.hasBody()) {
             Callee callee = flow.callee(target);
             if (position < callee.parameters()
                     && flow.module.implementations().overrides(callee).isEmpty()
@@ -114,8 +114,7 @@ record CallSteps(ForeignFlow flow, Place site) {
 
     private void dispatch(List<Member> targets, int position) {
         Expression.Call call = site.call();
-        boolean isOpen = targets.isEmpty()
-                || targets.stream().anyMatch(each -> each.method().body().isEmpty());
+        boolean isOpen = targets.isEmpty() || targets.stream().anyMatch(each -> !each.hasBody());
         if (targets.isEmpty() && position != TypedBody.RECEIVER && Containers.keepsArgument(call.name())) {
             new LibrarySteps(flow, site).fromArgument(position);
             return;

@@ -3,6 +3,7 @@ package dev.fencing.code.carriers;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.LocalVariable;
@@ -63,7 +64,7 @@ record Definitions(ForeignFlow flow) {
     /** Returns the reads of a field, also through a generated getter. */
     Stream<Place> reads(KnownField field) {
         String name = field.field().name();
-        Stream<Place> generated = Stream.of(name, "get" + Character.toUpperCase(name.charAt(0)) + name.substring(1))
+        Stream<Place> generated = Stream.of(name, "get" + Names.capitalize(name))
                 .flatMap(flow.module.mentions()::find)
                 .filter(use -> use.at() instanceof Expression.Call || use.at() instanceof Expression.Reference)
                 .map(flow.frames::open)

@@ -98,7 +98,7 @@ public final class ForeignFlow {
     }
 
     Callee callee(Member member) {
-        return module.methods().callee(member.in(), member.method());
+        return module.methods().callee(member);
     }
 
     /** A claim method turns the candidates that it has read into claims. Other checks judge what it returns. */

@@ -2,6 +2,7 @@ package dev.fencing.code.carriers;
 
 import dev.fencing.code.dataflow.EpochObjects;
 import dev.fencing.code.resolve.Methods;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
@@ -109,9 +110,7 @@ final class Stores {
                         && frame.types().passesValue(call))) {
             ofField(object, field.get(), inner);
         } else {
-            frame.syntax().variable(object.at()).stream()
-                    .flatMap(variable -> frame.syntax().uses(variable.declaration()).stream())
-                    .forEach(use -> flow.reach(frame.at(use)));
+            frame.syntax().usesOf(object.at()).forEach(use -> flow.reach(frame.at(use)));
             List<Place> earlier = field.isPresent() ? List.of(object.receiver()) : new Definitions(flow).of(object);
             earlier.forEach(each -> change(each, inner));
             if (earlier.isEmpty() && frame.types().builtBy(object.at()).isEmpty()) {
@@ -161,7 +160,7 @@ final class Stores {
         }
         return flow.module
                 .allTypes()
-                .flatMap(in -> in.type().fields().stream().map(each -> new KnownField(in, each)))
+                .flatMap(Known::fields)
                 .filter(each -> !each.field().arguments().isEmpty()
                         && flow.holders.typeOf(each).equals(type)
                         && isInjected(each));

@@ -4,6 +4,7 @@ import dev.fencing.code.library.Containers;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.PlatformClasses;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.SourceText;
@@ -96,9 +97,9 @@ record Targets(ForeignFlow flow) {
         }
         return hierarchy.stream()
                 .flatMap(each -> flow.module.type(each).stream())
-                .flatMap(in -> in.type().methods().stream().map(method -> new Member(in, method)))
-                .filter(member -> member.method().body().isPresent()
-                        && libraryTypes(type).anyMatch(library -> mayOverride(member, library)));
+                .flatMap(Known::methods)
+                .filter(member ->
+                        member.hasBody() && libraryTypes(type).anyMatch(library -> mayOverride(member, library)));
     }
 
     /** Returns the expressions that may stand for the result of such a method: {@code new Finder()} for a supplier. */
@@ -186,9 +187,7 @@ record Targets(ForeignFlow flow) {
         }
         BodySyntax syntax = value.frame().syntax();
         return Stream.concat(
-                        syntax.variable(value.at()).stream()
-                                .flatMap(each -> syntax.uses(each.declaration()).stream())
-                                .map(value::to),
+                        syntax.usesOf(value.at()).map(value::to),
                         value.field().stream().flatMap(new Definitions(flow)::reads))
                 .flatMap(use -> use.frame().syntax().parent(use.at()).map(use::to).stream())
                 .filter(call -> Containers.keepsArgument(Trees.methodOf(call.at())))

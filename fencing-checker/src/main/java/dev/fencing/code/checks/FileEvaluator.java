@@ -165,7 +165,7 @@ public final class FileEvaluator {
 
     /** Binds the parameters of a mapper method to the SQL of its provider. */
     private void provided(SqlUse use, Member user) {
-        Set<Integer> epochs = module.methods().callee(user.in(), user.method()).epochs();
+        Set<Integer> epochs = module.methods().callee(user).epochs();
         StatementParameters.bind(use, module, user.in(), epochs, user.method());
     }
 

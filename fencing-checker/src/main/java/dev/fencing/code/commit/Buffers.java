@@ -11,6 +11,7 @@ import dev.fencing.code.library.PlainCalls;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
@@ -58,7 +59,7 @@ final class Buffers {
     boolean areReadBy(Member method) {
         TypedBody body = graph.body(method);
         return graph.module().hierarchy(method.in()).stream()
-                        .flatMap(in -> in.type().fields().stream().map(each -> new KnownField(in, each)))
+                        .flatMap(Known::fields)
                         .anyMatch(this::isBuffer)
                 && body.syntax().expressions().stream()
                         .anyMatch(each -> !Trees.nameOf(each).isEmpty() && isRead(body, each));

@@ -1,6 +1,5 @@
 package dev.fencing.code.commit;
 
-import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Passage;
@@ -175,13 +174,15 @@ public final class CheckedWrites implements Paths.ClaimChecks {
         if (!isNeeded || member.method().body().isEmpty() || !mayMismatch(member)) {
             return List.of();
         }
+        Set<Member> below = new HashSet<>();
         List<Mismatch> own = List.copyOf(proof(member).mismatches);
-        Set<Member> below = Worklist.closure(
-                own.isEmpty() ? List.of() : List.of(member),
-                next -> Links.of(model.graph()).from(next).stream()
-                        .map(Links.Link::callee)
-                        .filter(each -> model.has(each, Effect.CHECKS_IN_WRITE)));
-        below.remove(member);
+        for (Deque<Member> pending = new ArrayDeque<>(own.isEmpty() ? List.of() : List.of(member));
+                !pending.isEmpty(); ) {
+            Links.of(model.graph()).from(pending.pop()).stream()
+                    .map(Links.Link::callee)
+                    .filter(each -> !each.equals(member) && model.has(each, Effect.CHECKS_IN_WRITE) && below.add(each))
+                    .forEach(pending::add);
+        }
         return own.stream()
                 .filter(mismatch -> below.stream()
                         .filter(each -> each.method().body().isPresent() && !each.isCompiled() && mayMismatch(each))

@@ -38,7 +38,7 @@ final class EarlierValues {
     private Optional<Map<Span, Set<Integer>>> passedBy(Member caller) {
         Map<Span, Set<Integer>> calls = new HashMap<>();
         if (passed.putIfAbsent(caller, Optional.of(calls)) == null
-                && caller.method().body().isPresent()
+                && caller.hasBody()
                 && !Interpreter.run(model, new Arguments(calls), caller, Passage.NEVER)) {
             passed.put(caller, Optional.empty());
         }

@@ -95,15 +95,14 @@ public final class HeldRows {
         for (Member next : pending) {
             HeldRowProof proof = new HeldRowProof(model, question, member, code, chain);
             if (!next.isCompiled()
-                    && next.method().body().isPresent()
+                    && next.hasBody()
                     && model.has(next, Effect.CHECKS)
                     && Interpreter.run(model, proof, next, model.passage(next))
                     && proof.holds()) {
                 all.add(proof);
             } else if (links.to(next).isEmpty()
                     || EntryPoints.of(model.graph()).mayHaveUnseenCaller(next)
-                    || (next.method().body().isPresent()
-                            && EntryPoints.of(model.graph()).of(next).isPresent())) {
+                    || (next.hasBody() && EntryPoints.of(model.graph()).of(next).isPresent())) {
                 return List.of();
             } else {
                 links.to(next).stream().map(Links.Link::caller).forEach(pending::add);

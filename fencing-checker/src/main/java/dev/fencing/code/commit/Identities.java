@@ -95,7 +95,7 @@ final class Identities {
                 .keyFields()
                 .fields(call.frame().body().type(call.call()).content().name())
                 .stream()
-                .filter(each -> each.field().annotations().stream().anyMatch(annotation -> annotation.is("Id")))
+                .filter(each -> Trees.hasAnnotation(each.field().annotations(), "Id"))
                 .forEach(field -> fill(place, field, id));
         return renewed(Identity.at(place), result);
     }

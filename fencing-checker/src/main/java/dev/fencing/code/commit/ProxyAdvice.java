@@ -78,7 +78,7 @@ record ProxyAdvice(
 
     static ProxyAdvice of(CallGraph graph, Member method, Aspects aspects) {
         ProgramIndex module = graph.module();
-        List<String> own = Stream.concat(Stream.of(method), graph.overridden(method))
+        List<String> own = graph.withOverridden(method)
                 .flatMap(each -> typesOf(graph, each.in(), each.method().annotations()))
                 .toList();
         // Advice on a class applies to the methods of its subclasses, and to those that it inherits.
@@ -104,7 +104,7 @@ record ProxyAdvice(
                 || (aspects.exist()
                         && all.stream()
                                 .anyMatch(type -> graph.isApplication(type) && !SpringTransactions.isPassive(type)));
-        boolean hasBody = method.method().body().isPresent();
+        boolean hasBody = method.hasBody();
         List<String> declared = all.stream()
                 .filter(each -> Names.simple(each).equals(Transactions.ANNOTATION))
                 .toList();

@@ -90,8 +90,7 @@ record SourceCalls(Interpreter run) {
         if ((frame.syntax().isUsed(call) && !stores) || run.model.sql().isStatement(frame.body(), call)) {
             return before;
         }
-        boolean hasSource = frame.body().targets(call).stream()
-                .anyMatch(each -> each.method().body().isPresent());
+        boolean hasSource = frame.body().targets(call).stream().anyMatch(Member::hasBody);
         List<Tracked> values = ExpressionInterpreter.valuesOf(frame, operands, before);
         State state = before;
         for (Expression operand :
@@ -155,7 +154,7 @@ record SourceCalls(Interpreter run) {
                 .toList();
         return inherited.isEmpty()
                 ? PlainCalls.runsFunction(call.name())
-                : inherited.stream().allMatch(each -> each.method().body().isEmpty());
+                : inherited.stream().allMatch(each -> !each.hasBody());
     }
 
     /** Listeners, and the tasks that a library is given, run at a time that is not known. */
@@ -179,10 +178,7 @@ record SourceCalls(Interpreter run) {
     private List<State.Result> target(Invocation invocation, Member target, State state) {
         Frame frame = invocation.frame();
         boolean isStatement = run.model.sql().isDeclaration(target);
-        if (!isStatement
-                && (!isFollowed(invocation, target, state)
-                        || target.isCompiled()
-                        || target.method().body().isEmpty())) {
+        if (!isStatement && (!isFollowed(invocation, target, state) || target.isCompiled() || !target.hasBody())) {
             return opaque(invocation, target, state);
         }
         Passage proxied = run.model.passage(frame.member(), invocation.call(), target);
@@ -248,7 +244,7 @@ record SourceCalls(Interpreter run) {
     private List<State.Result> body(Invocation invocation, Member target, State entry) {
         Frame frame = invocation.frame();
         Expression.Call call = invocation.call();
-        if (target.method().body().isEmpty() || target.isCompiled()) {
+        if (!target.hasBody() || target.isCompiled()) {
             return opaque(invocation, target, entry);
         } else if (run.isTooDeep(target)) {
             if (run.goal.isReachedFrom(target)) {

@@ -51,9 +51,7 @@ final class Wiring {
         this.module = graph.module();
         this.sql = sql;
         this.templates = TemplateSettings.of(graph);
-        this.beans = module.files().stream()
-                .filter(file -> file.text().contains("Bean"))
-                .flatMap(file -> graph.members(file).stream())
+        this.beans = graph.inFilesWith("Bean")
                 .filter(each -> graph.methodAnnotations(each).anyMatch(ThreadTransactions::declaresBean))
                 .toList();
 
@@ -80,8 +78,7 @@ final class Wiring {
                         && body.targets(call).stream()
                                 .filter(each -> !sql.isDeclaration(each))
                                 .anyMatch(each -> isOverriddenLocally(each)
-                                        || (each.method().body().isEmpty()
-                                                && mayBeLambda(body, call, each.className()))));
+                                        || (!each.hasBody() && mayBeLambda(body, call, each.className()))));
     }
 
     private boolean isOverriddenLocally(Member method) {

@@ -177,9 +177,7 @@ final class EpochSources {
     private Optional<String> ofLeases() {
         return leaseCounter.or(() -> settings.jobTables().stream()
                 .filter(each -> Names.table(each.table()).name().equals("fencing_lease")
-                        || module.files().stream()
-                                .filter(file -> file.text().contains("NamedLeases"))
-                                .flatMap(file -> graph.members(file).stream())
+                        || graph.inFilesWith("NamedLeases")
                                 .map(graph::body)
                                 .anyMatch(body -> body.syntax().calls().stream()
                                         .anyMatch(call -> call.name().startsWith("of")

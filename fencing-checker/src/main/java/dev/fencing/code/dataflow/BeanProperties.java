@@ -106,7 +106,7 @@ public record BeanProperties(ProgramIndex module) {
         if (property.isEmpty()) {
             return Optional.empty();
         }
-        String capital = Character.toUpperCase(property.charAt(0)) + property.substring(1);
+        String capital = Names.capitalize(property);
         return Stream.of("get" + capital, property, "is" + capital)
                 .flatMap(name -> module.methods().method(type, name, 0).stream())
                 .findFirst();

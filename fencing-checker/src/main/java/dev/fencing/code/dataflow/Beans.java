@@ -177,12 +177,7 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
                         .isPresent();
         if (call.name().equals("toBuilder") && object instanceof Value.Plain original) {
             // A wrong epoch is reported at the whole chain of calls that makes the copy.
-            BodySyntax syntax = body.types().syntax();
-            Expression chain = call;
-            while (syntax.consumer(chain).isEmpty()
-                    && syntax.parent(chain).orElse(null) instanceof Expression.Call next) {
-                chain = next;
-            }
+            Expression chain = body.types().syntax().lastOfChain(call);
             return original.isClaim()
                     ? object
                     : describe(body.types().receiver(call), original.passedAt(body.seen(chain.span())));

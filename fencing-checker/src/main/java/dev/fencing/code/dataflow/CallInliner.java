@@ -232,7 +232,7 @@ final class CallInliner {
 
     private List<Callee> implementations(Callee callee) {
         return body.module().implementations().of(callee).stream()
-                .map(each -> body.module().methods().callee(each.in(), each.method()))
+                .map(each -> body.module().methods().callee(each))
                 .toList();
     }
 

@@ -74,7 +74,7 @@ record ConstantObjects(MethodState body, ExpressionEvaluator evaluator) {
                         .flatMap(body.module()::type)
                         .filter(type -> type.type().kind() == TypeDeclaration.Kind.ENUM)
                         .stream()
-                        .flatMap(type -> type.type().fields().stream().map(each -> new KnownField(type, each)))
+                        .flatMap(Known::fields)
                         .filter(ConstantObjects::isEnumConstant)
                         .map(each -> component(each, field, use).orElseGet(Value::unknown))
                         .toList()));

@@ -153,7 +153,7 @@ public record EpochObjects(ProgramIndex module) {
                 .filter(each -> module.type(each).isPresent()
                         || (!each.startsWith("java.") && module.outside().mayHoldEpoch(each)))
                 .flatMap(each -> module.signature(each).stream())
-                .flatMap(in -> in.type().fields().stream().map(field -> new KnownField(in, field)));
+                .flatMap(Known::fields);
     }
 
     private Stream<String> types(Parameter parameter, Known in) {

@@ -61,7 +61,7 @@ public record EpochResults(ProgramIndex module) {
 
     /** Whether a method has {@code @ClaimStatement}, or overrides one that has. */
     public boolean isClaimMethod(Member member) {
-        return module.methods().callee(member.in(), member.method()).claims()
+        return module.methods().callee(member).claims()
                 || module.methods()
                         .declared(member.in(), member.method())
                         .filter(Callee::claims)
@@ -87,7 +87,7 @@ public record EpochResults(ProgramIndex module) {
     }
 
     private Invocation evaluate(Member member, Set<Integer> foreign, Optional<Span> expression) {
-        Callee callee = module.methods().callee(member.in(), member.method());
+        Callee callee = module.methods().callee(member);
         Set<Integer> epochs = new HashSet<>(callee.epochs());
         module.methods().declared(member.in(), member.method()).ifPresent(each -> epochs.addAll(each.epochs()));
         EnclosingMember place = EnclosingMember.unchecked(member.in(), Optional.of(member.method()), epochs);
@@ -115,7 +115,7 @@ public record EpochResults(ProgramIndex module) {
                     .toList();
             List<Value> results = Stream.concat(
                             bodies.getOrDefault(true, List.of()).stream()
-                                    .map(each -> module.methods().callee(each.in(), each.method()))
+                                    .map(each -> module.methods().callee(each))
                                     .map(each -> isCount(each) ? Value.unknown() : Value.claim()),
                             runs.stream()
                                     .flatMap(each -> each.results().stream())

@@ -150,6 +150,6 @@ record Escapes(MethodState body) {
                 .of(call)
                 .filter(callee -> body.module().type(callee.owner()).isPresent())
                 .flatMap(body.module().methods()::signature)
-                .filter(callee -> callee.method().body().isPresent());
+                .filter(Member::hasBody);
     }
 }

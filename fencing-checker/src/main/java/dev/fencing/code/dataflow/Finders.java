@@ -24,10 +24,6 @@ import java.util.function.Function;
 /** Recognises the calls by which a library reads objects from the database, or copies one with another epoch. */
 record Finders(MethodState body) {
 
-    static boolean isCallback(Expression argument) {
-        return argument instanceof Expression.Lambda || argument instanceof Expression.Reference;
-    }
-
     /** Whether a library implements a method by a query. One that is given the epoch can return no other. */
     boolean isQuery(Expression.Call call, Callee callee) {
         ProgramIndex module = body.module();
@@ -65,7 +61,7 @@ record Finders(MethodState body) {
                 .flatMap(each -> each.use().allBound(body.module().sql()))
                 .anyMatch(each -> each.source() instanceof Source.Claim)) {
             return false;
-        } else if (arguments.stream().anyMatch(Finders::isCallback) && !mapsClass) {
+        } else if (arguments.stream().anyMatch(Trees::isFunction) && !mapsClass) {
             return !queries.isEmpty()
                     && arguments.stream()
                             .anyMatch(each -> values.apply(each).isForeign()

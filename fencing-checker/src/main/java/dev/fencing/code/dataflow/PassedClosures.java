@@ -37,7 +37,7 @@ record PassedClosures(MethodState body, ExpressionEvaluator evaluator) {
         }
         Expression closure = evaluator.closures().resolve(expression);
         // A supplier of the epoch or of a string is modelled by its result.
-        if (!(closure instanceof Expression.Lambda || closure instanceof Expression.Reference)
+        if (!Trees.isFunction(closure)
                 || result.isClaim()
                 || (result instanceof Value.Row row
                         && Value.DeclaredText.anyOf(row.elements()).isPresent())) {

@@ -6,6 +6,7 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.Bindings.Source;
@@ -92,7 +93,7 @@ final class ResultOrigins {
         Callbacks.Flow flow = Callbacks.flow(call.name());
         boolean keeps = flow == Callbacks.Flow.KEEP || flow == Callbacks.Flow.FILTER || flow == Callbacks.Flow.PEEK;
         List<Expression> callbacks =
-                call.arguments().stream().filter(Finders::isCallback).toList();
+                call.arguments().stream().filter(Trees::isFunction).toList();
         Stream<Value> parts = Stream.of();
         if (!body.callees().hasSource(call)) {
             parts = Stream.concat(

@@ -95,7 +95,7 @@ record TicketRows(MethodState body, ExpressionEvaluator evaluator) {
                 .filter(known -> known.field().isFinal()
                         && known.field()
                                 .initializer()
-                                .filter(Finders::isCallback)
+                                .filter(Trees::isFunction)
                                 .filter(value -> copiesTicket(
                                         BodyTypes.in(body.module(), known.in(), Optional.empty()), value, labels))
                                 .isPresent())

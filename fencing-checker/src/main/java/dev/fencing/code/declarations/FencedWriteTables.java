@@ -2,6 +2,7 @@ package dev.fencing.code.declarations;
 
 import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.table.TableName;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,7 +19,7 @@ public final class FencedWriteTables {
         Methods methods = module.methods();
         return module.allTypes()
                 .flatMap(in -> in.type().methods().stream()
-                        .filter(method -> method.annotations().stream().anyMatch(each -> each.is("FencedWrite")))
+                        .filter(method -> Trees.hasAnnotation(method.annotations(), "FencedWrite"))
                         .map(method -> methods.callee(in, method)))
                 .flatMap(callee -> callee.fencedTables().orElse(List.of()).stream())
                 .flatMap(name -> TableName.parse(name).stream())

@@ -228,7 +228,7 @@ public final class TableDeclarations {
                 .filter(mapped -> !onPackage
                         && (mapped.kind() == EntityName.Kind.PREFIXED
                                 || (mapped.kind() == EntityName.Kind.ABSTRACT && written.isEmpty())
-                                || in.type().annotations().stream().anyMatch(each -> each.is("Entity"))))
+                                || Trees.hasAnnotation(in.type().annotations(), "Entity")))
                 .filter(mapped -> !mapped.table().text().contains(".")
                         && (written.isEmpty() || mapped.possible().contains(parsed.name())))
                 .map(mapped -> ofEntity(parsed, mapped.as(written.isPresent())))

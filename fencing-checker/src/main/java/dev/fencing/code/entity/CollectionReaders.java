@@ -26,9 +26,7 @@ record CollectionReaders(CallGraph graph) {
             Mention use = pending.pop();
             TypedBody body = graph.body(use.member());
             Expression.Call call = body.syntax().consumer(use.at()).orElse(null);
-            if (call == null
-                    || body.targets(call).stream()
-                            .allMatch(each -> each.method().body().isEmpty())) {
+            if (call == null || body.targets(call).stream().allMatch(each -> !each.hasBody())) {
                 return false;
             }
             int position = BodySyntax.position(call.arguments(), use.at());

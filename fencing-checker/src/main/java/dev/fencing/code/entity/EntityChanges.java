@@ -142,8 +142,7 @@ public final class EntityChanges {
                                 && new Roles(graph.module()).fencedWrite(member).isPresent())
                         || !graph.callers(member).isEmpty()
                         // Another module may call it through its interface, and then finds it on the class path.
-                        || graph.overridden(member)
-                                .anyMatch(each -> each.method().body().isEmpty() && !each.isCompiled()));
+                        || graph.overridden(member).anyMatch(each -> !each.hasBody() && !each.isCompiled()));
     }
 
     private Set<Origin> summarize(Member member) {

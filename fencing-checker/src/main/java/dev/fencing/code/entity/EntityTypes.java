@@ -38,7 +38,7 @@ public record EntityTypes(CallGraph graph, FencedEntities entities) {
         }
         return !targets.isEmpty()
                 && targets.stream()
-                        .allMatch(each -> each.method().body().isEmpty()
+                        .allMatch(each -> !each.hasBody()
                                 && mappingTargets(each).isEmpty()
                                 && each.in().type().annotations().stream()
                                         .anyMatch(annotation ->

@@ -53,7 +53,7 @@ record EntityUsers(CallGraph graph, FencedEntities entities, EntityChanges chang
                         new TypeScope(module, known.in()).resolve(known.field().type()));
         String property = Names.property(name);
         List<String> accessors = Stream.of(name, property)
-                .map(each -> Character.toUpperCase(each.charAt(0)) + each.substring(1))
+                .map(each -> Names.capitalize(each))
                 .flatMap(each ->
                         isMutable ? Stream.of("set" + each, "get" + each, "is" + each) : Stream.of("set" + each))
                 .distinct()

@@ -133,7 +133,7 @@ public final class NewChildren {
             return elements(question.about(element.array()));
         } else if (!same.isEmpty()) {
             return union(same.stream().map(question::about));
-        } else if (value instanceof Expression.Lambda || value instanceof Expression.Reference) {
+        } else if (Trees.isFunction(value)) {
             return union(body.syntax().results(value).stream().map(question::about));
         } else if (value instanceof Expression.New || value instanceof Expression.Call) {
             return result(question, body, body.syntax().asCall(value));
@@ -145,9 +145,8 @@ public final class NewChildren {
     }
 
     private Set<State> result(Question question, TypedBody body, Expression.Call call) {
-        List<Member> callees = body.targets(call).stream()
-                .filter(each -> each.method().body().isPresent())
-                .toList();
+        List<Member> callees =
+                body.targets(call).stream().filter(Member::hasBody).toList();
         String owner = body.owner(call);
         if (call.name().equals(BodySyntax.CONSTRUCTOR)) {
             boolean empty = !entities.of(owner).isEmpty()

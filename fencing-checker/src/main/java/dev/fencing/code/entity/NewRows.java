@@ -99,7 +99,7 @@ public final class NewRows {
         TypedBody body = graph.body(object.member());
         Expression value = object.at();
         List<Expression> same = body.syntax().sources().operands(value);
-        if (value instanceof Expression.Lambda || value instanceof Expression.Reference) {
+        if (Trees.isFunction(value)) {
             follow(body.member(), body.syntax().results(value));
         } else if (!mayHoldRow(body.type(value)) || value instanceof Expression.Value) {
             return;
@@ -175,7 +175,8 @@ public final class NewRows {
     }
 
     private void result(TypedBody body, Expression.Call call) {
-        List<Member> callees = withBodies(body, call);
+        List<Member> callees =
+                body.targets(call).stream().filter(Member::hasBody).toList();
         List<Expression> receiver = body.operands(call, TypedBody.RECEIVER, false);
         if (Containers.isContainer(body.owner(call))) {
             boolean isMade =
@@ -206,7 +207,7 @@ public final class NewRows {
         Set<String> setters =
                 keyFields.stream().map(key -> key.field().name()).collect(Collectors.toCollection(HashSet::new));
         for (Method method : entity.in().type().methods()) {
-            if (method.annotations().stream().anyMatch(each -> each.is("Builder"))) {
+            if (Trees.hasAnnotation(method.annotations(), "Builder")) {
                 TypedBody code = graph.body(new Member(entity.in(), method));
                 code.syntax().expressions().stream()
                         .flatMap(each -> keysAt(code, each, new HashSet<>()).stream())
@@ -239,7 +240,7 @@ public final class NewRows {
         generatedKeys(body, call).forEach(key -> found.add(new Mention(body.member(), key)));
         boolean passesRow = call.arguments().stream()
                 .anyMatch(each -> isRow(body.type(each).content().name()));
-        for (Member callee : withBodies(body, call)) {
+        for (Member callee : body.targets(call).stream().filter(Member::hasBody).toList()) {
             if ((passesRow || isRow(callee.className())) && entered.add(callee)) {
                 TypedBody code = graph.body(callee);
                 for (Expression each : code.syntax().expressions()) {
@@ -254,7 +255,13 @@ public final class NewRows {
     /** Returns the arguments that a generated setter or constructor stores as the key. */
     private List<Expression> generatedKeys(TypedBody body, Expression.Call call) {
         if (!call.name().equals(BodySyntax.CONSTRUCTOR)) {
-            return isKey(body, call) && withBodies(body, call).isEmpty() ? call.arguments() : List.of();
+            return isKey(body, call)
+                            && body.targets(call).stream()
+                                    .filter(Member::hasBody)
+                                    .toList()
+                                    .isEmpty()
+                    ? call.arguments()
+                    : List.of();
         }
         boolean isRecord = entity.in().type().kind() == TypeDeclaration.Kind.RECORD;
         List<String> fields = entity.in().type().fields().stream()
@@ -262,7 +269,12 @@ public final class NewRows {
                 .map(Field::name)
                 .toList();
         boolean takesAll = fields.size() == call.arguments().size();
-        if (!isRow(body.owner(call)) || !(withBodies(body, call).isEmpty() || (isRecord && takesAll))) {
+        if (!isRow(body.owner(call))
+                || !(body.targets(call).stream()
+                                .filter(Member::hasBody)
+                                .toList()
+                                .isEmpty()
+                        || (isRecord && takesAll))) {
             return List.of();
         }
         isTraced &= takesAll || call.arguments().isEmpty();
@@ -295,11 +307,5 @@ public final class NewRows {
 
     private boolean isRow(String type) {
         return graph.isApplication(type) && graph.mayBe(type, entity.in().type().qualifiedName());
-    }
-
-    private static List<Member> withBodies(TypedBody body, Expression.Call call) {
-        return body.targets(call).stream()
-                .filter(each -> each.method().body().isPresent())
-                .toList();
     }
 }

@@ -44,16 +44,10 @@ public final class NonJobUpdates {
         String type = entity.in().type().qualifiedName();
         return writers.computeIfAbsent(
                 table,
-                key -> first(inSources(), table)
+                key -> first(graph.inFilesWith("NonJobWriter"), table)
                         .or(() -> graph.module().type(type).isPresent()
                                 ? Optional.empty()
                                 : first(compiled(type), table)));
-    }
-
-    private Stream<Member> inSources() {
-        return graph.module().files().stream()
-                .filter(file -> file.text().contains("NonJobWriter"))
-                .flatMap(file -> graph.members(file).stream());
     }
 
     private Stream<Member> compiled(String entity) {
@@ -95,9 +89,7 @@ public final class NonJobUpdates {
                             .mayBeLoaded(body.member(), changes.origins().saved(body, call));
         }
         List<Member> targets = FrameworkCalls.of(graph).inPlace(body, call);
-        List<Member> implemented = targets.stream()
-                .filter(each -> each.method().body().isPresent())
-                .toList();
+        List<Member> implemented = targets.stream().filter(Member::hasBody).toList();
         if (!implemented.isEmpty()) {
             return implemented.stream().map(updating::get).toList().contains(Set.of(true));
         }

@@ -151,7 +151,7 @@ final class OriginTrace {
             created(value, storable(syntax.asCall(created)), change);
         } else if (value instanceof Expression.Array array) {
             follow(array.elements(), change);
-        } else if (value instanceof Expression.Lambda || value instanceof Expression.Reference) {
+        } else if (Trees.isFunction(value)) {
             follow(syntax.results(value), change);
         } else if (syntax.variable(value).isPresent()) {
             variable(value, syntax.variable(value).get().declaration(), change);
@@ -278,9 +278,8 @@ final class OriginTrace {
 
     private void call(Expression.Call call, Change change) {
         List<Expression> receiver = body.operands(call, TypedBody.RECEIVER, false);
-        List<Member> callees = body.targets(call).stream()
-                .filter(each -> each.method().body().isPresent())
-                .toList();
+        List<Member> callees =
+                body.targets(call).stream().filter(Member::hasBody).toList();
         if (types.creates(body, call)) {
             syntax.chain(call)
                     .forEach(step -> created(
@@ -347,9 +346,7 @@ final class OriginTrace {
                 .filter(i -> targets.isEmpty()
                         || syntax.isReference(call)
                         || targets.stream().anyMatch(callee -> {
-                            List<String> types = module.methods()
-                                    .callee(callee.in(), callee.method())
-                                    .parameterTypes();
+                            List<String> types = module.methods().callee(callee).parameterTypes();
                             return i >= types.size() || !Containers.isValue(types.get(i));
                         }))
                 .mapToObj(call.arguments()::get)
@@ -362,9 +359,7 @@ final class OriginTrace {
         while (step instanceof Expression.Select
                 || (step instanceof Expression.Call call
                         && call.receiver().isPresent()
-                        && call.arguments().stream()
-                                .noneMatch(each ->
-                                        each instanceof Expression.Lambda || each instanceof Expression.Reference))) {
+                        && call.arguments().stream().noneMatch(Trees::isFunction))) {
             step = body.receiver(step);
             String type = body.types().ofReceiver(step).orElse("");
             if (Containers.isValue(type)) {

@@ -28,8 +28,8 @@ public record RowLocks(ProgramIndex module) {
                                         locks(module.strings(sql, body.member().in()))))
                 // A query may get its lock mode in a statement of its own.
                 || (body.type(body.receiver(call)).isContainer()
-                        && body.syntax().variable(body.receiver(call)).stream()
-                                .flatMap(query -> body.syntax().uses(query.declaration()).stream())
+                        && body.syntax()
+                                .usesOf(body.receiver(call))
                                 .flatMap(use -> body.syntax().parent(use).stream())
                                 .anyMatch(each -> each instanceof Expression.Call setter && hasLockMode(setter)));
     }

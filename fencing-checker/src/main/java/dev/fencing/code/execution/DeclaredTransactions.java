@@ -54,7 +54,7 @@ public record DeclaredTransactions(CallGraph graph) {
 
     /** The same, even if no proxy can override the method. */
     public Optional<Declared> written(Member member) {
-        Stream<Declared> methods = Stream.concat(Stream.of(member), graph.overridden(member))
+        Stream<Declared> methods = graph.withOverridden(member)
                 .flatMap(each -> each.method().annotations().stream()
                         .flatMap(annotation -> graph.withMetaAnnotations(each.in(), annotation)))
                 .map(each -> new Declared(each, false));

@@ -17,10 +17,7 @@ public record Dispatch(CallGraph graph) {
 
     /** Whether a call on the way from a job's entry point runs another method that is a job of its own. */
     public boolean runsJob(Member entry, Member caller, Expression at, Member callee) {
-        if (!(at instanceof Expression.Call call)
-                || callee.isCompiled()
-                || callee.method().body().isEmpty()
-                || isQuestion(callee)) {
+        if (!(at instanceof Expression.Call call) || callee.isCompiled() || !callee.hasBody() || isQuestion(callee)) {
             return false;
         }
         TypedBody body = graph.body(caller);
@@ -28,8 +25,7 @@ public record Dispatch(CallGraph graph) {
         String type = body.owner(call);
         if (type.equals(callee.className())
                 || !graph.isApplication(type)
-                || graph.overridden(callee)
-                        .noneMatch(each -> each.method().body().isEmpty())) {
+                || graph.overridden(callee).noneMatch(each -> !each.hasBody())) {
             return false;
         }
         boolean isInEntry = caller.className().equals(entry.className());
@@ -43,8 +39,7 @@ public record Dispatch(CallGraph graph) {
                                 && Components.of(graph).contains(callee.className())
                                 && !passesWhatItHasRead(body, call)
                                 && body.targets(call).stream()
-                                                .filter(each ->
-                                                        each.method().body().isPresent())
+                                                .filter(Member::hasBody)
                                                 .count()
                                         > 1));
     }

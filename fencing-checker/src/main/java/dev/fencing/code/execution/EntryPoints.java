@@ -123,7 +123,7 @@ public final class EntryPoints {
         // A later module cannot tell from bytecode what a provider or a default method writes.
         boolean seesCallers = View.of(module) == View.WHOLE_BUILD;
         List<Member> mappers = SqlProviders.of(module).usersOf(member.in(), member.method());
-        boolean isLeftToCallers = member.method().body().isEmpty() || (seesCallers && isDefaultOfMapper(member));
+        boolean isLeftToCallers = !member.hasBody() || (seesCallers && isDefaultOfMapper(member));
         return isLeftToCallers
                 ? !JobCode.of(module).hasClaim(member)
                 : !mappers.isEmpty()
@@ -180,7 +180,7 @@ public final class EntryPoints {
 
     private Optional<Start> find(Member member) {
         Optional<JobCode.Kind> kind = JobCode.of(module).calledAs(member);
-        if (member.method().body().isEmpty()) {
+        if (!member.hasBody()) {
             // A declaration that takes a claim must check it, unless a job is known to call it.
             return Optional.of(Start.CLAIMED).filter(any -> !isDeclaration(member) && !isCalled(member));
         } else if (isDeclaration(member)) {

@@ -15,6 +15,7 @@ import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.state.Permissions;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.JavaPlace.Permission;
 import java.util.HashMap;
@@ -139,8 +140,7 @@ public final class JobCode {
 
     /** Returns the kind of job as which a framework calls a method, whatever else makes it job code. */
     public Optional<Kind> calledAs(Member member) {
-        List<String> parameters =
-                module.methods().callee(member.in(), member.method()).parameterTypes();
+        List<String> parameters = module.methods().callee(member).parameterTypes();
         if (optsOut(member)) {
             return Optional.empty();
         } else if (graph.methodAnnotations(member).anyMatch(BackgroundWork::isSchedule)
@@ -253,7 +253,7 @@ public final class JobCode {
 
     private Set<Boolean> returnsNewClaim(Member member) {
         TypedBody body = graph.body(member);
-        Callee callee = module.methods().callee(member.in(), member.method());
+        Callee callee = module.methods().callee(member);
         boolean claims = callee.claims()
                 || new EpochResults(module).returnsClaim(callee)
                 || (body.syntax().results(member.method()).stream()
@@ -341,6 +341,6 @@ public final class JobCode {
 
     /** Whether the method itself, and not only its class, is a {@code @NonJobWriter}. */
     public static boolean isNonJobWriter(Member member) {
-        return member.method().annotations().stream().anyMatch(each -> each.is("NonJobWriter"));
+        return Trees.hasAnnotation(member.method().annotations(), "NonJobWriter");
     }
 }

@@ -5,6 +5,7 @@ import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Trees;
 import java.util.Optional;
 
 /** Finds the {@code @FencedJob} methods. */
@@ -30,7 +31,7 @@ public record JobMethods(CallGraph graph) {
         return !isLifecycleCallback(member)
                 && !SpringPresence.of(graph).isAbsent(member)
                 && (!member.method().isFinal()
-                        || member.method().annotations().stream().anyMatch(each -> each.is("Override"))
+                        || Trees.hasAnnotation(member.method().annotations(), "Override")
                         || graph.overridden(member).findAny().isPresent());
     }
 

@@ -13,6 +13,7 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.SourceText;
@@ -171,7 +172,7 @@ public final class Links {
 
     private Stream<Link> fromCompiled(Member member) {
         String name = member.method().name();
-        return Stream.concat(Stream.of(member), graph.overridden(member))
+        return graph.withOverridden(member)
                 .filter(Member::isCompiled)
                 .flatMap(each -> graph.compiled().users(each.className(), name))
                 .distinct()
@@ -191,8 +192,8 @@ public final class Links {
     }
 
     boolean overridesLibrary(Member member) {
-        return member.method().body().isPresent()
-                && member.method().annotations().stream().anyMatch(each -> each.is("Override"))
+        return member.hasBody()
+                && Trees.hasAnnotation(member.method().annotations(), "Override")
                 && overridesNothingOwn.computeIfAbsent(
                         member, key -> graph.overridden(member).findAny().isEmpty());
     }
@@ -236,7 +237,7 @@ public final class Links {
     }
 
     private Stream<Member> providers(Member mapperMethod) {
-        return mapperMethod.method().body().isPresent()
+        return mapperMethod.hasBody()
                 ? Stream.empty()
                 : SqlProviders.of(module).providersOf(mapperMethod).stream()
                         .map(name -> name.split("#", -1))
@@ -316,7 +317,7 @@ public final class Links {
                                 .skip(1)
                                 .noneMatch(RequestHandlers::isPartOfRequest))
                 .flatMap(in -> module.hierarchy(in).stream())
-                .flatMap(in -> in.type().methods().stream().map(method -> new Member(in, method)))
+                .flatMap(Known::methods)
                 .filter(this::overridesLibrary);
     }
 

@@ -137,7 +137,7 @@ public final class Placements {
     }
 
     private Stream<Annotation> annotations(Member member) {
-        return Stream.concat(Stream.of(member), graph.overridden(member))
+        return graph.withOverridden(member)
                 .flatMap(each -> Stream.concat(
                                 each.method().annotations().stream(), each.in().type().annotations().stream())
                         .flatMap(annotation -> graph.withMetaAnnotations(each.in(), annotation)));
@@ -244,9 +244,8 @@ public final class Placements {
         } else if (body.operations(call).stream().anyMatch(Operation.BeginsExecution.class::isInstance)) {
             return Set.of(Placement.CLAIMED);
         }
-        List<Member> callees = body.targets(call).stream()
-                .filter(each -> each.method().body().isPresent())
-                .toList();
+        List<Member> callees =
+                body.targets(call).stream().filter(Member::hasBody).toList();
         if (callees.isEmpty()) {
             return runsInPlace(body, call) ? of(member, call) : ELSEWHERE;
         }

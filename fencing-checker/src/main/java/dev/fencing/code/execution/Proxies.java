@@ -61,7 +61,7 @@ public final class Proxies {
             return mayWeave() || caller.in().type().kind() == TypeDeclaration.Kind.INTERFACE
                     ? Passage.UNKNOWN
                     : Passage.NEVER;
-        } else if (callee.method().body().isEmpty() || isImplementedByLibrary(callee)) {
+        } else if (!callee.hasBody() || isImplementedByLibrary(callee)) {
             return Passage.ALWAYS;
         }
         return Passage.provedIf(!callee.method().isFinal()
@@ -202,8 +202,7 @@ public final class Proxies {
     /** A lambda or an anonymous class may implement the method, and return another object than its named classes do. */
     private boolean mayRunOtherCode(Mention use) {
         return use.at() instanceof Expression.Call call
-                && graph.body(use.member()).targets(call).stream()
-                        .anyMatch(each -> each.method().body().isEmpty());
+                && graph.body(use.member()).targets(call).stream().anyMatch(each -> !each.hasBody());
     }
 
     private Stream<Mention> sources(Mention use) {

@@ -79,7 +79,7 @@ public final class Roles {
      */
     public Optional<List<TableName>> fencedWrite(Member member) {
         return module.methods()
-                .callee(member.in(), member.method())
+                .callee(member)
                 .fencedTables()
                 .or(() ->
                         module.methods().declared(member.in(), member.method()).flatMap(Callee::fencedTables))
@@ -87,16 +87,13 @@ public final class Roles {
     }
 
     public boolean takesEpoch(Member member) {
-        return !module.methods().callee(member.in(), member.method()).epochs().isEmpty()
+        return !module.methods().callee(member).epochs().isEmpty()
                 || takes(member, FencingRuntime.TOKEN)
                 || takes(member, FencingRuntime.CLAIM);
     }
 
     public boolean takes(Member member, String type) {
-        return module.methods()
-                .callee(member.in(), member.method())
-                .parameterTypes()
-                .contains(type);
+        return module.methods().callee(member).parameterTypes().contains(type);
     }
 
     private boolean isBackground(Known in, List<Annotation> annotations, Predicate<TableName> table) {

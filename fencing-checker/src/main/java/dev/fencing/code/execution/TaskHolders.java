@@ -73,8 +73,7 @@ final class TaskHolders {
                 in.type().fields().stream()
                         .filter(field -> SourceText.names(in.file(), field.span(), name))
                         .map(Field::name)
-                        .flatMap(field ->
-                                Stream.of(field, "get" + Character.toUpperCase(field.charAt(0)) + field.substring(1))),
+                        .flatMap(field -> Stream.of(field, "get" + Names.capitalize(field))),
                 in.type().methods().stream()
                         .filter(method -> !method.isVoid() && SourceText.names(in.file(), header(method), name))
                         .map(Method::name));

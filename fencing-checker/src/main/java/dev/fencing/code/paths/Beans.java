@@ -24,9 +24,7 @@ final class Beans {
 
     Beans(CallGraph graph) {
         this.graph = graph;
-        this.declared = graph.module().files().stream()
-                .filter(file -> file.text().contains("Bean"))
-                .flatMap(file -> graph.members(file).stream())
+        this.declared = graph.inFilesWith("Bean")
                 .filter(each ->
                         annotation(each, ThreadTransactions::declaresBean).isPresent())
                 .toList();

@@ -82,8 +82,8 @@ final class CallSubjects {
                 break;
             }
             steps.push(step);
-            body.syntax().variable(step.at()).stream()
-                    .flatMap(variable -> body.syntax().uses(variable.declaration()).stream())
+            body.syntax()
+                    .usesOf(step.at())
                     .flatMap(use -> calledOn(body.syntax(), use).stream())
                     .filter(call -> call.name().startsWith("set"))
                     .forEach(call -> steps.add(new Mention(step.member(), call)));

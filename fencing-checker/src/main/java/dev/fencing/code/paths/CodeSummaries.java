@@ -177,8 +177,7 @@ public final class CodeSummaries {
                 .reduce((outer, inner) -> inner)
                 .orElse(member.method());
         // The name of a derived query, such as deleteByState, is its statement.
-        return (member.method().body().isEmpty() ? member.method().name() : "")
-                + CodeTokens.of(graph, member, List.of(node));
+        return (!member.hasBody() ? member.method().name() : "") + CodeTokens.of(graph, member, List.of(node));
     }
 
     /** Only javac counts the semicolon as a part of a local variable's declaration. */

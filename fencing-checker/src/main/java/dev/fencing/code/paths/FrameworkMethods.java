@@ -61,7 +61,7 @@ final class FrameworkMethods {
         return module.allTypes()
                 .filter(in -> in.type().kind() == TypeDeclaration.Kind.INTERFACE && isDecorated(in))
                 .flatMap(in -> module.hierarchy(in).stream()
-                        .flatMap(each -> each.type().methods().stream().map(method -> new Member(each, method)))
+                        .flatMap(Known::methods)
                         .filter(each -> !Conventions.isPassive(each.method().name())
                                 && !isDeclared(each, in.type().qualifiedName())))
                 .map(each -> each.method().name())
@@ -100,7 +100,7 @@ final class FrameworkMethods {
      */
     Stream<Subject> written(TypedBody body, Expression.Call call, List<Member> targets) {
         Member declared = targets.get(0);
-        if (declared.method().body().isPresent()
+        if (declared.hasBody()
                 || graph.methodAnnotations(declared)
                         .map(each -> each.toLowerCase(Locale.ROOT))
                         .anyMatch(QueryResults::isQuery)
@@ -176,7 +176,7 @@ final class FrameworkMethods {
                                 ? isDeclared(each, type)
                                 : module.withSupertypes(each.className()).contains(type)
                                         ? !isGenerated(each) && isDeclared(each, each.className())
-                                        : each.method().body().isPresent()
+                                        : each.hasBody()
                                                 && (!isPort || each.className().endsWith("Impl")))
                 && graph.subtypes(type).noneMatch(each -> statements.contains(each + "." + call.name()));
     }
@@ -198,14 +198,14 @@ final class FrameworkMethods {
 
     /** A framework's generated implementation only calls the framework's internals. */
     private static boolean isGenerated(Member member) {
-        return member.in().type().annotations().stream().anyMatch(each -> each.is("Generated"));
+        return Trees.hasAnnotation(member.in().type().annotations(), "Generated");
     }
 
     /** Whether the effect of a method on an object of some type is known from its declaration or from a mapper file. */
     private boolean isDeclared(Member member, String type) {
         String name = member.method().name();
         Repositories repositories = new Repositories(module);
-        return member.method().body().isPresent()
+        return member.hasBody()
                 || module.withSupertypes(type).stream().anyMatch(each -> statements.contains(each + "." + name))
                 || member.method().annotations().stream().anyMatch(each -> declaresEffect(member, each))
                 || (repositories.entity(StaticType.of(member.className())).isPresent()

@@ -94,8 +94,7 @@ final class Holders {
 
     private Stream<Mention> byName(KnownField known) {
         String name = known.field().name();
-        Stream<Mention> generatedGetters = Stream.of(
-                        name, "get" + Character.toUpperCase(name.charAt(0)) + name.substring(1))
+        Stream<Mention> generatedGetters = Stream.of(name, "get" + Names.capitalize(name))
                 .flatMap(module.mentions()::find)
                 .filter(use -> use.at() instanceof Expression.Call call
                         && call.arguments().isEmpty()

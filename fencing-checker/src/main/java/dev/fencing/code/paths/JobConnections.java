@@ -12,7 +12,7 @@ import java.util.List;
 public record JobConnections(CallGraph graph, Contexts contexts) {
 
     public boolean cover(Member member, Expression statement) {
-        if (member.method().body().isEmpty()) {
+        if (!member.hasBody()) {
             return coverCalls(member);
         }
         return contexts.isFenced(member, statement)
@@ -24,8 +24,6 @@ public record JobConnections(CallGraph graph, Contexts contexts) {
     public boolean coverCalls(Member declaration) {
         List<Links.Link> calls = Links.of(graph).to(declaration);
         return !calls.isEmpty()
-                && calls.stream()
-                        .allMatch(
-                                link -> link.caller().method().body().isPresent() && cover(link.caller(), link.call()));
+                && calls.stream().allMatch(link -> link.caller().hasBody() && cover(link.caller(), link.call()));
     }
 }

@@ -109,8 +109,7 @@ final class NameUses {
                 .map(graph::body)
                 .flatMap(body -> body.syntax().calls().stream()
                         .filter(call -> call.name().equals(method)
-                                && body.targets(call).stream()
-                                        .anyMatch(each -> each.method().body().isEmpty()))
+                                && body.targets(call).stream().anyMatch(each -> !each.hasBody()))
                         .filter(call -> name.kind() == Kind.ROUTINE
                                 ? body.targets(call).stream()
                                         .flatMap(graph::methodAnnotations)

@@ -83,9 +83,8 @@ public final class Pools {
             Mention next = pending.pop();
             TypedBody body = graph.body(next.member());
             Expression.Call each = (Expression.Call) next.at();
-            List<Member> callees = body.targets(each).stream()
-                    .filter(callee -> callee.method().body().isPresent())
-                    .toList();
+            List<Member> callees =
+                    body.targets(each).stream().filter(Member::hasBody).toList();
             if (callees.isEmpty() && isOtherPool(new Mention(next.member(), executor(body, each)))) {
                 return false;
             }
@@ -282,9 +281,7 @@ public final class Pools {
     /** Returns what the body puts into the container in a variable. */
     private Stream<Mention> added(Mention name) {
         BodySyntax syntax = graph.body(name.member()).syntax();
-        return syntax.variable(name.at()).stream()
-                .flatMap(variable -> syntax.uses(variable.declaration()).stream())
-                .flatMap(use -> addedBy(new Mention(name.member(), use)));
+        return syntax.usesOf(name.at()).flatMap(use -> addedBy(new Mention(name.member(), use)));
     }
 
     private Stream<Mention> addedBy(Mention use) {

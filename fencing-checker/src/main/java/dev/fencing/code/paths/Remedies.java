@@ -251,9 +251,7 @@ public final class Remedies {
     }
 
     private boolean hasSource(Step.Call call) {
-        return call.callee().method().body().isPresent()
-                && contexts.isChecked(call.callee())
-                && !entries.isDeclaration(call.callee());
+        return call.callee().hasBody() && contexts.isChecked(call.callee()) && !entries.isDeclaration(call.callee());
     }
 
     /** If a method is already used correctly, it is this call of it that is wrong. */

@@ -204,7 +204,7 @@ final class Runners {
             store(
                     value,
                     holders.reads(new KnownField(member.in(), member.field().get())));
-        } else if (member.method().body().isEmpty()) {
+        } else if (!member.hasBody()) {
             run(value, value.at().at());
         } else {
             member.method().parameters().forEach(each -> uses(value, each));
@@ -235,7 +235,7 @@ final class Runners {
     private void inCall(Value value, Expression.Call call, int position) {
         Member member = value.at().member();
         List<Member> callees = graph.body(member).targets(call).stream()
-                .filter(each -> each.method().body().isPresent() && !each.isCompiled())
+                .filter(each -> each.hasBody() && !each.isCompiled())
                 .toList();
         if (position >= 0 && effects.escapes(value.at(), call, position, callees)) {
             complete = false;

@@ -58,7 +58,7 @@ public final class StoredStatements {
         writes.forEach((member, own) -> own.stream()
                 .filter(write -> !write.reach().table().hasEpochColumn())
                 .forEach(write -> {
-                    if (member.method().body().isEmpty()) {
+                    if (!member.hasBody()) {
                         ofMapperMethod(member, write, writes);
                     } else if (write.ofStatement().isPresent()
                             || write.sql().isPresent()

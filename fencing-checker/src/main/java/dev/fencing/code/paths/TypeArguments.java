@@ -109,8 +109,7 @@ final class TypeArguments {
         if (receiver.equals(callee.className()) || !body.targets(link.call()).contains(callee)) {
             return Optional.empty();
         }
-        List<String> parameters =
-                module.methods().callee(callee.in(), callee.method()).parameterTypes();
+        List<String> parameters = module.methods().callee(callee).parameterTypes();
         return module.signature(receiver).stream()
                 .flatMap(in -> generics.bindings(StaticType.of(callee.className()), in).entrySet().stream())
                 .filter(each -> !each.getValue().isVariable()

@@ -35,7 +35,7 @@ public record WrittenObjects(CallGraph graph) {
         TypedBody body = graph.body(member);
         Optional<StaticType> type = Optional.empty();
         OptionalInt parameter = OptionalInt.empty();
-        if (member.method().body().isEmpty()) {
+        if (!member.hasBody()) {
             type = body.stored(new TypeScope(graph.module(), member.in()).self());
         } else if (at instanceof Expression.Call call) {
             Optional<StaticType> stored = body.stored(body.type(body.receiver(call)));

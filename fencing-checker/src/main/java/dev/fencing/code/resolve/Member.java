@@ -78,6 +78,10 @@ public record Member(Known in, Method method, Optional<Field> field) {
         return in.file().text().isEmpty();
     }
 
+    public boolean hasBody() {
+        return method.body().isPresent();
+    }
+
     /** Compares declarations without their bodies, because javac may convert a file twice. */
     @Override
     public boolean equals(@Nullable Object other) {

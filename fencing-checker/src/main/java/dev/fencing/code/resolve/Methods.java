@@ -227,6 +227,10 @@ public final class Methods {
         return known;
     }
 
+    public Callee callee(Member member) {
+        return callee(member.in(), member.method());
+    }
+
     private Callee describe(Known in, Method method) {
         Names known = module.names(in.file());
         String within = in.type().qualifiedName();
@@ -342,7 +346,7 @@ public final class Methods {
         return declaration(callee).isEmpty()
                 ? List.of()
                 : Stream.concat(signature(callee).stream(), overrides.apply(callee).stream())
-                        .filter(each -> each.method().body().isPresent())
+                        .filter(Member::hasBody)
                         .distinct()
                         .toList();
     }

@@ -144,6 +144,10 @@ public final class Names {
         return qualified.substring(qualified.lastIndexOf('.') + 1);
     }
 
+    public static String capitalize(String name) {
+        return Character.toUpperCase(name.charAt(0)) + name.substring(1);
+    }
+
     private Optional<String> find(String name, String within) {
         for (String around = within; !around.isEmpty() && !around.equals(file.packageName()); around = parent(around)) {
             if (around.endsWith("." + name) || around.equals(name)) {

@@ -56,6 +56,14 @@ public final class ProgramIndex {
         public boolean isSame(Known other) {
             return file.path().equals(other.file.path()) && type.span().equals(other.type.span());
         }
+
+        public Stream<KnownField> fields() {
+            return type.fields().stream().map(field -> new KnownField(this, field));
+        }
+
+        public Stream<Member> methods() {
+            return type.methods().stream().map(method -> new Member(this, method));
+        }
     }
 
     /** A field and its declaring type. */

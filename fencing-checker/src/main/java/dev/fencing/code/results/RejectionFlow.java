@@ -13,6 +13,7 @@ import dev.fencing.code.results.Rejection.Phase;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -210,7 +211,7 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
         } else if (statement instanceof Statement.Return result) {
             result.value().ifPresent(value -> {
                 Fact fact = evaluator.evaluate(value);
-                boolean function = value instanceof Expression.Lambda || value instanceof Expression.Reference;
+                boolean function = Trees.isFunction(value);
                 returns(function && rejection.calls.returnsVoidFunction() ? Fact.UNRELATED : fact, path);
             });
             if (path.phase.isUntested() && ownsResult && givesUp(result) && !path.variables.containsKey(EFFECT)) {

@@ -230,7 +230,7 @@ public final class ResultAnalysis {
     private void handlersInCallee(Expression.Call call) {
         for (int i = 0; i < call.arguments().size(); i++) {
             Expression callback = call.arguments().get(i);
-            if (!(callback instanceof Expression.Lambda || callback instanceof Expression.Reference)
+            if (!Trees.isFunction(callback)
                     || thrownIn(callback.span()).isEmpty()
                     || calls.claimsPerIteration(callback.span())) {
                 continue;

@@ -107,6 +107,19 @@ public final class BodySyntax {
         return uses.getOrDefault(declaration, List.of());
     }
 
+    /** Returns all uses of the variable that an expression names, if it names one. */
+    public Stream<Expression> usesOf(Expression name) {
+        return variable(name).stream().flatMap(variable -> uses(variable.declaration()).stream());
+    }
+
+    public Expression.Call lastOfChain(Expression.Call first) {
+        Expression.Call last = first;
+        while (consumer(last).isEmpty() && parent(last).orElse(null) instanceof Expression.Call next) {
+            last = next;
+        }
+        return last;
+    }
+
     /** Whether an expression is no variable, or is the only use of one. */
     public boolean isOnlyUse(Expression name) {
         return variable(name)
@@ -355,8 +368,7 @@ public final class BodySyntax {
     /** Whether the variable that a name refers to is assigned to or from another one. */
     public boolean isCopied(Expression name) {
         return initialValue(name).flatMap(this::variable).isPresent()
-                || variable(name).stream()
-                        .flatMap(each -> uses(each.declaration()).stream())
+                || usesOf(name)
                         .anyMatch(use -> initialized(use).isPresent()
                                 || (context(use).parent() instanceof Expression.Assignment assignment
                                         && variable(assignment.value()).isPresent()));

@@ -189,10 +189,6 @@ public final class MethodState {
         problems.add(new Problem(rule, at, message, fix));
     }
 
-    public void report(Problem problem) {
-        problems.add(problem);
-    }
-
     /** Records an argument that must be the claim's epoch. */
     public void passEpoch(String to, Span at, Source source) {
         passed.add(new Passed(to, at, source));
@@ -214,6 +210,10 @@ public final class MethodState {
 
     public IdentityHashMap<Expression, CallSite> calls() {
         return calls;
+    }
+
+    public Optional<CallSite> site(Expression call) {
+        return Optional.ofNullable(calls().get(call));
     }
 
     /** Returns the calls in the order of their execution, apart from loops. */

@@ -164,7 +164,7 @@ public final class Permissions {
         return member.field().isPresent()
                 ? NONE
                 : rights(
-                        module.methods().callee(member.in(), member.method()),
+                        module.methods().callee(member),
                         module.methods().declared(member.in(), member.method()),
                         member.className());
     }

@@ -118,8 +118,7 @@ final class Exports {
 
     private static boolean isInLocalClass(BodySyntax syntax, Expression code) {
         return syntax.enclosingClosure(code)
-                .filter(closure -> !(closure instanceof Expression.Lambda || closure instanceof Expression.Reference)
-                        || isInLocalClass(syntax, closure))
+                .filter(closure -> !Trees.isFunction(closure) || isInLocalClass(syntax, closure))
                 .isPresent();
     }
 

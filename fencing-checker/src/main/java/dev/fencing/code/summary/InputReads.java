@@ -72,7 +72,7 @@ public final class InputReads {
                         .allMatch(each -> each.type().kind() == TypeDeclaration.Kind.INTERFACE)
                 && graph.declared(callee.owner(), callee.name()).stream()
                         .anyMatch(method -> method.in().type().kind() == TypeDeclaration.Kind.INTERFACE
-                                && method.method().body().isEmpty()
+                                && !method.hasBody()
                                 && !isConverter(method.in())
                                 && graph.compiledImplementations(method)
                                         .findAny()

@@ -161,7 +161,7 @@ public final class MethodSummaries {
                 body.types().syntax().results(body.place().method().orElseThrow());
         return !results.isEmpty()
                 && results.stream()
-                        .allMatch(each -> Optional.ofNullable(body.calls().get(each))
+                        .allMatch(each -> body.site(each)
                                 .flatMap(CallSite::callee)
                                 .filter(Callee::isFencedWrite)
                                 .isPresent());
@@ -298,7 +298,7 @@ public final class MethodSummaries {
     private Stream<Callee> implementations(Callee callee) {
         return module.methods().declaration(callee).stream()
                 .flatMap(method -> module.implementations().of(callee).stream())
-                .map(each -> module.methods().callee(each.in(), each.method()));
+                .map(each -> module.methods().callee(each));
     }
 
     private CallFacts facts(MethodState body) {

@@ -34,7 +34,7 @@ final class Requests {
     }
 
     private boolean sends(Member member) {
-        if (member.method().body().isEmpty()) {
+        if (!member.hasBody()) {
             return member.method().annotations().stream()
                     .anyMatch(each -> Effects.declaresRequest(Names.simple(each.type())));
         }

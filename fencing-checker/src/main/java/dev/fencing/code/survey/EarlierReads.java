@@ -224,8 +224,7 @@ final class EarlierReads {
     }
 
     private static Stream<Member> sourcesOf(TypedBody body, Expression.Call call) {
-        return body.targets(call).stream()
-                .filter(each -> !each.isCompiled() && each.method().body().isPresent());
+        return body.targets(call).stream().filter(each -> !each.isCompiled() && each.hasBody());
     }
 
     private Set<Read> ownReads(TypedBody body, Expression.Call call) {

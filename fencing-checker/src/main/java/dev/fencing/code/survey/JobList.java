@@ -88,7 +88,7 @@ final class JobList {
                         || name.endsWith("IfFree"))
                 .collect(Collectors.toSet());
         graph.members()
-                .filter(member -> member.method().body().isPresent())
+                .filter(Member::hasBody)
                 .forEach(member -> whole(member)
                         .or(() -> starting.contains(member)
                                         || paths.steps(member).stream()
@@ -98,8 +98,7 @@ final class JobList {
                         .ifPresent(this::add));
         // JobRunr stores the one call that its lambda makes, so that method is the job.
         graph.members()
-                .filter(member -> member.in().file().text().contains("jobrunr")
-                        && member.method().body().isPresent())
+                .filter(member -> member.in().file().text().contains("jobrunr") && member.hasBody())
                 .flatMap(member -> Links.of(graph).from(member).stream())
                 .filter(link -> isStored(graph.body(link.caller()), link.call())
                         && callees(link).contains(link.callee()))
@@ -168,8 +167,7 @@ final class JobList {
         return syntax.consumer(call).filter(outer -> !syntax.isReference(call)).isEmpty()
                 && syntax.calls().stream()
                         .anyMatch(outer -> outer.arguments().stream()
-                                        .anyMatch(each -> (each instanceof Expression.Lambda
-                                                        || each instanceof Expression.Reference)
+                                        .anyMatch(each -> Trees.isFunction(each)
                                                 && each.span().contains(call.span()))
                                 && BackgroundWork.storesCalls(body.owner(outer)));
     }
@@ -228,8 +226,7 @@ final class JobList {
                     run.jobs().add(callee);
                 } else if (jobs.containsKey(callee) && whole(callee).isPresent()) {
                     run.jobs().add(callee);
-                } else if (callees(link).contains(callee)
-                        || callee.method().body().isEmpty()) {
+                } else if (callees(link).contains(callee) || !callee.hasBody()) {
                     if (callees(link).size() > 1) {
                         choices.putIfAbsent(callee, caller);
                     } else if (run.callers().putIfAbsent(callee, caller) == null) {
@@ -243,7 +240,7 @@ final class JobList {
     /** Returns the interfaces through which a job reports to its dispatcher, for example its progress. */
     private Set<String> servicesOfDispatcher(Job job) {
         Member entry = job.member();
-        return graph.module().methods().callee(entry.in(), entry.method()).parameterTypes().stream()
+        return graph.module().methods().callee(entry).parameterTypes().stream()
                 .filter(type -> job.kind().startsWith(RUN_BY)
                         && graph.module()
                                 .type(type)
@@ -269,7 +266,7 @@ final class JobList {
             List<Member> all = Links.of(graph).from(link.caller()).stream()
                     .filter(each -> each.call().span().equals(call.span()))
                     .map(Links.Link::callee)
-                    .filter(each -> each.method().body().isPresent())
+                    .filter(Member::hasBody)
                     .distinct()
                     .toList();
             List<Member> beans = all.stream()

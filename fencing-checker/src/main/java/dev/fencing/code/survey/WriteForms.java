@@ -67,11 +67,8 @@ final class WriteForms {
         BodySyntax syntax = body.syntax();
         List<Expression.Call> steps = syntax.pipeline(write)
                 .flatMap(syntax::ingredients)
-                .flatMap(each -> Stream.concat(
-                        Stream.of(each),
-                        syntax.variable(each).stream()
-                                .flatMap(variable -> syntax.uses(variable.declaration()).stream())
-                                .flatMap(use -> syntax.parent(use).stream())))
+                .flatMap(each ->
+                        Stream.concat(Stream.of(each), syntax.usesOf(each).flatMap(use -> syntax.parent(use).stream())))
                 .filter(each -> each instanceof Expression.Call || each instanceof Expression.New)
                 .flatMap(each ->
                         each instanceof Expression.Call call ? syntax.pipeline(call) : Stream.of(syntax.asCall(each)))

@@ -300,4 +300,9 @@ public final class Trees {
     public static boolean hasAnnotation(List<Annotation> annotations, String name) {
         return annotations.stream().anyMatch(each -> each.is(name));
     }
+
+    /** Whether an expression is a lambda or a method reference. */
+    public static boolean isFunction(Expression code) {
+        return code instanceof Expression.Lambda || code instanceof Expression.Reference;
+    }
 }

@@ -117,7 +117,7 @@ public record Creations(ProgramIndex module) {
             return List.of();
         }
         List<Member> targets = new ArrayList<>(module.implementations().of(callee));
-        declared.filter(each -> each.method().body().isPresent()).ifPresent(targets::add);
+        declared.filter(Member::hasBody).ifPresent(targets::add);
         return targets.stream()
                 .flatMap(target -> BodyTypes.in(module, target).syntax().results(target.method()).stream()
                         .map(result -> new Mention(target, result)))

@@ -115,10 +115,7 @@ public final class FreshValues {
         }
         // The callers of a claim method may be in a later module. Any other method may be called by a framework.
         return ofParameter(
-                end,
-                path.isEmpty()
-                        && module.methods().callee(member.in(), member.method()).claims(),
-                each -> trace(each, path));
+                end, path.isEmpty() && module.methods().callee(member).claims(), each -> trace(each, path));
     }
 
     private Optional<Repeated> ofParameter(Mention name, boolean mayLackCallers, Judge judge) {
@@ -185,7 +182,7 @@ public final class FreshValues {
         Optional<Repeated> found =
                 first(types.syntax().sources().ends(supplier.at()).stream().map(end -> {
                     Mention value = new Mention(supplier.member(), end);
-                    if (end instanceof Expression.Lambda || end instanceof Expression.Reference) {
+                    if (Trees.isFunction(end)) {
                         // What the closure has captured is the same in each call.
                         boolean captures = Trees.expressionsIn(end).stream()
                                 .flatMap(each -> types.syntax().variable(each).stream())

@@ -23,7 +23,7 @@ public record LambdaParameters(BodyTypes types) {
     /** Returns the abstract method that a closure implements, if its interface is declared. */
     public Optional<Callee> implemented(Expression closure) {
         return abstractMethod(target(closure))
-                .map(found -> types.module.methods().callee(found.in(), found.method()));
+                .map(found -> types.module.methods().callee(found));
     }
 
     /** Returns the type of a parameter. */

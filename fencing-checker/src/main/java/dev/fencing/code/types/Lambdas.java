@@ -13,6 +13,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,8 +37,7 @@ public final class Lambdas {
 
     /** Whether an expression is a lambda, a method reference or an anonymous class. */
     public static boolean isClosure(Expression value) {
-        return value instanceof Expression.Lambda
-                || value instanceof Expression.Reference
+        return Trees.isFunction(value)
                 || (value instanceof Expression.New made && made.body().isPresent());
     }
 

@@ -1,6 +1,7 @@
 package dev.fencing.code.types;
 
 import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.scope.BodySyntax;
@@ -43,7 +44,7 @@ public record Setters(ProgramIndex module) {
         Set<String> setters = new TreeSet<>();
         if (!field.field().isFinal()) {
             // An annotation may generate either of these.
-            setters.addAll(List.of(name, "set" + Character.toUpperCase(name.charAt(0)) + name.substring(1)));
+            setters.addAll(List.of(name, "set" + Names.capitalize(name)));
         }
         for (Mention write : new Usages(module).writes(field)) {
             Method method = write.member().method();

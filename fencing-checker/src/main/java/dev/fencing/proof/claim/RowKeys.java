@@ -144,12 +144,7 @@ public record RowKeys(
 
     private static Optional<String> valueOf(Token token, Tokens statement) {
         return switch (token.kind()) {
-            case PARAMETER ->
-                Optional.of(PARAMETER
-                        + statement.list().stream()
-                                .filter(each -> each.kind() == TokenKind.PARAMETER && each.start() < token.start())
-                                .count()
-                        + " " + token.value());
+            case PARAMETER -> Optional.of(PARAMETER + ordinal(statement, token) + " " + token.value());
             case STRING, NUMBER -> Optional.of("'" + token.value());
             case HOLE -> Optional.of(UNKNOWN);
             case WORD, QUOTED_NAME, SYMBOL, UNTERMINATED -> Optional.empty();
@@ -210,5 +205,12 @@ public record RowKeys(
 
     private boolean has(String column, String name) {
         return !name.contains(UNKNOWN) && values.getOrDefault(column, List.of()).contains(name);
+    }
+
+    /** Returns the position of a bind parameter among those of its statement, counted from 0. */
+    public static int ordinal(Tokens statement, Token parameter) {
+        return (int) statement.list().stream()
+                .filter(token -> token.kind() == TokenKind.PARAMETER && token.start() < parameter.start())
+                .count();
     }
 }

@@ -1,6 +1,5 @@
 package dev.fencing.proof.claim;
 
-import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.Query;
@@ -29,12 +28,6 @@ public record TicketQuery(String parameter, int ordinal, Set<String> labels) {
                         .isPresent();
         Optional<EpochQuery> query = readsOneTable ? EpochQuery.of(statement, table) : Optional.empty();
         return query.flatMap(found -> Optional.ofNullable(found.equalities().get(table.epochColumn()))
-                .map(value -> new TicketQuery(value.value(), ordinal(statement, value), found.labels())));
-    }
-
-    private static int ordinal(Tokens statement, Token parameter) {
-        return (int) statement.list().stream()
-                .filter(token -> token.kind() == TokenKind.PARAMETER && token.start() < parameter.start())
-                .count();
+                .map(value -> new TicketQuery(value.value(), RowKeys.ordinal(statement, value), found.labels())));
     }
 }

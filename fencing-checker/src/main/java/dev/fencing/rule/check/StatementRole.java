@@ -5,6 +5,7 @@ import dev.fencing.proof.claim.ClaimProof;
 import dev.fencing.proof.claim.ClaimSetting;
 import dev.fencing.proof.claim.ClaimVerdict;
 import dev.fencing.proof.claim.Move;
+import dev.fencing.proof.claim.RowKeys;
 import dev.fencing.proof.fence.ClaimCheck;
 import dev.fencing.proof.fence.JobRowCheck;
 import dev.fencing.proof.fence.JobRowWrite;
@@ -12,7 +13,6 @@ import dev.fencing.rule.parse.Commits;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.TableReads;
 import dev.fencing.sql.Token;
-import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
@@ -182,9 +182,6 @@ public record StatementRole(
     }
 
     private static Bind bind(Tokens statement, Token parameter) {
-        long before = statement.list().stream()
-                .filter(token -> token.kind() == TokenKind.PARAMETER && token.start() < parameter.start())
-                .count();
-        return new Bind(parameter.value(), (int) before);
+        return new Bind(parameter.value(), RowKeys.ordinal(statement, parameter));
     }
 }

@@ -166,4 +166,12 @@ public record Select(
                 .flatMap(clause -> LockClause.of(clause).stream())
                 .toList();
     }
+
+    /** Returns the names of the result's columns, unless it has a star. That of an unnamed one is empty. */
+    public Optional<List<String>> columnNames() {
+        return hasStar()
+                ? Optional.empty()
+                : Optional.of(
+                        items().stream().map(item -> item.name().orElse("")).toList());
+    }
 }

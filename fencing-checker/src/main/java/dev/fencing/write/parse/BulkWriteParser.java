@@ -232,11 +232,7 @@ final class BulkWriteParser {
         Target target = context.target(table, Optional.empty());
         Range query = code.withoutParentheses(source);
         Select select = Query.of(code.part(query)).first();
-        Optional<List<String>> columns = select.hasStar()
-                ? Optional.empty()
-                : Optional.of(select.items().stream()
-                        .map(item -> item.name().orElse(""))
-                        .toList());
+        Optional<List<String>> columns = select.columnNames();
         Optional<Write.Insert> copy = Optional.of(query)
                 .filter(q -> code.is(q.from(), "SELECT"))
                 .map(q -> new Write.Insert(

@@ -19,6 +19,7 @@ import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.Route;
 import dev.fencing.code.paths.Step;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.rule.message.Language;
@@ -127,7 +128,7 @@ public final class PathFixes {
             case SCHEDULED, LISTENER, STEP, LOOP, SHUTDOWN ->
                 startJob(route)
                         + (messages.handOff(chain.subList(1, chain.size())).isPresent() ? " " + stay(chain) : "");
-            case NON_JOB, REQUEST, EVENT -> capitalize(declare(route, chain, false));
+            case NON_JOB, REQUEST, EVENT -> Names.capitalize(declare(route, chain, false));
             case UNCALLED -> startJob(route);
             case UNKNOWN -> ofUnknown(route, chain);
         };
@@ -311,7 +312,7 @@ public final class PathFixes {
         JobMethods methods = new JobMethods(graph);
         return Optional.of(next.callee())
                 .filter(callee -> isAll
-                        && callee.method().body().isPresent()
+                        && callee.hasBody()
                         && body.targets(call).contains(callee)
                         && methods.canBeProxied(callee)
                         && Components.of(graph).mayIntercept(callee)
@@ -325,10 +326,6 @@ public final class PathFixes {
         Step first = route.first();
         boolean isCallback = first.start().isPresent() && JobCode.covers(graph, first.member(), first.at());
         return !route.foreign() && (isCallback || first.member().method().name().equals(BodySyntax.CONSTRUCTOR));
-    }
-
-    private static String capitalize(String sentence) {
-        return Character.toUpperCase(sentence.charAt(0)) + sentence.substring(1);
     }
 
     private static String uncapitalize(String sentence) {

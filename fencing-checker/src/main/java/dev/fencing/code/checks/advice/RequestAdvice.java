@@ -78,8 +78,8 @@ public final class RequestAdvice {
         Worklist<Member> pending = Worklist.of(List.of(start));
         for (Member member : pending) {
             // A mapper's @Delete has the name of a handler's annotation, but its method has no body.
-            boolean isHandler = member.method().body().isPresent()
-                    && graph.methodAnnotations(member).anyMatch(RequestHandlers::isHandler);
+            boolean isHandler =
+                    member.hasBody() && graph.methodAnnotations(member).anyMatch(RequestHandlers::isHandler);
             List<CallGraph.Site> callers = graph.callers(member);
             if ((callers.isEmpty() && !isHandler)
                     || JobCode.of(graph.module()).of(member).isPresent()) {

@@ -11,6 +11,7 @@ import dev.fencing.code.library.QueryResults;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Lambdas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -21,12 +22,6 @@ import java.util.stream.Stream;
  * which is empty on that path once a filter has dropped the element.
  */
 record ClaimCallbacks(WonClaims method) {
-
-    static boolean isCallback(Expression code) {
-        return code instanceof Expression.Lambda
-                || code instanceof Expression.Reference
-                || (code instanceof Expression.New created && created.body().isPresent());
-    }
 
     /** Runs a callback once, with the value of the path as its input. */
     List<ClaimPath> run(Expression callback, ClaimPath path) {
@@ -115,7 +110,7 @@ record ClaimCallbacks(WonClaims method) {
         } else if (value.is(Plain.EMPTY)) {
             return ofEmpty(call, path);
         } else if (arguments.size() == 1
-                && isCallback(arguments.get(0))
+                && Lambdas.isClosure(arguments.get(0))
                 && Callbacks.flow(name) != Callbacks.Flow.KEEP) {
             return visit(call, receiver, path);
         } else if (Containers.returnsElement(name, arguments.size())
@@ -209,7 +204,8 @@ record ClaimCallbacks(WonClaims method) {
         }
         // A helper that runs the claim in a callback, such as a template, returns the result of that callback.
         return call.arguments().stream()
-                .filter(each -> isCallback(each) && method.claimIn(each.span()).isPresent())
+                .filter(each ->
+                        Lambdas.isClosure(each) && method.claimIn(each.span()).isPresent())
                 .findFirst()
                 .map(callback -> run(callback, path.giving(Plain.UNKNOWN)))
                 .orElse(new ClaimExpressions(method).fold(call.arguments(), start, ClaimValue::with));

@@ -250,8 +250,7 @@ public final class ClaimEntityCheck {
         String epoch = mapped.map(each -> Entities.of(graph.module()).attribute(each, table.epochColumn()))
                 .orElse(table.epochColumn());
         String value = table.hasTicket() ? "ticket" : "epoch";
-        boolean claims =
-                graph.module().methods().callee(member.in(), member.method()).claims();
+        boolean claims = graph.module().methods().callee(member).claims();
         Rule rule = claims ? Rule.UnfencedClaim : Rule.UnfencedAcknowledgement;
         String subject = kind.equals("DIRTY CHECK") ? "This changes a managed " + entity + ", so dirty checking" : kind;
         String message = subject + " writes the claim table " + table.name()

@@ -7,6 +7,7 @@ import dev.fencing.code.library.Containers;
 import dev.fencing.code.summary.ClaimValues;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Lambdas;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
@@ -43,7 +44,7 @@ record ClaimExpressions(WonClaims method) {
             return ClaimPath.map(method.evaluate(assignment.value(), path), each -> assign(assignment, each));
         } else if (code instanceof Expression.Call call) {
             return new ClaimCallbacks(method).call(call, path);
-        } else if (ClaimCallbacks.isCallback(code)) {
+        } else if (Lambdas.isClosure(code)) {
             return new ClaimCallbacks(method).run(code, path.giving(Plain.UNKNOWN));
         } else if (code instanceof Expression.New created) {
             boolean isEmpty = Containers.copiesElements(method.typeOf(created))

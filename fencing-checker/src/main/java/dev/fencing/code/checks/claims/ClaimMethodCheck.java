@@ -126,9 +126,7 @@ public final class ClaimMethodCheck {
                                 .filter(each -> new MapperInterfaces(module)
                                         .isMapper(each.in().file(), each.in().type()))
                                 .isEmpty())
-                : bodies.stream()
-                        .map(each -> module.methods().callee(each.in(), each.method()))
-                        .anyMatch(claiming);
+                : bodies.stream().map(each -> module.methods().callee(each)).anyMatch(claiming);
     }
 
     private boolean mayClaim(MethodState body) {

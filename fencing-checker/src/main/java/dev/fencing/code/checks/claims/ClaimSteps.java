@@ -340,7 +340,7 @@ final class ClaimSteps {
 
     /** The call may stand for a method reference. */
     static Optional<Callee> callee(MethodState body, Expression call) {
-        return Optional.ofNullable(body.calls().get(call))
+        return body.site(call)
                 .or(() -> body.calls().keySet().stream()
                         .filter(each -> each.span().equals(call.span()))
                         .findFirst()

@@ -17,6 +17,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Lambdas;
 import dev.fencing.code.value.Callee;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +43,7 @@ final class JobWork {
     }
 
     private Callee callee(Member member) {
-        return graph.module().methods().callee(member.in(), member.method());
+        return graph.module().methods().callee(member);
     }
 
     Optional<MethodState> bodyOf(Member member) {
@@ -63,7 +64,7 @@ final class JobWork {
     }
 
     private boolean onlyEndsClaim(Member member) {
-        return (member.method().body().isEmpty() && !member.isCompiled())
+        return (!member.hasBody() && !member.isCompiled())
                 || bodyOf(member)
                         .filter(body -> body.calls().keySet().stream()
                                 .anyMatch(call -> onlyEndsClaim(body, call)
@@ -72,10 +73,7 @@ final class JobWork {
     }
 
     boolean mayThrow(MethodState body, Expression call) {
-        return Optional.ofNullable(body.calls().get(call))
-                .flatMap(CallSite::callee)
-                .filter(throwing)
-                .isPresent();
+        return body.site(call).flatMap(CallSite::callee).filter(throwing).isPresent();
     }
 
     Predicate<Statement> throwing(MethodState body) {
@@ -108,7 +106,7 @@ final class JobWork {
         boolean isJudged = code.span().equals(at)
                 || (acknowledgement instanceof Expression.Call runner
                         && runner.arguments().stream()
-                                .anyMatch(each -> ClaimCallbacks.isCallback(each)
+                                .anyMatch(each -> Lambdas.isClosure(each)
                                         && each.span().contains(code.span())
                                         && steps.acknowledgements(body).stream()
                                                 .anyMatch(step -> each.span()
@@ -126,7 +124,7 @@ final class JobWork {
         BodySyntax syntax = body.types().syntax();
         Expression.Call call = syntax.asCall(code);
         return syntax.chain(statement).anyMatch(each -> each.span().equals(code.span()))
-                || Optional.ofNullable(body.calls().get(code))
+                || body.site(code)
                         .filter(site -> site.is(Operation.Binds.class))
                         .isPresent()
                 || (!body.executedBy(statement).isEmpty() && statement.span().contains(code.span()))
@@ -151,7 +149,7 @@ final class JobWork {
         TypedBody typed = graph.body(body.types().member());
         Expression.Call call = body.types().syntax().asCall(code);
         String owner = code instanceof Expression.New created ? body.qualified(created.type()) : typed.owner(call);
-        Optional<CallSite> site = Optional.ofNullable(body.calls().get(code));
+        Optional<CallSite> site = body.site(code);
         if (site.filter(CallSite::logs).isPresent()) {
             return IdleCalls.mayWriteFile(
                     owner,

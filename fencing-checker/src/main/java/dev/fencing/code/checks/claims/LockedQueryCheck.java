@@ -32,7 +32,7 @@ public record LockedQueryCheck(DeclaredSql declared, EntityQueries queries) {
         ProgramIndex module = declared.module();
         for (Member method : CallGraph.of(module).members(file)) {
             if (LockedQueries.isLocked(method)) {
-                List<SqlUse> uses = declared.uses(module.methods().callee(method.in(), method.method()));
+                List<SqlUse> uses = declared.uses(module.methods().callee(method));
                 Stream<String> texts = uses.isEmpty()
                         ? LockedQueries.derived(module, method).stream()
                         : uses.stream().flatMap(this::texts);

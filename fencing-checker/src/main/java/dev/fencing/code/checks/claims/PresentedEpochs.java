@@ -167,13 +167,10 @@ public final class PresentedEpochs {
         }
         CallGraph graph = CallGraph.of(module);
         List<Callee> called = graph.declared(callee.owner(), callee.name()).stream()
-                .filter(each -> module.methods()
-                        .callee(each.in(), each.method())
-                        .parameterTypes()
-                        .equals(callee.parameterTypes()))
+                .filter(each -> module.methods().callee(each).parameterTypes().equals(callee.parameterTypes()))
                 .map(graph::body)
                 .flatMap(body -> body.syntax().calls().stream().flatMap(call -> body.targets(call).stream()))
-                .map(each -> module.methods().callee(each.in(), each.method()))
+                .map(each -> module.methods().callee(each))
                 .filter(each -> !each.name().equals(BodySyntax.CONSTRUCTOR))
                 .toList();
         return called.stream().noneMatch(each -> each.claims() || objects.carries(StaticType.of(each.result())))

@@ -52,7 +52,7 @@ public record SharedClaimCheck(MethodState body, MethodSummaries summaries) {
                     ? Optional.empty()
                     : body.types().field(read);
         }
-        return Optional.ofNullable(body.calls().get(call))
+        return body.site(call)
                 .flatMap(CallSite::callee)
                 .filter(callee -> callee.parameters() == 0
                         && EpochFields.of(body.module()).holdsClaim(callee.result()))

@@ -34,9 +34,9 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps) {
             return;
         }
         Member member = body.place().member().orElseThrow();
-        List<SqlUse> uses = member.method().body().isPresent()
+        List<SqlUse> uses = member.hasBody()
                 ? body.uses().stream().filter(SqlUse::isRun).toList()
-                : declared.uses(module.methods().callee(member.in(), member.method()));
+                : declared.uses(module.methods().callee(member));
         for (SqlUse use : uses) {
             tickets(use)
                     .forEach(

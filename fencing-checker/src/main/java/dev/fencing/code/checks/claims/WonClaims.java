@@ -19,6 +19,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Lambdas;
 import dev.fencing.proof.claim.EpochQuery;
 import dev.fencing.proof.claim.RowKeys;
 import java.util.ArrayList;
@@ -79,9 +80,7 @@ final class WonClaims {
     }
 
     boolean logs(Expression call) {
-        return Optional.ofNullable(body.calls().get(call))
-                .filter(CallSite::logs)
-                .isPresent();
+        return body.site(call).filter(CallSite::logs).isPresent();
     }
 
     Optional<Span> claimIn(Span code) {
@@ -154,7 +153,7 @@ final class WonClaims {
     Optional<List<ClaimPath>> step(Expression.Call call, ClaimPath path) {
         if (path.claim().isPresent()
                 && path.outcome() == Outcome.NONE
-                && Optional.ofNullable(body.calls().get(call))
+                && body.site(call)
                         .filter(site -> site.is(Operation.FetchesResult.class))
                         .isPresent()) {
             return Optional.of(List.of(path.giving(call.name().endsWith("Count") ? Range.ZERO : Plain.EMPTY)));
@@ -195,7 +194,7 @@ final class WonClaims {
                                         value.is(Plain.FALSE) || (value instanceof Range count && count.isShort())));
         if (!takesCount && path.claim().isPresent() && !path.hasWon() && alwaysThrows(call)) {
             return Optional.of(List.of());
-        } else if (!takesCount || call.arguments().stream().anyMatch(ClaimCallbacks::isCallback)) {
+        } else if (!takesCount || call.arguments().stream().anyMatch(Lambdas::isClosure)) {
             return Optional.empty();
         }
         return callees(call)

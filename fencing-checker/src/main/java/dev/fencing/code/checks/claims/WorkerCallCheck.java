@@ -106,7 +106,7 @@ public final class WorkerCallCheck {
 
     /** The annotation of a class is also on methods that only read, or that need no such freedom. */
     private boolean changesHeldRows(Member member) {
-        Callee callee = graph.module().methods().callee(member.in(), member.method());
+        Callee callee = graph.module().methods().callee(member);
         ClaimSteps.Search<Boolean> search =
                 (statements, text, context) -> List.of(statements.changesHeldRows(text, context));
         return Budget.separately(() -> Stream.concat(

@@ -6,6 +6,7 @@ import dev.fencing.code.entity.RowLocks;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
@@ -36,8 +37,7 @@ public record EntityLoads(OrmAnalysis orm) {
         }
         TypedBody typed = orm.graph().body(body.place().member().get());
         RowLocks locks = new RowLocks(body.module());
-        return typed.targets(call).stream()
-                        .anyMatch(each -> each.method().body().isPresent())
+        return typed.targets(call).stream().anyMatch(Member::hasBody)
                 ? List.of()
                 : reads(typed, call, locks.areTakenBy(typed, call) || isReloaded(typed, locks));
     }

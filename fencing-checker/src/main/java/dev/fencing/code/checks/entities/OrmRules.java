@@ -19,6 +19,7 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.state.Permissions;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.table.FencedTable;
 import java.util.List;
@@ -68,7 +69,7 @@ public record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) im
                 && EntryPoints.of(orm.graph()).of(member).isEmpty()
                 && roles.nonJobTables(member).isEmpty()
                 && !roles.isJob(member)
-                && orm.graph().annotations(member).stream().noneMatch(each -> each.is("UnfencedWriteAllowed"))
+                && !Trees.hasAnnotation(orm.graph().annotations(member), "UnfencedWriteAllowed")
                 && !JobCode.covers(orm.graph(), member, write.at())
                 && Placements.of(orm.graph()).of(member, write.at()).equals(Set.of(Placements.Placement.INLINE));
     }

@@ -217,8 +217,7 @@ public final class SaveCheck {
                         ? named(use)
                         : finding.table().map(Names::table).stream().toList());
         return writes.at(use.at()).stream()
-                .filter(at -> at.member().method().body().isPresent()
-                        || tables.stream().noneMatch(FencedTable::hasEpochColumn))
+                .filter(at -> at.member().hasBody() || tables.stream().noneMatch(FencedTable::hasEpochColumn))
                 .flatMap(at -> tables.stream()
                         .flatMap(table -> fault(use, at, table).stream()
                                 .map(fault -> finding.saying(
@@ -252,8 +251,7 @@ public final class SaveCheck {
                 && call.arguments().stream()
                         .flatMap(row -> Stream.concat(
                                 Stream.of(row),
-                                syntax.variable(row).stream()
-                                        .flatMap(variable -> syntax.uses(variable.declaration()).stream())
+                                syntax.usesOf(row)
                                         .flatMap(use -> syntax.parent(use).stream())
                                         .map(access -> syntax.change(access).orElse(access))))
                         .flatMap(syntax::ingredients)

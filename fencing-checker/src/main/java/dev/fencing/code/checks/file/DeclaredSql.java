@@ -54,7 +54,7 @@ public record DeclaredSql(ProgramIndex module, Map<String, List<SqlSource>> mapp
         SqlUse use =
                 new SqlUse(new TextExpression.Literal(text), member.method().span(), true, Optional.empty(), language);
         new StatementParameters(use, module, member.in(), Parameter::span)
-                .bind(module.methods().callee(member.in(), member.method()).epochs(), member.method());
+                .bind(module.methods().callee(member).epochs(), member.method());
         return use;
     }
 

@@ -68,7 +68,7 @@ public final class FileWrites {
 
     private Reach find(Mention write, FencedTable table) {
         Member member = write.member();
-        boolean managed = member.method().body().isEmpty()
+        boolean managed = !member.hasBody()
                 ? orm.isRepository(member.className())
                 : graph.body(member)
                         .syntax()

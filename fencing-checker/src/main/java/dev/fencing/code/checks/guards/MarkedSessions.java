@@ -128,8 +128,7 @@ public final class MarkedSessions implements UnmarkedWriters {
                     && Proxies.of(graph).ofEntry(member) != Passage.ALWAYS;
         }
         return isUncalled
-                || (member.method().body().isPresent()
-                        && EntryPoints.of(graph).of(member).isPresent());
+                || (member.hasBody() && EntryPoints.of(graph).of(member).isPresent());
     }
 
     private boolean changesThread(Links.Link link, Passage passage) {
@@ -148,7 +147,7 @@ public final class MarkedSessions implements UnmarkedWriters {
             return Stream.empty();
         }
         Optional<KnownField> field = Known.in(file).stream()
-                .flatMap(in -> in.type().fields().stream().map(each -> new KnownField(in, each)))
+                .flatMap(Known::fields)
                 .filter(each -> each.field().span().contains(at))
                 .findFirst();
         return field.map(each -> new Usages(module).reads(each).map(Mention::member))

@@ -14,7 +14,7 @@ public final class EffectCalls {
     public static boolean sends(TypedBody body, Expression.Call call) {
         return body.operations(call).stream().anyMatch(each -> SentRequests.isOne(each, call.arguments()))
                 || body.targets(call).stream()
-                        .filter(target -> target.method().body().isEmpty())
+                        .filter(target -> !target.hasBody())
                         .flatMap(target -> target.method().annotations().stream())
                         .anyMatch(annotation -> Effects.declaresRequest(Names.simple(annotation.type())));
     }

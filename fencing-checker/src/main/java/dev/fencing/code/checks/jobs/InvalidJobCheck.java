@@ -8,6 +8,7 @@ import dev.fencing.code.library.Frameworks;
 import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
@@ -170,7 +171,7 @@ record InvalidJobCheck(CallGraph graph, JobSettings job) {
     private Optional<Refusal> subclass() {
         List<Member> members = graph.module().hierarchy(job.member().in()).stream()
                 .filter(in -> !in.file().text().isEmpty())
-                .flatMap(in -> in.type().methods().stream().map(method -> new Member(in, method)))
+                .flatMap(Known::methods)
                 .toList();
         return members.stream()
                 .filter(each -> !CallGraph.isGenerated(each) && isFinalInstanceMethod(each))

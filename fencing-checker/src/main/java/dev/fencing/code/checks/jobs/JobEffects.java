@@ -46,9 +46,7 @@ public final class JobEffects {
         Set<Effect> effects = new HashSet<>();
         Set<Member> seen = new HashSet<>();
         Deque<Part> pending = new ArrayDeque<>();
-        graph.module().files().stream()
-                .filter(file -> file.text().contains("dev.fencing."))
-                .flatMap(file -> graph.members(file).stream())
+        graph.inFilesWith("dev.fencing.")
                 .forEach(member -> pending.add(new Part(member, call -> isUnderLease(member, call))));
         while (!pending.isEmpty()) {
             Part part = pending.pop();

@@ -10,7 +10,6 @@ import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Span;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * What the {@code @FencedJob} of a method says, as far as the sources tell.
@@ -23,12 +22,12 @@ record JobSettings(ProgramIndex module, Member member, Annotation annotation, Kn
     static Optional<JobSettings> of(CallGraph graph, Member member) {
         JobMethods jobs = new JobMethods(graph);
         return jobs.annotation(member)
-                .filter(any -> member.method().body().isPresent() && jobs.canBeProxied(member))
+                .filter(any -> member.hasBody() && jobs.canBeProxied(member))
                 .map(annotation -> new JobSettings(
                         graph.module(),
                         member,
                         annotation,
-                        Stream.concat(Stream.of(member), graph.overridden(member))
+                        graph.withOverridden(member)
                                 .filter(each -> each.method().annotations().contains(annotation))
                                 .findFirst()
                                 .orElse(member)

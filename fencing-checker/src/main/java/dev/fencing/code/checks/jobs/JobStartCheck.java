@@ -16,6 +16,7 @@ import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
@@ -238,10 +239,10 @@ public final class JobStartCheck {
                 Rule.JobInTransaction,
                 call.span(),
                 job + " starts inside " + transaction + ", so it throws IllegalStateException.",
-                Character.toUpperCase(fix.charAt(0)) + fix.substring(1));
+                Names.capitalize(fix));
     }
 
     private static boolean hasTransactionalClass(Member member) {
-        return member.in().type().annotations().stream().anyMatch(each -> each.is("Transactional"));
+        return Trees.hasAnnotation(member.in().type().annotations(), "Transactional");
     }
 }

@@ -195,8 +195,7 @@ public final class StaleInputCheck {
     }
 
     private boolean passesOn(MethodState body, Expression expression, Stale stale, boolean inside) {
-        Optional<Callee> callee =
-                Optional.ofNullable(body.calls().get(expression)).flatMap(CallSite::callee);
+        Optional<Callee> callee = body.site(expression).flatMap(CallSite::callee);
         if (callee.isEmpty()
                 || !(expression instanceof Expression.Call call)
                 || !(inside || takesLease(callee.get()))) {

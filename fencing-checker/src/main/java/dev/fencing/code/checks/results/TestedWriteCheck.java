@@ -194,6 +194,6 @@ public final class TestedWriteCheck {
     }
 
     private static Optional<CallSite> site(MethodState body, Expression call) {
-        return Optional.ofNullable(body.calls().get(call));
+        return body.site(call);
     }
 }

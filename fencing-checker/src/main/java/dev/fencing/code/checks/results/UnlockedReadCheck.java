@@ -173,9 +173,7 @@ public final class UnlockedReadCheck {
     }
 
     private boolean storesInCallee(MethodState body, Expression expression, Taint taint, TableName table) {
-        Optional<Callee> callee = Optional.ofNullable(body.calls().get(expression))
-                .filter(isFollowed)
-                .flatMap(CallSite::callee);
+        Optional<Callee> callee = body.site(expression).filter(isFollowed).flatMap(CallSite::callee);
         Optional<Method> method = callee.flatMap(body.module().methods()::declaration);
         if (method.isEmpty() || !(expression instanceof Expression.Call call)) {
             return false;

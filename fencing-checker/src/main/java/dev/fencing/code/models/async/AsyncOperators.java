@@ -16,8 +16,7 @@ public final class AsyncOperators {
     /** Returns the flow of a call, including the methods whose meaning depends on whether they take a callback. */
     public static Flow flow(Expression call) {
         List<Expression> arguments = call instanceof Expression.Call invoked ? invoked.arguments() : List.of();
-        boolean callback = arguments.stream()
-                .anyMatch(each -> each instanceof Expression.Lambda || each instanceof Expression.Reference);
+        boolean callback = arguments.stream().anyMatch(Trees::isFunction);
         return switch (Trees.methodOf(call)) {
             case "handle", "handleAsync", "record", "observe" -> callback ? Flow.MAP : Flow.UNKNOWN;
             case "reduce" -> arguments.stream().anyMatch(each -> flow(each) == Flow.SUM) ? Flow.SUM : Flow.AGGREGATE;

@@ -52,7 +52,7 @@ public final class Retries {
             Trees.forEachExpression(method, expression -> {
                 if (expression instanceof Expression.Call call
                         && call.arguments().stream()
-                                .anyMatch(each -> isCallback(each)
+                                .anyMatch(each -> Trees.isFunction(each)
                                         && !body.claimLoops().contains(each.span())
                                         && !thrownIn.apply(each.span()).isEmpty())) {
                     policy(body, call)
@@ -63,10 +63,6 @@ public final class Retries {
             });
         });
         return problems;
-    }
-
-    private static boolean isCallback(Expression argument) {
-        return argument instanceof Expression.Lambda || argument instanceof Expression.Reference;
     }
 
     private static Problem problem(Span at, String fix) {
@@ -85,7 +81,7 @@ public final class Retries {
                 .find("setRetryPolicy", body.file())
                 .forEach(use -> settings.add(Map.entry("setRetryPolicy", use.at())));
         Stream<Mention> operands = Stream.concat(call.receiver().stream(), call.arguments().stream())
-                .filter(each -> !isCallback(each))
+                .filter(each -> !Trees.isFunction(each))
                 .map(each -> new Mention(body.types().member(), each));
         boolean created = false;
         for (Expression each : Usages.slice(operands, new Usages(body.module())::definitions)) {

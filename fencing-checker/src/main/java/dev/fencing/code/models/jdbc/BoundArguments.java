@@ -270,8 +270,7 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
 
     private boolean isIncremented(Expression index) {
         BodySyntax syntax = body.types().syntax();
-        return syntax.variable(index).stream()
-                .flatMap(variable -> syntax.uses(variable.declaration()).stream())
+        return syntax.usesOf(index)
                 .anyMatch(use -> syntax.change(use).orElse(null) instanceof Expression.Operation step
                         && step.operator().contains("++"));
     }

@@ -17,7 +17,6 @@ import dev.fencing.code.models.orm.ImplicitWrites;
 import dev.fencing.code.models.orm.QueryParts;
 import dev.fencing.code.models.orm.ReadOnlyQueries;
 import dev.fencing.code.resolve.Names;
-import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.spi.LibraryModel;
 import dev.fencing.code.state.MethodState;
@@ -209,22 +208,17 @@ public final class StatementModel implements LibraryModel {
             }
             if (operation instanceof Operation.WritesOwn
                     || (operation instanceof Operation.ReturnsWriter writer
-                            && !writer.readers().contains(lastOfChain(call).name()))) {
+                            && !writer.readers()
+                                    .contains(body.types()
+                                            .syntax()
+                                            .lastOfChain(call)
+                                            .name()))) {
                 others(call, -1);
                 generated.own(call);
                 return true;
             }
         }
         return false;
-    }
-
-    private Expression.Call lastOfChain(Expression.Call first) {
-        BodySyntax syntax = body.types().syntax();
-        Expression.Call last = first;
-        while (syntax.consumer(last).isEmpty() && syntax.parent(last).orElse(null) instanceof Expression.Call next) {
-            last = next;
-        }
-        return last;
     }
 
     /** Returns the statement in a variable, also for {@code factory.newPreparedStatementCreator(values)}. */
@@ -298,7 +292,7 @@ public final class StatementModel implements LibraryModel {
             return false;
         }
         Expression argument = call.arguments().get(at);
-        if (argument instanceof Expression.Lambda || argument instanceof Expression.Reference) {
+        if (Trees.isFunction(argument)) {
             return false;
         }
         // A guess must not hide SQL.

@@ -192,8 +192,7 @@ public final class StringListModel implements LibraryModel {
 
     private boolean isIterated(Expression list) {
         BodySyntax syntax = body.types().syntax();
-        return syntax.variable(list).stream()
-                .flatMap(variable -> syntax.uses(variable.declaration()).stream())
+        return syntax.usesOf(list)
                 .flatMap(use -> syntax.container(use).stream())
                 .anyMatch(user -> user instanceof Statement.Loop
                         || (user instanceof Expression.Call call && call.name().equals("forEach")));

@@ -123,7 +123,7 @@ public record ClassMappings(ProgramIndex module) {
     }
 
     Stream<KnownField> fields(Known type) {
-        return line(type).stream().flatMap(in -> in.type().fields().stream().map(field -> new KnownField(in, field)));
+        return line(type).stream().flatMap(Known::fields);
     }
 
     /** Returns the name of an entity in queries. */

@@ -7,6 +7,7 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.Indirection;
 import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.table.Declarations;
@@ -59,11 +60,7 @@ public final class FencedEntities {
     private List<Entity> ofJpa = List.of();
 
     public FencedEntities(ProgramIndex module, Declarations declarations) {
-        this(module, declarations, IndirectWrites.NONE);
-    }
-
-    public FencedEntities(ProgramIndex module, Declarations declarations, IndirectWrites indirect) {
-        this(module, declarations, indirect, Map.of());
+        this(module, declarations, IndirectWrites.NONE, Map.of());
     }
 
     /** {@code callbacks} holds the fenced tables that the lifecycle callbacks of each entity write. */
@@ -147,8 +144,7 @@ public final class FencedEntities {
     }
 
     private Stream<KnownField> fields(String type) {
-        return module.signature(type).stream()
-                .flatMap(in -> in.type().fields().stream().map(field -> new KnownField(in, field)));
+        return module.signature(type).stream().flatMap(Known::fields);
     }
 
     private boolean writes(Entity entity) {
@@ -455,7 +451,7 @@ public final class FencedEntities {
     }
 
     private static boolean has(Known known, String annotation) {
-        return known.type().annotations().stream().anyMatch(each -> each.is(annotation));
+        return Trees.hasAnnotation(known.type().annotations(), annotation);
     }
 
     private static String name(Entity entity) {

@@ -5,6 +5,7 @@ import dev.fencing.code.models.mapping.ClassMappings.Inheritance;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.table.EntityName;
 import dev.fencing.table.Identifier;
 import java.util.List;
@@ -34,7 +35,7 @@ public record PrimaryNames(ClassMappings mappings) {
         Optional<String> written =
                 table.flatMap(each -> mappings.text(each, "name", owner).or(() -> mappings.text(each, "value", owner)));
         boolean isPrefixed = !mappings.isEntity(entity)
-                && entity.type().annotations().stream().noneMatch(each -> each.is("Entity"))
+                && !Trees.hasAnnotation(entity.type().annotations(), "Entity")
                 && !mappings.isAbstract(entity)
                 && !mappings.hasAnywhere(entity, EntityMapping::excludesPrefix)
                 && (written.isEmpty()

@@ -55,7 +55,7 @@ final class XmlProperties {
             String name = pending.pop();
             if (names.add(name)) {
                 // The accessors that Lombok generates for isOpen are those of the property open.
-                names.add("is" + Character.toUpperCase(name.charAt(0)) + name.substring(1));
+                names.add("is" + Names.capitalize(name));
                 hierarchy.stream()
                         .flatMap(each -> getters(each, name))
                         .flatMap(getter -> Trees.find(getter.body().orElseThrow(), Expression.class))

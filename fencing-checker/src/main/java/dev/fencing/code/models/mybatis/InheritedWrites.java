@@ -87,8 +87,8 @@ public record InheritedWrites(ProgramIndex module) {
         return !classes.isEmpty()
                 && classes.stream()
                         .allMatch(type -> module.hierarchy(type).stream()
-                                .flatMap(each -> each.type().methods().stream().map(own -> new Member(each, own)))
-                                .anyMatch(own -> own.method().body().isPresent()
+                                .flatMap(Known::methods)
+                                .anyMatch(own -> own.hasBody()
                                         && module.methods()
                                                 .overrides(
                                                         own,

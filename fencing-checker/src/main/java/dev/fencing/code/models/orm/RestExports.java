@@ -13,6 +13,7 @@ import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.rule.Finding;
@@ -71,7 +72,7 @@ public final class RestExports {
         String name = repository.type().qualifiedName();
         if (repository.type().kind() != TypeDeclaration.Kind.INTERFACE
                 || isHidden(repository.type().annotations())
-                || repository.type().annotations().stream().anyMatch(each -> each.is("NoRepositoryBean"))
+                || Trees.hasAnnotation(repository.type().annotations(), "NoRepositoryBean")
                 || !exportsWrites(name)) {
             return Stream.empty();
         }
@@ -120,8 +121,8 @@ public final class RestExports {
                 .filter(type -> !SpringData.isRepository(type) && !type.startsWith("org.springframework.data."))
                 .flatMap(type -> module.signature(type).stream())
                 .flatMap(type -> type.type().methods().stream())
-                .filter(method -> SpringData.writes(method.name())
-                        || method.annotations().stream().anyMatch(each -> each.is("Modifying")))
+                .filter(method ->
+                        SpringData.writes(method.name()) || Trees.hasAnnotation(method.annotations(), "Modifying"))
                 .forEach(method -> exported.putIfAbsent(method.name(), !isHidden(method.annotations())));
         return exported.containsValue(true)
                 || (inherited && !exported.keySet().containsAll(List.of("save", "delete", "deleteById")));
