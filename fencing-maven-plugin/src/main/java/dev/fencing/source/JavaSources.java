@@ -5,6 +5,7 @@ import dev.fencing.code.Module;
 import dev.fencing.code.Outside;
 import dev.fencing.code.ProjectChecker;
 import dev.fencing.code.Surroundings;
+import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.guards.MarkedSessions;
 import dev.fencing.code.checks.jobs.JobEffects;
 import dev.fencing.code.counters.CounterCheck;
@@ -17,6 +18,7 @@ import dev.fencing.code.mappers.MappedRelations;
 import dev.fencing.code.mappers.MapperMethods;
 import dev.fencing.code.mappers.UnseenStatements;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.survey.ClaimingMethods;
 import dev.fencing.code.survey.SourceNames;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.CallPaths;
@@ -32,6 +34,7 @@ import dev.fencing.rule.SurveyedJob;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.allowance.SharedAllowances;
 import dev.fencing.rule.context.EpochCounters;
+import dev.fencing.rule.context.SeenUpdate;
 import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.rule.result.UnmarkedWriters;
 import dev.fencing.sql.SqlSource;
@@ -318,9 +321,9 @@ public final class JavaSources {
         return new SourceNames(index()).columns(table);
     }
 
-    /** Returns the name of the method at an offset of a file. */
-    public Optional<String> methodAt(String path, int offset) {
-        return new SourceNames(index()).methodAt(path, offset);
+    /** Returns the methods that probably need {@code @ClaimStatement}. */
+    public List<String> claimMethods(List<SeenUpdate> claims, List<SeenUpdate> ofHolder) {
+        return new ClaimingMethods(CallGraph.of(index())).of(claims, ofHolder);
     }
 
     /** Returns the jobs, with the writes that the last {@link #check} has found. */

@@ -1,15 +1,11 @@
 package dev.fencing.code.survey;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.Span;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 
 /** Names what the survey has found in SQL as the sources do. */
 public record SourceNames(ProgramIndex module) {
@@ -29,16 +25,5 @@ public record SourceNames(ProgramIndex module) {
                                 entities.column(in.type().qualifiedName(), field.name())
                                         .toLowerCase(Locale.ROOT))));
         return columns;
-    }
-
-    /** Returns the method at an offset of a source file. */
-    public Optional<String> methodAt(String path, int offset) {
-        return module.files().stream()
-                .filter(file -> file.path().equals(path))
-                .flatMap(file -> CallGraph.of(module).members(file).stream())
-                .filter(member ->
-                        member.field().isEmpty() && member.method().span().contains(new Span(offset, offset)))
-                .map(PathMessages::name)
-                .findFirst();
     }
 }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public final class JobTableInference {
 
     /** A job table. If it has no epoch or ticket, its declaration names a column to add. */
-    public record Inferred(ClaimTable table, boolean hasToken, List<SeenUpdate> claims) {}
+    public record Inferred(ClaimTable table, boolean hasToken, List<SeenUpdate> claims, List<SeenUpdate> ofHolder) {}
 
     // Names only tell which column plays which part. The check never uses them.
     private static final Predicate<String> OF_CLAIM =
@@ -34,9 +34,13 @@ public final class JobTableInference {
     private static final Predicate<String> STATUS = named("(status|state|phase)$|^(picked|locked|claimed)$");
 
     private final List<UpdateShape> updates;
+    private final List<UpdateShape> inserts;
 
-    private JobTableInference(List<UpdateShape> updates) {
-        this.updates = updates;
+    private JobTableInference(List<UpdateShape> writes) {
+        this.updates =
+                writes.stream().filter(each -> !each.update().onlyInserts()).toList();
+        this.inserts =
+                writes.stream().filter(each -> each.update().onlyInserts()).toList();
     }
 
     /** Judges the updates of one table. {@code columns} gives the column of an attribute of its entity. */
@@ -50,19 +54,65 @@ public final class JobTableInference {
     private Optional<Inferred> infer() {
         Predicate<UpdateShape> isClaim =
                 updates.stream().anyMatch(this::claims) ? this::claims : this::startsReapedLease;
-        List<UpdateShape> claims = updates.stream().filter(isClaim).toList();
+        List<UpdateShape> candidates = updates.stream().filter(isClaim).toList();
+        List<UpdateShape> claims = candidates.stream()
+                .filter(each -> candidates.stream().noneMatch(other -> cancels(each, other)))
+                .toList();
         return claims.stream()
                 .max(Comparator.comparingLong(
                         claim -> Stream.of(lease(claim), holder(claim), token(claim), status(claim))
                                 .flatMap(Optional::stream)
                                 .count()))
-                .map(claim -> new Inferred(
-                        declaration(claim),
-                        token(claim).isPresent(),
-                        claims.stream()
-                                .filter(each -> lease(each).equals(lease(claim)))
-                                .map(UpdateShape::update)
-                                .toList()));
+                .map(claim -> inferred(claim, claims));
+    }
+
+    private Inferred inferred(UpdateShape claim, List<UpdateShape> claims) {
+        ClaimTable table = declaration(claim);
+        Optional<String> lease = lease(claim);
+        Stream<UpdateShape> claiming = Stream.concat(
+                claims.stream().filter(each -> lease(each).equals(lease)),
+                inserts.stream().filter(each -> createsHeldRow(each, claim, table)));
+        Stream<UpdateShape> ofHolder = token(claim)
+                .map(this::ofHolder)
+                .orElseGet(updates::stream)
+                .filter(each ->
+                        !claims.contains(each) && lease.filter(each::asksIfPast).isEmpty());
+        return new Inferred(
+                table,
+                token(claim).isPresent(),
+                claiming.map(UpdateShape::update).toList(),
+                ofHolder.map(UpdateShape::update).toList());
+    }
+
+    private static boolean createsHeldRow(UpdateShape insert, UpdateShape claim, ClaimTable table) {
+        if (table.hasStatus()) {
+            return insert.constant(table.statusColumn())
+                    .filter(table.claimedStatuses()::contains)
+                    .isPresent();
+        }
+        // The first claim of a lock stores only its key and the claim. An enqueued job has further columns.
+        String ofClaim = table.holderColumn().orElse(table.epochColumn());
+        return insert.filled().anyMatch(ofClaim::equals)
+                && !insert.constant(ofClaim).equals(Optional.of("0"))
+                && insert.filled()
+                        .allMatch(column ->
+                                claim.assigns(column) || table.declaredKey().contains(column));
+    }
+
+    /** A cancel may also raise the epoch, but it takes free and held jobs alike, without waiting for their lease. */
+    private boolean cancels(UpdateShape update, UpdateShape claim) {
+        if (status(claim).isEmpty() || lease(claim).filter(update::asksIfPast).isPresent()) {
+            return false;
+        }
+        String status = status(claim).orElseThrow();
+        List<String> taken = update.accepted(status).toList();
+        return claim.constant(status)
+                .filter(held -> taken.contains(held)
+                        && update.constant(status)
+                                .filter(own -> !own.equals(held))
+                                .isPresent()
+                        && claim.accepted(status).anyMatch(free -> !free.equals(held) && taken.contains(free)))
+                .isPresent();
     }
 
     private boolean claims(UpdateShape update) {
@@ -71,6 +121,7 @@ public final class JobTableInference {
         Optional<String> token = token(update).filter(OF_CLAIM);
         boolean takesExpired = lease.filter(update::asksIfPast).isPresent();
         if (update.clears(HOLDER.or(TOKEN.and(OF_CLAIM)))
+                || update.compares(TICKET.and(OF_CLAIM).and(column -> !update.assigns(column) && isAssigned(column)))
                 || (!takesExpired
                         && update.compares(HOLDER.or(TICKET.and(column -> !update.raises(column)))
                                 .and(OF_CLAIM)))) {
@@ -95,6 +146,11 @@ public final class JobTableInference {
                         || (takesExpired && (token.filter(TICKET).isPresent() || takesOver(update)))
                         || namesWorker
                         || (token.isPresent() && isLeftByHolder(update, token.get())));
+    }
+
+    /** Tells a ticket from a key with a similar name, such as {@code lock_id}. */
+    private boolean isAssigned(String column) {
+        return updates.stream().anyMatch(each -> each.assigns(column));
     }
 
     /** A claim by key, after a query has chosen the row, may show only in its reaper. A locked account has no lease. */
@@ -156,11 +212,8 @@ public final class JobTableInference {
                 .flatMap(this::ofHolder)
                 .filter(each -> !claims(each))
                 .toList();
-        List<String> held = status(claim).stream()
-                .flatMap(status -> Stream.concat(
-                        claim.constant(status).stream(), ofHolder.stream().flatMap(each -> each.required(status))))
-                .distinct()
-                .toList();
+        List<String> held =
+                status(claim).map(status -> held(claim, status, ofHolder)).orElse(List.of());
         boolean isHeartbeat = lease(claim)
                 .filter(EXPIRY.negate().and(column -> !claim.raises(column)))
                 .isPresent();
@@ -174,6 +227,18 @@ public final class JobTableInference {
                 holder(claim),
                 isHeartbeat ? ClaimTable.LeaseKind.HEARTBEAT : ClaimTable.LeaseKind.UNKNOWN,
                 token.filter(TICKET.and(column -> !claim.raises(column))).isPresent());
+    }
+
+    /** Returns the statuses that the claim sets or the holder requires. The clean-up after a cancel is no holder's. */
+    private List<String> held(UpdateShape claim, String status, List<UpdateShape> ofHolder) {
+        List<String> cancelled = updates.stream()
+                .filter(each -> claims(each) && cancels(each, claim))
+                .flatMap(each -> each.constant(status).stream())
+                .toList();
+        return Stream.concat(claim.constant(status).stream(), ofHolder.stream().flatMap(each -> each.required(status)))
+                .filter(each -> !cancelled.contains(each))
+                .distinct()
+                .toList();
     }
 
     /** Returns the fewest columns by which an update finds a job. */

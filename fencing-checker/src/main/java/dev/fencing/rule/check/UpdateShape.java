@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -114,6 +115,20 @@ final class UpdateShape {
         return tests(column)
                 .filter(test -> test.is(0, "="))
                 .flatMap(test -> constant(test.part(1, test.size())).stream());
+    }
+
+    /** Returns the constants that a column may equal, including those of an IN list. */
+    Stream<String> accepted(String column) {
+        return Stream.concat(
+                required(column), tests(column).filter(test -> test.is(0, "IN")).flatMap(this::listed));
+    }
+
+    private Stream<String> listed(Tokens test) {
+        return IntStream.range(1, test.size())
+                .takeWhile(i -> !test.is(i, ")"))
+                .filter(i -> test.is(i, "(") || test.is(i, ","))
+                .boxed()
+                .flatMap(i -> constant(test.part(i + 1, test.size())).stream());
     }
 
     boolean mentions(String column) {

@@ -68,11 +68,7 @@ public final class JobTableSurvey {
                         inferred.stream().map(JobTableInference.Inferred::table).toList()));
         Map<LoadedModule, ProgramCheck.Found> results = new ProgramCheck(build, program, today, progress).run();
         for (JobTableInference.Inferred each : inferred) {
-            List<String> claims = each.claims().stream()
-                    .flatMap(claim ->
-                            claim.method().or(() -> program.sources().methodAt(claim.path(), claim.start())).stream())
-                    .distinct()
-                    .toList();
+            List<String> claims = program.sources().claimMethods(each.claims(), each.ofHolder());
             tables.add(
                     new SurveyedJobTable(each.table(), false, each.hasToken(), claims, faults(each.table(), results)));
         }
