@@ -224,7 +224,7 @@ public final class JobTableInference {
                 held,
                 lease(claim).orElse(ClaimTable.NONE),
                 key(claim, ofHolder.isEmpty() ? updates : ofHolder),
-                holder(claim),
+                holder(claim).or(() -> holderOfLock(claim)),
                 isHeartbeat ? ClaimTable.LeaseKind.HEARTBEAT : ClaimTable.LeaseKind.UNKNOWN,
                 token.filter(TICKET.and(column -> !claim.raises(column))).isPresent());
     }
@@ -239,6 +239,15 @@ public final class JobTableInference {
                 .filter(each -> !cancelled.contains(each))
                 .distinct()
                 .toList();
+    }
+
+    /** If a claim without a status binds one value besides its lease and token, that names the holder. */
+    private static Optional<String> holderOfLock(UpdateShape claim) {
+        List<String> others = claim.filled()
+                .filter(TIME.or(TOKEN).negate())
+                .filter(claim::binds)
+                .toList();
+        return status(claim).isEmpty() && others.size() == 1 ? Optional.of(others.get(0)) : Optional.empty();
     }
 
     /** Returns the fewest columns by which an update finds a job. */

@@ -62,6 +62,10 @@ final class UpdateShape {
         return assigned.containsKey(column);
     }
 
+    boolean binds(String column) {
+        return value(column).limit(1).anyMatch(token -> token.kind() == TokenKind.PARAMETER);
+    }
+
     boolean raises(String column) {
         return value(column).anyMatch(token -> token.is("+") || token.is("NEXTVAL") || token.is("NEXT"));
     }
