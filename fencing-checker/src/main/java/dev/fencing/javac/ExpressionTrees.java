@@ -103,8 +103,8 @@ final class ExpressionTrees {
         } else if (tree instanceof NewClassTree made) {
             return made(made, span);
         } else if (tree instanceof NewArrayTree array) {
-            boolean complete = array.getInitializers() != null;
-            return new Expression.Array(span, expressions(complete ? array.getInitializers() : List.of()), complete);
+            return new Expression.Array(
+                    span, expressions(array.getInitializers() != null ? array.getInitializers() : List.of()));
         } else if (tree instanceof BinaryTree binary) {
             return binary.getKind() == Tree.Kind.PLUS ? concatenation(binary, span) : operation(binary, span);
         } else if (tree instanceof ConditionalExpressionTree conditional) {

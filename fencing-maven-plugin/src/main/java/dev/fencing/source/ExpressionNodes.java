@@ -114,10 +114,9 @@ final class ExpressionNodes {
                     span,
                     array.getInitializer()
                             .map(each -> expressions(each.getValues()))
-                            .orElse(List.of()),
-                    array.getInitializer().isPresent());
+                            .orElse(List.of()));
         } else if (node instanceof ArrayInitializerExpr array) {
-            return new Expression.Array(span, expressions(array.getValues()), true);
+            return new Expression.Array(span, expressions(array.getValues()));
         } else if (node instanceof BinaryExpr binary) {
             return binary(binary, span);
         } else if (node instanceof ConditionalExpr conditional) {

@@ -174,8 +174,7 @@ public final class ClassSignatures {
                     NOWHERE,
                     array.stream()
                             .map(each -> value(((AnnotationValue) each).getValue()))
-                            .toList(),
-                    true);
+                            .toList());
         } else if (value instanceof AnnotationMirror inner) {
             return new Expression.Annotated(NOWHERE, annotation(inner));
         } else if (value instanceof VariableElement constant) {

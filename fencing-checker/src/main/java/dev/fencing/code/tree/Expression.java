@@ -58,7 +58,7 @@ public sealed interface Expression {
     }
 
     /** An array creation. It has no elements if only a length is given. */
-    record Array(Span span, List<Expression> elements, boolean complete) implements Expression {}
+    record Array(Span span, List<Expression> elements) implements Expression {}
 
     /** A chain of {@code +}: string concatenation or addition, depending on the operands. */
     record Concatenation(Span span, List<Expression> parts, Facts facts) implements Expression {}

@@ -129,7 +129,7 @@ public final class TestedWriteCheck {
 
     private Stream<Selection> selections(MethodState body, Expression call) {
         return body.executedBy(call).isEmpty()
-                ? site(body, call).filter(summaries::sharesClaim).flatMap(CallSite::callee).stream()
+                ? body.site(call).filter(summaries::sharesClaim).flatMap(CallSite::callee).stream()
                         .flatMap(callee -> selections.get(callee).stream())
                 : selection(executed(body, call));
     }
@@ -157,7 +157,7 @@ public final class TestedWriteCheck {
     /** Whether a call writes to the database, other than to give up its claim. */
     private boolean writes(MethodState body, Expression call) {
         return writesDirectly(body, call)
-                || site(body, call)
+                || body.site(call)
                         .flatMap(CallSite::callee)
                         .filter(callee -> !summaries.isJob(callee))
                         .filter(writers)
@@ -172,7 +172,7 @@ public final class TestedWriteCheck {
 
     private boolean writesDirectly(MethodState body, Expression call) {
         return writesData(executed(body, call))
-                || site(body, call)
+                || body.site(call)
                         .filter(site -> site.is(Operation.WritesOwn.class) || site.is(Operation.WritesEntity.class))
                         .isPresent();
     }
@@ -191,9 +191,5 @@ public final class TestedWriteCheck {
         return body.executedBy(call).stream()
                 .flatMap(each -> declared.texts(each.use()))
                 .toList();
-    }
-
-    private static Optional<CallSite> site(MethodState body, Expression call) {
-        return body.site(call);
     }
 }
