@@ -42,7 +42,7 @@ public record Change(String entity, Optional<Attribute> attribute, Depth depth, 
         LOCKED,
         /** Loaded with a lock on its row, but without a test of its epoch. */
         ROW_LOCKED,
-        /** New, or kept in a field. Only {@link EntityChanges#withCopies} finds this origin. */
+        /** New, or kept in a field. Only {@link EntityOrigins#withCopies} finds this origin. */
         COPY,
         PARAMETER
     }
