@@ -171,8 +171,8 @@
         </javac.exports>
 
         <!-- For the tests' JVMs and those that they start. They end before the optimising compiler pays off, and without it they
-             need less than half the CPU time. Only Linux has huge pages. The consumer's command line verifies the shaded bytecode. -->
-        <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:-DontCompileHugeMethods -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm>
+             need less than half the CPU time. Only Linux has huge pages. -->
+        <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:-DontCompileHugeMethods -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.jvm>
         <!-- javac's default class path in tests. Otherwise it opens every test jar for each trigger that H2 compiles. -->
         <test.h2.jar>${settings.localRepository}/com/h2database/h2/${h2.version}/h2-${h2.version}.jar</test.h2.jar>
         <!-- Arguments without effect, which the profile "lint" replaces. -->
