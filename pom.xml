@@ -156,23 +156,10 @@
         <micronaut-sample.version>4.10.17</micronaut-sample.version>
         <micronaut-data.version>4.12.0</micronaut-data.version>
 
-        <!-- Error Prone needs javac's internal packages. .mvn/jvm.config opens them for Maven's own JVM. -->
-        <javac.exports>
-            --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED
-            --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED
-            --add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED
-            --add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED
-            --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED
-            --add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED
-            --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED
-            --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED
-            --add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED
-            --add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED
-        </javac.exports>
-
-        <!-- For the tests' JVMs and those that they start. They end before the optimising compiler pays off, and without it they
-             need less than half the CPU time. Only Linux has huge pages. -->
-        <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:-DontCompileHugeMethods -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.jvm>
+        <!-- The tests' JVMs have the same options as Maven's own; see CONTRIBUTING.md. -->
+        <jvm.options>"@${maven.multiModuleProjectDirectory}/.mvn/jvm.config"</jvm.options>
+        <!-- Sample projects must not read .mvn/jvm.config, because its exports would hide a mistake in their own set-up. -->
+        <sample.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m</sample.jvm>
         <!-- javac's default class path in tests. Otherwise it opens every test jar for each trigger that H2 compiles. -->
         <test.h2.jar>${settings.localRepository}/com/h2database/h2/${h2.version}/h2-${h2.version}.jar</test.h2.jar>
         <!-- Arguments without effect, which the profile "lint" replaces. -->
@@ -742,7 +729,7 @@
                     <artifactId>maven-surefire-plugin</artifactId>
                     <version>3.6.1</version>
                     <configuration>
-                        <argLine>${javac.exports} ${test.jvm} -Xms512m</argLine>
+                        <argLine>${jvm.options} -Xms512m</argLine>
                         <groups>${test.groups}</groups>
                         <excludedGroups>${test.excludedGroups}</excludedGroups>
                         <trimStackTrace>false</trimStackTrace>
@@ -796,10 +783,6 @@
                             </additionalDependency>
                         </additionalDependencies>
                         <detectOfflineLinks>false</detectOfflineLinks>
-                        <additionalJOptions>
-                            <option>-J-XX:TieredStopAtLevel=1</option>
-                            <option>-J-XX:+UseSerialGC</option>
-                        </additionalJOptions>
                     </configuration>
                     <executions>
                         <execution>

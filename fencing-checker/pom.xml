@@ -107,7 +107,8 @@
                             <goal>test</goal>
                         </goals>
                         <configuration>
-                            <argLine>${javac.exports} -Xmx1g</argLine>
+                            <!-- A long run gains from the optimising compiler. -->
+                            <argLine>${jvm.options} -XX:TieredStopAtLevel=4 -Xmx1g</argLine>
                             <skipTests>${fuzz.skip}</skipTests>
                             <groups>jazzer</groups>
                             <excludedGroups combine.self="override"/>

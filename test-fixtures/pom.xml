@@ -581,7 +581,7 @@
                                     <executable>${java.home}/bin/java</executable>
                                     <!-- Has the libraries of the Spring sample. -->
                                     <classpathScope>test</classpathScope>
-                                    <commandlineArgs>-XX:TieredStopAtLevel=1 -classpath %classpath dev.fencing.fixtures.demo.Demo target/demo</commandlineArgs>
+                                    <commandlineArgs>${jvm.options} -classpath %classpath dev.fencing.fixtures.demo.Demo target/demo</commandlineArgs>
                                 </configuration>
                             </execution>
                         </executions>

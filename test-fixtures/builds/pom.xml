@@ -49,7 +49,7 @@
                     <localRepositoryPath>${project.build.directory}/local-repo</localRepositoryPath>
                     <settingsFile>../goals/src/it/settings.xml</settingsFile>
                     <mergeUserSettings>true</mergeUserSettings>
-                    <mavenOpts>${test.jvm}</mavenOpts>
+                    <mavenOpts>${sample.jvm}</mavenOpts>
                     <extraArtifacts>
                         <extraArtifact>dev.fencing:fencing-annotations:${project.version}:jar:sources</extraArtifact>
                         <extraArtifact>dev.fencing:fencing-runtime-core:${project.version}:jar:sources</extraArtifact>
@@ -92,6 +92,9 @@
                                 <pomInclude>spring-jpa-service/pom.xml</pomInclude>
                             </pomIncludes>
                             <cloneProjectsTo>${project.build.directory}/spring-sample</cloneProjectsTo>
+                            <properties>
+                                <argLine>${sample.jvm}</argLine>
+                            </properties>
                             <cloneClean>true</cloneClean>
                             <extraArtifacts combine.self="override"/>
                             <goals>

@@ -50,7 +50,7 @@
                     <localRepositoryPath>${project.build.directory}/local-repo</localRepositoryPath>
                     <settingsFile>src/it/settings.xml</settingsFile>
                     <mergeUserSettings>true</mergeUserSettings>
-                    <mavenOpts>${test.jvm}</mavenOpts>
+                    <mavenOpts>${sample.jvm}</mavenOpts>
                     <extraArtifacts>
                         <!-- The driver in the sample project that has a database. -->
                         <extraArtifact>com.h2database:h2:${h2.version}</extraArtifact>

@@ -112,10 +112,6 @@
             <plugin>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <version>3.6.1</version>
-                <configuration>
-                    <!-- The tests end before the optimising compiler pays off. -->
-                    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
-                </configuration>
             </plugin>
         </plugins>
     </build>

@@ -12,7 +12,7 @@
         <maven.compiler.release>17</maven.compiler.release>
         <maven.compiler.parameters>true</maven.compiler.parameters>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-        <argLine>@test.jvm@</argLine>
+        <argLine>@sample.jvm@</argLine>
         <failIfNoTests>true</failIfNoTests>
         <boot.version>4.2.0</boot.version>
     </properties>

@@ -14,7 +14,7 @@
     <version>1</version>
 
     <properties>
-        <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+        <argLine>@sample.jvm@</argLine>
         <fencing.failOn>warning</fencing.failOn>
     </properties>
 
