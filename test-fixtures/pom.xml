@@ -6,8 +6,9 @@
 
     <parent>
         <groupId>dev.fencing</groupId>
-        <artifactId>fencing-parent</artifactId>
+        <artifactId>fencing-test-parent</artifactId>
         <version>0.9.0</version>
+        <relativePath>parent/pom.xml</relativePath>
     </parent>
 
     <artifactId>fencing-test-fixtures</artifactId>
@@ -16,7 +17,6 @@
     <description>Sample services, labelled cases, cross-module tests and benchmarks.</description>
 
     <properties>
-        <maven.deploy.skip>true</maven.deploy.skip>
         <test.forks>2</test.forks>
         <javac.fencing>-XepOpt:Fencing:CheckTests -XepOpt:Fencing:Tables=inventory:writer_epoch -XepOpt:Fencing:ClaimTables=jobs:lease_epoch:status:claimed:lease_expires_at</javac.fencing>
     </properties>

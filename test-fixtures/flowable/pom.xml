@@ -6,9 +6,9 @@
 
     <parent>
         <groupId>dev.fencing</groupId>
-        <artifactId>fencing-parent</artifactId>
+        <artifactId>fencing-test-parent</artifactId>
         <version>0.9.0</version>
-        <relativePath>../../pom.xml</relativePath>
+        <relativePath>../parent/pom.xml</relativePath>
     </parent>
 
     <artifactId>fencing-benchmark-input</artifactId>

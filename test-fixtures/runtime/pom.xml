@@ -6,9 +6,9 @@
 
     <parent>
         <groupId>dev.fencing</groupId>
-        <artifactId>fencing-parent</artifactId>
+        <artifactId>fencing-test-parent</artifactId>
         <version>0.9.0</version>
-        <relativePath>../../pom.xml</relativePath>
+        <relativePath>../parent/pom.xml</relativePath>
     </parent>
 
     <artifactId>fencing-test-runtime</artifactId>
@@ -18,7 +18,6 @@
 
     <properties>
         <maven.install.skip>true</maven.install.skip>
-        <maven.deploy.skip>true</maven.deploy.skip>
     </properties>
 
     <dependencies>

@@ -6,19 +6,15 @@
 
     <parent>
         <groupId>dev.fencing</groupId>
-        <artifactId>fencing-parent</artifactId>
+        <artifactId>fencing-test-parent</artifactId>
         <version>0.9.0</version>
-        <relativePath>../../pom.xml</relativePath>
+        <relativePath>../parent/pom.xml</relativePath>
     </parent>
 
     <artifactId>fencing-test-support</artifactId>
 
     <name>Test support</name>
     <description>The database servers, and the shop that runs on them. It has no tests, so that no module waits for any.</description>
-
-    <properties>
-        <maven.deploy.skip>true</maven.deploy.skip>
-    </properties>
 
     <dependencies>
         <!-- Each module that uses this one declares the libraries that it needs. -->
