@@ -98,8 +98,8 @@
         <micronaut-data.version>4.12.0</micronaut-data.version>
 
         <!-- Tests with these tags run in the profile of the same name; see CONTRIBUTING.md. -->
-        <test.optional>servers,gradle,kotlin,${test.outside-ci}</test.optional>
-        <test.outside-ci>long,team-repository,browser,clusters,brokers,audits,corpus,chaos,bench,pg-parser</test.outside-ci>
+        <test.optional>servers,gradle,kotlin,audits,${test.outside-ci}</test.optional>
+        <test.outside-ci>long,browser,clusters,brokers,corpus,chaos,bench,pg-parser</test.outside-ci>
 
         <!-- Sample projects must not read .mvn/jvm.config, because its exports would hide a mistake in their own set-up. -->
         <sample.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m</sample.jvm>

@@ -15,6 +15,8 @@ import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.fixtures.cases.Corpus;
 import dev.fencing.fixtures.cases.JavaCase;
+import dev.fencing.fixtures.corpus.CodeBase;
+import dev.fencing.fixtures.corpus.Downloads;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.table.Declarations;
@@ -137,7 +139,8 @@ final class OnDemandTest {
     @ValueSource(strings = {"flowable-engine", "flowable-job-service", "jobrunr", "quartz", "spring-batch"})
     void auditedCode(String name) throws IOException {
         List<JavaFile> files = new ArrayList<>();
-        try (Stream<Path> paths = Files.walk(Path.of(System.getProperty("fencing.audits", "target/audits"), name))) {
+        Path sources = Downloads.sources(CodeBase.ofKind(CodeBase.Kind.AUDIT));
+        try (Stream<Path> paths = Files.walk(sources.resolve(name))) {
             for (Path path : paths.filter(each -> each.toString().endsWith(".java"))
                     .sorted()
                     .toList()) {
