@@ -102,7 +102,7 @@
         <test.outside-ci>long,browser,clusters,brokers,corpus,chaos,bench,pg-parser</test.outside-ci>
 
         <!-- Sample projects must not read .mvn/jvm.config, because its exports would hide a mistake in their own set-up. -->
-        <sample.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m</sample.jvm>
+        <sample.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:-DontCompileHugeMethods -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</sample.jvm>
         <!-- javac's default class path in tests. Otherwise it opens every test jar for each trigger that H2 compiles. -->
         <test.h2.jar>${settings.localRepository}/com/h2database/h2/${h2.version}/h2-${h2.version}.jar</test.h2.jar>
         <!-- The demo changes this, so that it does not download the jars that tests read. -->
