@@ -11,7 +11,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 50
     strategy:
       fail-fast: false
       matrix:
@@ -19,10 +19,16 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
+          # A test builds the runtime of an earlier release from its commit.
+          fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
-      - run: mvn -B -ntp -T3 verify
+      - if: matrix.java == 17
+        run: mvn -B -ntp -T3 -Plint verify
+      # Lint treats warnings as errors, and each JDK has its own warnings.
+      - if: matrix.java != 17
+        run: mvn -B -ntp -T3 verify
