@@ -19,8 +19,6 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # A test builds the runtime of an earlier release from its commit.
-          fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-java@v5
         with:
