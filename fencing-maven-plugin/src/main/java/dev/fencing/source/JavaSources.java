@@ -412,7 +412,10 @@ public final class JavaSources {
                 offset,
                 Optional.empty(),
                 "This file cannot be parsed as Java and was not checked: " + why + ".",
-                Optional.of("Correct the syntax, or set maven.compiler.release to the file's Java version."));
+                Optional.of(
+                        why.equals(SourceParser.TOO_NESTED)
+                                ? "Move the inner lambdas or anonymous classes into methods of their own."
+                                : "Correct the syntax, or set maven.compiler.release to the file's Java version."));
     }
 
     private ProgramIndex index() {

@@ -38,6 +38,11 @@ import java.util.stream.Stream;
  */
 final class SourceParser {
 
+    static final String TOO_NESTED = String.format(
+            Locale.ROOT,
+            "its nested callbacks exceed the limit of %,d characters that the parser may read again",
+            ParserWork.MAX_REPEATED_CHARACTERS);
+
     private static final long STACK_BYTES = 256L * 1024 * 1024;
 
     /** Modules that are built in parallel share these threads. Each holds the parser's tree of one file. */
@@ -134,6 +139,9 @@ final class SourceParser {
             if (first.isPresent()) {
                 return new Parsed.Read(first.get());
             }
+            if (ParserWork.isTooMuch(CompactSource.of(file.text()))) {
+                return new Parsed.Unreadable(0, TOO_NESTED);
+            }
             Optional<Parsed> refused = Optional.empty();
             for (LanguageLevel level : levels) {
                 ParseResult<CompilationUnit> result = withLocalEnums(new JavaParser(configuration(level)), file.text());
@@ -156,6 +164,9 @@ final class SourceParser {
         CompactSource compact = CompactSource.of(file.text());
         List<Span> bodies = defer ? MethodBodies.in(compact.text()) : List.of();
         CompactSource outline = compact.without(bodies);
+        if (ParserWork.isTooMuch(outline)) {
+            return Optional.empty();
+        }
         ParseResult<CompilationUnit> result = new JavaParser(configuration(levels.get(0))).parse(outline.text());
         if (!result.isSuccessful()) {
             return Optional.empty();
@@ -178,6 +189,9 @@ final class SourceParser {
     private List<Statement> parseBody(JavaFile file, Span span) {
         try {
             CompactSource body = CompactSource.ofBlock(file.text(), span);
+            if (ParserWork.isTooMuch(body)) {
+                return fromWholeFile(file, span);
+            }
             ParseResult<BlockStmt> result = new JavaParser(configuration(levels.get(0))).parseBlock(body.text());
             return result.isSuccessful()
                     ? DeclarationNodes.block(result.getResult().orElseThrow(), body)
