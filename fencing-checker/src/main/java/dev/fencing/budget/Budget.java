@@ -1,5 +1,6 @@
 package dev.fencing.budget;
 
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -15,9 +16,13 @@ public final class Budget {
     /** A step is about as much work as visiting one piece of a string or one element of a list. */
     public static final long MAX_STEPS = 50_000_000;
 
+    /** Names that limit in a message. */
+    public static final String LIMIT = String.format(Locale.ROOT, "the limit of %,d steps", MAX_STEPS);
+
     private static final ThreadLocal<@Nullable Budget> CURRENT = new ThreadLocal<>();
 
     private long steps;
+    private long visits;
 
     /** Runs work at the expense of this budget, and returns its result unless the budget is exhausted. */
     public <T> Optional<T> run(Supplier<T> work) {
@@ -27,7 +32,7 @@ public final class Budget {
         Budget outer = CURRENT.get();
         CURRENT.set(this);
         try {
-            return Optional.of(work.get());
+            return Optional.of(work.get()).filter(any -> !isExhausted());
         } catch (Exhausted abandoned) {
             return Optional.empty();
         } finally {
@@ -60,18 +65,29 @@ public final class Budget {
         }
     }
 
-    /** Returns the steps that the current budget has been charged. */
+    /**
+     * Charges for visiting some nodes of a tree or a graph. That may happen while a shared result is being built, so
+     * the work is abandoned only by the next {@link #spend}.
+     */
+    public static void visit(long nodes) {
+        Budget current = CURRENT.get();
+        if (current != null) {
+            current.visits += nodes;
+        }
+    }
+
+    /** Returns what the current budget has {@linkplain #spend spent}. Visits are left out, because caches save some. */
     public static long spent() {
         Budget current = CURRENT.get();
         return current == null ? 0 : current.steps;
     }
 
     public long steps() {
-        return steps;
+        return steps + visits;
     }
 
     public boolean isExhausted() {
-        return steps > MAX_STEPS;
+        return steps() > MAX_STEPS;
     }
 
     private static final class Exhausted extends RuntimeException {

@@ -1,5 +1,6 @@
 package dev.fencing.code.cfg;
 
+import dev.fencing.budget.Budget;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -42,6 +43,7 @@ public final class Solver<S> {
     }
 
     private void visit(Node node, Optional<S> before) {
+        Budget.visit(1 + node.outgoing.size());
         Map<Edge.Kind, S> after = before.isPresent() ? analysis.transfer(node, before.get()) : Map.of();
         for (Edge edge : node.outgoing) {
             S state = after.get(edge.kind());

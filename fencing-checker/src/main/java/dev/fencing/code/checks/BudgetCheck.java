@@ -1,5 +1,6 @@
 package dev.fencing.code.checks;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.checks.file.EvaluatedMember;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.resolve.Member;
@@ -39,7 +40,8 @@ public record BudgetCheck(Demand demand, FileFindings findings) {
                     new Problem(
                             Rule.UnverifiableWrite,
                             span,
-                            "'" + evaluated.name() + "' is too complex to analyse, and may write a fenced table.",
+                            "'" + evaluated.name() + "' is too complex to analyse within " + Budget.LIMIT
+                                    + ", and may write a fenced table.",
                             "Move its SQL into a smaller method that is not private, or simplify its nested loops"
                                     + " and the strings that it builds."));
         }

@@ -1,5 +1,6 @@
 package dev.fencing.code.tree;
 
+import dev.fencing.budget.Budget;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -136,7 +137,10 @@ public final class Trees {
     }
 
     private static void walk(Deque<Object> rest, Consumer<Expression> consumer, Consumer<Statement> statements) {
-        while (!rest.isEmpty()) {
+        // An analysis may search a part of a body on each pass. Whole declarations are searched once, for an index.
+        boolean isInBody = rest.peek() instanceof Statement || rest.peek() instanceof Expression;
+        int nodes = 0;
+        for (; !rest.isEmpty(); nodes++) {
             Object next = rest.pop();
             if (next instanceof Expression expression) {
                 consumer.accept(expression);
@@ -145,6 +149,7 @@ public final class Trees {
             }
             pushChildren(next, rest);
         }
+        Budget.visit(isInBody ? nodes : 0);
     }
 
     /** Returns the nodes directly inside a node, in the order in which they come into scope. */
