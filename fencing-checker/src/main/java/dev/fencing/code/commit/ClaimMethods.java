@@ -4,11 +4,11 @@ import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.Links;
-import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.types.ClaimCallers;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.check.StatementRole;
 import dev.fencing.table.ClaimTable;
@@ -34,7 +34,7 @@ final class ClaimMethods {
         this.graph = model.graph();
         this.methods = graph.members()
                 .filter(each ->
-                        EpochTypes.of(graph.module()).mayClaim(each.method().name()) && model.claims(each))
+                        ClaimCallers.of(graph.module()).has(each.method().name()) && model.claims(each))
                 .toList();
         this.claiming = Links.of(graph).above(methods.stream());
     }

@@ -2,7 +2,6 @@ package dev.fencing.code.dataflow;
 
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.SqlAnnotations;
-import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -12,6 +11,7 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Receiver;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.types.ClaimCallers;
 import dev.fencing.code.types.Lambdas;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Sequences;
@@ -43,7 +43,7 @@ public record EpochResults(ProgramIndex module) {
 
     /** Whether a method only hands on what a claim has returned. */
     public boolean returnsClaim(Callee callee) {
-        return EpochTypes.of(module).mayClaim(callee.name())
+        return ClaimCallers.of(module).has(callee.name())
                 && callee.parameterTypes().stream().noneMatch(new EpochObjects(module)::carries)
                 && callee.epochs().isEmpty()
                 && !callee.isVoid()

@@ -8,6 +8,7 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.BodyTypes;
+import dev.fencing.code.types.ClaimCallers;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Entries;
 import dev.fencing.code.value.Value;
@@ -62,7 +63,8 @@ record FieldOrigins(MethodState body, EpochTypes types, EpochObjects objects) {
                                 && result.isClaim()
                                 && callee.filter(Callee::claims).isEmpty()
                                 && !body.types().of(call).filter(Names::isToken).isPresent()
-                                && callee.filter(known -> types.mayClaim(known.name()))
+                                && callee.filter(known ->
+                                                ClaimCallers.of(body.module()).has(known.name()))
                                         .isEmpty()))
                 .or(() -> callee.filter(EpochFields.of(body.module())::returnsEpoch)
                         .map(any -> Value.claim()));

@@ -230,6 +230,9 @@ public final class FieldValues {
 
     /** Returns the string, or the strings of an array, that an annotation element holds. */
     public List<String> strings(Expression value, Known in) {
+        if (value instanceof Expression.Text literal) {
+            return List.of(literal.text().text());
+        }
         return Budget.separately(() -> Trees.elements(value).stream()
                         .flatMap(each -> text(evaluator(in).read(each)).stream())
                         .flatMap(text -> Expansion.of(text).stream().limit(1))

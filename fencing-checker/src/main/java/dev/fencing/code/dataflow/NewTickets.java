@@ -8,6 +8,7 @@ import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.types.ClaimCallers;
 import dev.fencing.code.types.FreshValues;
 import java.util.IdentityHashMap;
 import java.util.Set;
@@ -37,7 +38,8 @@ final class NewTickets {
         return call.arguments().isEmpty()
                 && body.place()
                         .member()
-                        .filter(member -> types.mayClaim(member.method().name()))
+                        .filter(member ->
+                                ClaimCallers.of(module).has(member.method().name()))
                         .filter(any -> body.place().claims()
                                 || passedToClaims(body.types().syntax()).contains(call.span()))
                         .filter(any ->
@@ -58,7 +60,7 @@ final class NewTickets {
         return passedToClaims.computeIfAbsent(
                 syntax,
                 any -> syntax.calls().stream()
-                        .filter(call -> types.mayClaim(call.name()))
+                        .filter(call -> ClaimCallers.of(module).has(call.name()))
                         .flatMap(call -> call.arguments().stream())
                         .flatMap(syntax::ingredients)
                         .map(Expression::span)

@@ -7,6 +7,7 @@ import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.ClaimCallers;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.Bindings.Source;
@@ -54,10 +55,10 @@ final class ResultOrigins {
         StaticType type = resultType(call, callee);
         boolean mayBeEpoch = types.holdsEpoch(type.content().name())
                 && (!foreign.isEmpty()
-                        || types.mayClaim(callee.name())
+                        || ClaimCallers.of(body.module()).has(callee.name())
                         || IntStream.range(0, arguments.size()).anyMatch(i -> objects.carries(callee, i)));
         if (body.module().methods().namedBodies(callee).isEmpty()) {
-            return new Finders(body).isQuery(call, callee) && objects.carries(type)
+            return objects.carries(type) && new Finders(body).isQuery(call, callee)
                     ? foreign(call, type)
                     : Optional.empty();
         } else if (!(mayBeEpoch || objects.carries(type))

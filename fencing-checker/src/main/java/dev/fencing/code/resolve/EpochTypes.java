@@ -9,10 +9,10 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,16 +32,18 @@ public final class EpochTypes {
     private final ProgramIndex module;
     private final boolean inUse;
     private final Set<String> returned = new HashSet<>();
-    private final Set<String> claiming = new HashSet<>();
+    private final List<Member> claimMethods = new ArrayList<>();
     private final Map<Callee, Integer> finders = new HashMap<>();
+    private final IdentityHashMap<Field, Boolean> epochColumns = new IdentityHashMap<>();
     private List<ClaimTable> tables = List.of();
+    private boolean hasTickets;
     private Set<String> mapperMethods = Set.of();
 
     private EpochTypes(ProgramIndex module) {
         this.module = module;
         this.inUse = module.hasClaims()
                 || module.files().stream().anyMatch(file -> SourceText.contains(file, "FencingEpoch"));
-        Deque<String> pending = new ArrayDeque<>();
+
         module.files().stream()
                 .filter(file -> module.hasClaims() && SourceText.contains(file, "ClaimStatement"))
                 .flatMap(file -> ProgramIndex.Known.in(file).stream())
@@ -49,16 +51,8 @@ public final class EpochTypes {
                         .filter(method -> module.names(in.file()).has(method.annotations(), "ClaimStatement"))
                         .forEach(method -> {
                             results(method).forEach(type -> returned.add(module.qualified(type, in)));
-                            pending.add(method.name());
+                            claimMethods.add(new Member(in, method));
                         }));
-        while (!pending.isEmpty()) {
-            String name = pending.pop();
-            if (claiming.add(name)) {
-                module.mentions()
-                        .find(name)
-                        .forEach(use -> pending.add(use.member().method().name()));
-            }
-        }
     }
 
     public static EpochTypes of(ProgramIndex module) {
@@ -68,6 +62,8 @@ public final class EpochTypes {
     /** Sets the declared tables. Call it before any method is evaluated. */
     public void declare(Declarations declarations) {
         tables = declarations.claims();
+        hasTickets = tables.stream().anyMatch(ClaimTable::hasTicket);
+        epochColumns.clear();
     }
 
     /** Sets the qualified names of the methods that have a statement in a mapper file. */
@@ -105,16 +101,16 @@ public final class EpochTypes {
     }
 
     public boolean hasTickets() {
-        return tables.stream().anyMatch(ClaimTable::hasTicket);
+        return hasTickets;
     }
 
     public boolean isMapperMethod(String type, String name) {
         return mapperMethods.contains(type + "." + name);
     }
 
-    /** Whether some method of this name may run a claim. It goes by names, and so only selects candidates. */
-    public boolean mayClaim(String method) {
-        return claiming.contains(method);
+    /** Returns the methods of the sources that have {@code @ClaimStatement}. */
+    public List<Member> claimMethods() {
+        return claimMethods;
     }
 
     public boolean isRow(String type) {
@@ -126,6 +122,10 @@ public final class EpochTypes {
 
     /** Whether a field is mapped to the epoch column of a claim table, by an annotation or by its name. */
     public boolean isEpochColumn(Field field) {
+        return epochColumns.computeIfAbsent(field, this::namesEpochColumn);
+    }
+
+    private boolean namesEpochColumn(Field field) {
         return Stream.concat(
                         Stream.of(field.name()), field.annotations().stream().flatMap(EpochTypes::columns))
                 .anyMatch(name -> tables.stream()

@@ -17,7 +17,7 @@ import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.types.BodyTypes;
+import dev.fencing.code.types.Usages;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -66,7 +66,8 @@ final class Exports {
                 byParameter.getOrDefault(next.name(), List.of()).forEach(this::add);
             }
             for (Dependent each : dependents.getOrDefault(next.name(), List.of())) {
-                if (next.owner().isEmpty() || mayUse(each.code(), each.use(), Set.of(next.owner()))) {
+                if (next.owner().isEmpty()
+                        || new Usages(module).mayUse(each.code(), each.use(), Set.of(next.owner()))) {
                     add(each.member());
                 }
             }
@@ -81,7 +82,8 @@ final class Exports {
     /** Whether an expression in a member may use an export. */
     boolean isUsed(Member member, Expression use) {
         String name = name(use);
-        return types.contains(name) || (owners.containsKey(name) && mayUse(member, use, owners.get(name)));
+        return types.contains(name)
+                || (owners.containsKey(name) && new Usages(module).mayUse(member, use, owners.get(name)));
     }
 
     /** Returns the name of the member, or of the created type, that an expression uses. */
@@ -92,45 +94,6 @@ final class Exports {
         return expression instanceof Expression.Call call
                 ? call.name()
                 : expression instanceof Expression.Reference reference ? reference.name() : Trees.nameOf(expression);
-    }
-
-    private boolean mayUse(Member member, Expression use, Set<String> declaring) {
-        if (use instanceof Expression.New) {
-            return false;
-        }
-        List<String> receivers = use.facts().owner().map(List::of).orElse(List.of());
-        if (receivers.isEmpty()) {
-            BodyTypes body = BodyTypes.in(module, member);
-            Expression access =
-                    use instanceof Expression.Reference ? body.syntax().asCall(use) : use;
-            if (body.syntax().variable(use).isPresent()) {
-                return false;
-            } else if (Trees.isThis(body.receiver(access)) && isInLocalClass(body.syntax(), access)) {
-                // It may be in a local or anonymous class, which inherits members too.
-                return true;
-            }
-            receivers = body.owners(access);
-        }
-        return receivers.isEmpty()
-                || receivers.stream()
-                        .anyMatch(receiver -> declaring.stream().anyMatch(owner -> mayBe(receiver, owner)));
-    }
-
-    private static boolean isInLocalClass(BodySyntax syntax, Expression code) {
-        return syntax.enclosingClosure(code)
-                .filter(closure -> !Trees.isFunction(closure) || isInLocalClass(syntax, closure))
-                .isPresent();
-    }
-
-    private boolean mayBe(String receiver, String owner) {
-        return receiver.equals(Names.OBJECT)
-                // Without a class path, an inherited member type has an unqualified name.
-                || Names.simple(owner).equals(receiver)
-                || module.withSupertypes(receiver).contains(owner)
-                || module.withSupertypes(owner).contains(receiver)
-                || module.implementations().named(owner).stream()
-                        .anyMatch(heir -> module.withSupertypes(heir.type().qualifiedName())
-                                .contains(receiver));
     }
 
     private void index(Known in, boolean fencing, boolean sql) {

@@ -4,6 +4,7 @@ import dev.fencing.code.library.Containers;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
@@ -184,6 +185,46 @@ public record Usages(ProgramIndex module) {
                 .filter(field -> field.in().isSame(use.member().in()))
                 .map(Member::of)
                 .orElse(use.member());
+    }
+
+    /** Whether an expression may use its namesake in one of some classes, or in a class above or below them. */
+    public boolean mayUse(Member member, Expression use, Set<String> declaring) {
+        if (use instanceof Expression.New) {
+            return false;
+        }
+        List<String> receivers = use.facts().owner().map(List::of).orElse(List.of());
+        if (receivers.isEmpty()) {
+            BodyTypes body = BodyTypes.in(module, member);
+            Expression access =
+                    use instanceof Expression.Reference ? body.syntax().asCall(use) : use;
+            if (body.syntax().variable(use).isPresent()) {
+                return false;
+            } else if (Trees.isThis(body.receiver(access)) && isInLocalClass(body.syntax(), access)) {
+                // It may be in a local or anonymous class, which inherits members too.
+                return true;
+            }
+            receivers = body.owners(access);
+        }
+        return receivers.isEmpty()
+                || receivers.stream()
+                        .anyMatch(receiver -> declaring.stream().anyMatch(owner -> mayBe(receiver, owner)));
+    }
+
+    private static boolean isInLocalClass(BodySyntax syntax, Expression code) {
+        return syntax.enclosingClosure(code)
+                .filter(closure -> !Trees.isFunction(closure) || isInLocalClass(syntax, closure))
+                .isPresent();
+    }
+
+    private boolean mayBe(String receiver, String owner) {
+        return receiver.equals(Names.OBJECT)
+                // Without a class path, an inherited member type has an unqualified name.
+                || Names.simple(owner).equals(receiver)
+                || module.withSupertypes(receiver).contains(owner)
+                || module.withSupertypes(owner).contains(receiver)
+                || module.implementations().named(owner).stream()
+                        .anyMatch(heir -> module.withSupertypes(heir.type().qualifiedName())
+                                .contains(receiver));
     }
 
     private Optional<Expression> change(Mention use) {
