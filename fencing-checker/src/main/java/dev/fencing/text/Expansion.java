@@ -146,7 +146,12 @@ public final class Expansion {
         if (next instanceof Literal literal) {
             characters -= (long) literal.text().length() * alternatives;
         }
-        return (!complete && combinations == MAX_COMBINATIONS) || leaves < 0 || characters < 0;
+        return isAbandoned() || leaves < 0 || characters < 0;
+    }
+
+    /** Nobody uses an incomplete result of the search for all values. */
+    private boolean isAbandoned() {
+        return !complete && combinations == MAX_COMBINATIONS;
     }
 
     private List<Piece> append(List<Piece> found, TextExpression next, Context context, int depth) {
@@ -221,6 +226,9 @@ public final class Expansion {
                 rest.push(inner.one());
             } else {
                 found.addAll(expand(next, context, depth + 1));
+            }
+            if (isAbandoned()) {
+                return List.of(Piece.NONE);
             }
         }
         return distinct(found);

@@ -29,6 +29,7 @@ public final class TypedBody {
     private final BodySyntax syntax;
     private final BodyTypes types;
     private final IdentityHashMap<Expression, List<Member>> targets = new IdentityHashMap<>();
+    private final IdentityHashMap<Expression, Optional<KnownField>> fields = new IdentityHashMap<>();
 
     TypedBody(CallGraph graph, Member member) {
         this.graph = graph;
@@ -98,6 +99,10 @@ public final class TypedBody {
 
     /** Returns the field of the application that a name, a field access or a generated accessor refers to. */
     public Optional<KnownField> field(Expression access) {
+        return fields.computeIfAbsent(access, this::findField);
+    }
+
+    private Optional<KnownField> findField(Expression access) {
         Stream<String> owners = types.possibleOwners(access).stream().filter(graph::isApplication);
         if (!(access instanceof Expression.Call call)) {
             return types.property(access, owners);

@@ -2,7 +2,9 @@ package dev.fencing.code.carriers;
 
 import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.dataflow.EpochObjects;
+import dev.fencing.code.library.Containers;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
@@ -12,11 +14,13 @@ import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.Permissions;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Lambdas;
 import dev.fencing.code.value.Callee;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -124,8 +128,35 @@ public final class ForeignFlow {
 
     private void judge(Place place) {
         if (!Lambdas.isClosure(place.at()) && holders.mayBeObject(place.type())) {
-            evaluate(place);
+            if (onlyReadsData(place)) {
+                holders.addForeign(place.type());
+            } else {
+                evaluate(place);
+            }
         }
+    }
+
+    /** Most uses are like {@code job.id()}, and each would cost an evaluation of the whole member. */
+    private boolean onlyReadsData(Place place) {
+        TypedBody body = place.frame().body();
+        EpochObjects objects = new EpochObjects(module);
+        if (!(body.syntax().parent(place.at()).orElse(null) instanceof Expression.Call call)
+                || !call.arguments().isEmpty()
+                || !objects.carries(place.type())) {
+            return false;
+        }
+        List<Member> getters = body.targets(call);
+        return body.field(call)
+                .or(() -> getters.size() == 1
+                        ? Trees.onlyResult(getters.get(0).method())
+                                .flatMap(graph.body(getters.get(0)).types()::ownField)
+                        : Optional.empty())
+                .filter(field -> graph.subtypes(place.type().name()).findAny().isEmpty()
+                        && Containers.isValue(body.type(call).name())
+                        && !EpochTypes.of(module).isEpochColumn(field.field())
+                        && !objects.epochFields(place.type().name())
+                                .contains(field.field().name()))
+                .isPresent();
     }
 
     private void evaluate(Place place) {

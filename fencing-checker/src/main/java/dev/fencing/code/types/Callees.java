@@ -32,6 +32,8 @@ public final class Callees {
     private final ProgramIndex module;
     private final IdentityHashMap<Expression, Optional<Callee>> resolved = new IdentityHashMap<>();
 
+    private final IdentityHashMap<Expression, List<Operation>> operations = new IdentityHashMap<>();
+
     Callees(BodyTypes types) {
         this.types = types;
         this.module = types.module;
@@ -243,6 +245,16 @@ public final class Callees {
     /** Returns what the library tables list for a call, method reference or object creation. */
     public List<Operation> operations(Expression expression) {
         Expression.Call call = types.syntax().asCall(expression);
+        List<Operation> known = operations.get(call);
+        if (known == null) {
+            known = lookUp(call);
+            operations.put(call, known);
+        }
+        return known;
+    }
+
+    /** The same while types are being inferred, when the answer may still change. */
+    List<Operation> lookUp(Expression.Call call) {
         List<Operation> found = ofAnyStore(call);
         // The repository of a search index inherits the same save() as that of a table.
         return (found.contains(new Operation.WritesOwn()) || found.contains(new Operation.MayWrite()))

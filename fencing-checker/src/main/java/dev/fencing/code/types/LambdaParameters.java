@@ -93,7 +93,7 @@ public record LambdaParameters(BodyTypes types) {
      * elements.
      */
     private StaticType byConvention(Expression.Call call, Expression closure, int index) {
-        List<Operation> operations = types.callees().operations(call);
+        List<Operation> operations = types.callees().lookUp(call);
         if (operations.stream().anyMatch(Operation.Runs.class::isInstance)
                 && BodySyntax.position(call.arguments(), closure) > 0) {
             // In batchUpdate(sql, items, size, setter), the setter receives the statement and an item.

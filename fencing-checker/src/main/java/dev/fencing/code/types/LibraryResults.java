@@ -39,7 +39,7 @@ record LibraryResults(BodyTypes types) {
         } else if (!(access instanceof Expression.Call)) {
             return Libraries.typeOfField(receiver.name(), name).map(StaticType::of);
         }
-        return types.callees().operations(access).stream()
+        return types.callees().lookUp(types.syntax().asCall(access)).stream()
                 .flatMap(each -> each instanceof Operation.Returns result
                         ? Stream.of(StaticType.of(result.type()))
                         : Stream.empty())

@@ -66,8 +66,8 @@ public final class FetchedClaimCheck {
 
     private boolean coversEarlierValue(FetchedClaims all, FetchedClaims.Fetch fetch, Member member, MethodState body) {
         Taint taint = FetchedClaims.taint(member, fetch);
-        List<Span> presented = all.presentedIn(member).toList();
-        if (!fetch.isPresented() && presented.stream().noneMatch(taint::reaches)) {
+        List<Span> presented = all.presentedIn(member, taint::reaches).toList();
+        if (!fetch.isPresented() && presented.isEmpty()) {
             return false;
         }
         // A callee that fetches the claim for its own write is judged by itself.
@@ -77,13 +77,13 @@ public final class FetchedClaimCheck {
             return false;
         }
         // Beside a claim of the method's own, the fetched one answers only for the writes that it is passed to.
-        boolean isOnlyClaim = presented.stream().allMatch(taint::reaches);
+        boolean isOnlyClaim =
+                all.presentedIn(member, each -> !taint.reaches(each)).findAny().isEmpty();
         return body.types().syntax().calls().stream()
                 .filter(call -> !fetch.at().contains(call.span()))
-                .filter(call -> isOnlyClaim
-                        || presented.stream().anyMatch(each -> call.span().contains(each) && taint.reaches(each)))
-                .filter(call -> writes(body, call))
-                .anyMatch(call -> values(body, call).anyMatch(each -> isEarlier(body, each, fetch.at(), taint)));
+                .filter(call -> isOnlyClaim || presented.stream().anyMatch(call.span()::contains))
+                .filter(call -> values(body, call).anyMatch(each -> isEarlier(body, each, fetch.at(), taint)))
+                .anyMatch(call -> writes(body, call));
     }
 
     /** Returns the parts of what a call passes or binds. */

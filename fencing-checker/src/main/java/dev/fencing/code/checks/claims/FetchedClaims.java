@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the expressions that take a claim from a bean's map or holder, in which a later claim can replace it. */
@@ -67,12 +68,13 @@ final class FetchedClaims {
         return new Taint(member.method().body().orElseThrow(), Set.of(), Set.of(fetch.at()));
     }
 
-    /** Returns the expressions of a member whose epoch it presents. */
-    Stream<Span> presentedIn(Member member) {
+    /** Returns the expressions of a member whose epoch it presents. Each candidate costs an evaluation. */
+    Stream<Span> presentedIn(Member member, Predicate<Span> isCandidate) {
         TypedBody body = CallGraph.of(module).body(member);
         return body.syntax().expressions().stream()
                 .filter(each -> body.syntax().parent(each).isPresent() && isClaim(body, each))
                 .map(Expression::span)
+                .filter(isCandidate)
                 .filter(each -> !fences.given(body, each).presented().isEmpty());
     }
 
@@ -105,7 +107,8 @@ final class FetchedClaims {
         Member member = found.member();
         TypedBody body = CallGraph.of(module).body(member);
         Taint taint = taint(member, found.fetch());
-        boolean presents = found.fetch().isPresented() || presentedIn(member).anyMatch(taint::reaches);
+        boolean presents = found.fetch().isPresented()
+                || presentedIn(member, taint::reaches).findAny().isPresent();
         boolean returns = !found.fetch().isPresented()
                 && body.syntax().results(member.method()).stream()
                         .anyMatch(each -> taint.reaches(each.span())
