@@ -20,8 +20,6 @@ import dev.fencing.code.checks.jobs.JobStartCheck;
 import dev.fencing.code.checks.paths.PathCheck;
 import dev.fencing.code.checks.paths.UnreadCodeCheck;
 import dev.fencing.code.commit.CheckedWrites;
-import dev.fencing.code.commit.HeldRows;
-import dev.fencing.code.commit.LockProofs;
 import dev.fencing.code.commit.TransactionModel;
 import dev.fencing.code.counters.SharedCounters;
 import dev.fencing.code.entity.OrmAnalysis;
@@ -43,7 +41,6 @@ import dev.fencing.code.state.Allowance;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.summary.Demand;
 import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.code.summary.WriteClassifier;
 import dev.fencing.code.survey.JobSurvey;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.SourceFile;
@@ -60,7 +57,6 @@ import dev.fencing.rule.NamedWrite;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.rule.check.UpdateCountRules;
 import dev.fencing.rule.context.Protocols;
 import dev.fencing.rule.result.Results;
 import dev.fencing.sql.SqlSource;
@@ -100,6 +96,7 @@ public final class JavaChecker {
 
     private final EntityQueries queries;
     private final MethodSummaries summaries;
+    private final TransactionModel transactions;
     private final Demand demand;
     private final OrmAnalysis orm;
     private final PathCheck pathCheck;
@@ -194,19 +191,15 @@ public final class JavaChecker {
                 EntityQueries.of(Entities.of(module), declarations, this.checker.indirect(), this.checker, today);
         DeclaredSql declaredSql = new DeclaredSql(module, mapperSql, surroundings.unreliable());
         new TicketFinders(declaredSql, queries.declarations()).declare();
-        this.summaries = new MethodSummaries(
-                module,
-                new WriteClassifier(
-                        module.sql(), new UpdateCountRules(declarations), new UpdateCountRules(queries.declarations())),
-                declaredSql::of);
-        TransactionModel transactions =
-                new TransactionModel(declarations, queries.declarations(), summaries, declaredSql);
-        HeldRows heldRows = new HeldRows(transactions);
-        new LockProofs(transactions, heldRows).applyTo(module);
-        this.checkedWrites = new CheckedWrites(transactions, declarations, this::writesOf, this::reachesWrite);
+        MethodAnalyses analyses = MethodAnalyses.of(declaredSql, declarations, queries.declarations(), protocols);
+        this.summaries = analyses.summaries();
+        this.transactions = analyses.transactions();
+
         this.demand = new Demand(module, summaries, answering, declarations);
         this.orm = new OrmAnalysis(module, declarations, this.checker.indirect(), surroundings.otherFiles());
         this.declaredWrites = new DeclaredWrites(orm, surroundings.statements(), mapperSql, queries);
+        this.checkedWrites = new CheckedWrites(
+                transactions, declarations, this::writesOf, this::reachesWrite, declaredWrites::compiledCandidates);
         this.unexplained = new UnexplainedCalls(orm, mapperSql.keySet());
         this.followsPaths =
                 orm.isNeeded() || module.files().stream().anyMatch(file -> SourceText.contains(file, "NonJobWriter"));
@@ -215,7 +208,11 @@ public final class JavaChecker {
         this.unreadCode = new UnreadCodeCheck(orm.graph(), paths, demand);
         this.jobStarts = new JobStartCheck(orm, paths);
         this.claimEntities = new ClaimEntityCheck(
-                module, declarations, mapperSql.keySet(), protocols, new HeldEntities(module, heldRows, queries));
+                module,
+                declarations,
+                mapperSql.keySet(),
+                protocols,
+                new HeldEntities(module, analyses.heldRows(), queries));
         this.lockedQueries = new LockedQueryCheck(declaredSql, queries);
         this.workerCalls = new WorkerCallCheck(declaredSql, declarations, queries, summaries);
         this.requestAdvice = new RequestAdvice(orm.graph(), declarations);
@@ -325,7 +322,17 @@ public final class JavaChecker {
         return Results.map(
                 CodeSummaries.of(orm.graph())
                         .addTo(suppressions ? Suppressions.in(file).apply(result) : result, file),
-                each -> withJobs(each, file));
+                each -> withJobs(withLimit(each, file), file));
+    }
+
+    /** The rules for claim tables learn only that a proof has failed, and not why. */
+    private Finding withLimit(Finding finding, SourceFile file) {
+        return Optional.ofNullable(writes.get(file))
+                .filter(any -> finding.rule() == Rule.UnfencedAcknowledgement || finding.rule() == Rule.UnfencedClaim)
+                .flatMap(each -> each.at(new Span(finding.start(), finding.start())))
+                .flatMap(code -> transactions.limitIn(code.member()))
+                .map(finding::adding)
+                .orElse(finding);
     }
 
     /** Adds the jobs that a finding concerns, unless it has paths that show them. */
@@ -439,6 +446,13 @@ public final class JavaChecker {
     private Local evaluate(SourceFile file, Predicate<Span> members, SqlChecker sql) {
         FileEvaluator evaluator = new FileEvaluator(module, file, declarations, today, answering, members);
         List<EvaluatedMember> evaluated = evaluator.read();
+        if (evaluated.stream().noneMatch(member -> member.budget().isExhausted())) {
+            transactions.evaluated(
+                    file,
+                    evaluated.stream()
+                            .flatMap(member -> member.bodies().stream())
+                            .toList());
+        }
         MemberChecker rules =
                 new MemberChecker(module, file, declarations, sql, queries, summaries, orm, mapperSql, today);
         evaluated.forEach(member -> member.budget().attempt(() -> rules.check(member)));

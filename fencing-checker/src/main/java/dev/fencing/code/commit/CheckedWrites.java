@@ -24,8 +24,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Proves that a write to a {@code Fence.TRANSACTION} table commits only together with a successful check of its own
@@ -44,13 +46,20 @@ public final class CheckedWrites implements Paths.ClaimChecks {
     private final Map<Member, WriteProof> proofs = new HashMap<>();
     private final Map<Member, CallOperands> operands = new HashMap<>();
     private final Map<List<Object>, Reach.Check> verdicts = new HashMap<>();
+    private final Supplier<Stream<Member>> compiled;
+    private @Nullable Boolean hasCheckInWrite;
 
-    /** {@code writes} gives the writes of each member itself. */
+    /**
+     * {@code writes} gives the writes of each member itself, and {@code compiled} the methods without source that may
+     * have one.
+     */
     public CheckedWrites(
             TransactionModel model,
             Declarations declarations,
             Function<Member, List<Write>> writes,
-            Predicate<Member> reachesWrite) {
+            Predicate<Member> reachesWrite,
+            Supplier<Stream<Member>> compiled) {
+        this.compiled = compiled;
         this.model = model;
         this.isNeeded = !declarations.claims().isEmpty()
                 && declarations.fenced().stream().anyMatch(table -> !table.hasEpochColumn());
@@ -159,6 +168,10 @@ public final class CheckedWrites implements Paths.ClaimChecks {
         if (!proof.isComplete) {
             return Gap.TOO_LONG;
         }
+        Gap limit = proof.abandoned.get(proof.siteOf(model.graph().body(member), code));
+        if (limit != null) {
+            return limit;
+        }
         Gap fault = unproved(member, code, table).stream()
                 .flatMap(site -> Optional.ofNullable(proof.faults.get(site)).stream())
                 .findFirst()
@@ -193,7 +206,14 @@ public final class CheckedWrites implements Paths.ClaimChecks {
     }
 
     private boolean mayMismatch(Member member) {
-        return model.has(member, Effect.CHECKS_IN_WRITE) && operands(member).mayMixAnywhere();
+        // Most programs have no such write, and need not resolve the calls of every method to learn that.
+        if (hasCheckInWrite == null) {
+            hasCheckInWrite =
+                    Stream.concat(model.graph().members(), compiled.get()).anyMatch(model.effects()::checksInOwnWrite);
+        }
+        return hasCheckInWrite
+                && model.has(member, Effect.CHECKS_IN_WRITE)
+                && operands(member).mayMixAnywhere();
     }
 
     /** Returns the writes below an expression that may commit unchecked, or that the interpreter has not met. */
@@ -214,7 +234,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
             }
         }
         expected.removeIf(site -> !site.subject().equals(table.name().toString()));
-        return expected.isEmpty() || !proof.isComplete || proof.abandoned.contains(root)
+        return expected.isEmpty() || !proof.isComplete || proof.abandoned.containsKey(root)
                 ? List.of(new Site(root, member, code.span(), "", false))
                 : expected.stream()
                         .filter(site -> !proof.met.contains(site) || proof.faults.containsKey(site))

@@ -24,6 +24,7 @@ import dev.fencing.code.summary.ClaimValues;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.SqlUse;
@@ -44,6 +45,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -85,6 +87,7 @@ final class ExecutedSql {
     private final Map<Member, Body> bodies = new HashMap<>();
     private final Map<Member, List<Sql>> declared = new HashMap<>();
     private final IdentityHashMap<Expression, Boolean> statements = new IdentityHashMap<>();
+    private final Set<String> withoutClaimTables = new HashSet<>();
 
     /** {@code entities} declares the entities of the tables in {@code declarations}. */
     ExecutedSql(Declarations declarations, Declarations entities, MethodSummaries summaries, DeclaredSql declaredSql) {
@@ -110,8 +113,35 @@ final class ExecutedSql {
                     || (operations.isEmpty() && StatementApis.sends(owner, call.name()))
                     || (!body.member().isCompiled()
                             && StatementApis.mayExecute(call.name())
+                            && !isContainer(body.type(body.receiver(call)))
                             && body(body.member()).executed().containsKey(call.span()));
         });
+    }
+
+    /** Streams and optionals have a {@code map} too, for which no method needs evaluating. */
+    private static boolean isContainer(StaticType type) {
+        return !type.guessed() && type.name().startsWith("java.util.");
+    }
+
+    /** Notes the strings of a file, so that its methods are searched for claim checks only if they can have one. */
+    void evaluated(SourceFile file, List<MethodState> members) {
+        List<String> names = Stream.concat(declarations.claims().stream(), entities.claims().stream())
+                .map(table -> table.name().name().toLowerCase(Locale.ROOT))
+                .toList();
+        if (!names.isEmpty()
+                && members.stream()
+                        .flatMap(each -> each.uses().stream())
+                        .flatMap(use -> Expansion.strings(use.text()))
+                        .map(text -> text.toLowerCase(Locale.ROOT))
+                        .noneMatch(text -> names.stream().anyMatch(text::contains))) {
+            withoutClaimTables.add(file.path());
+        }
+    }
+
+    /** Whether the SQL that a method sends itself may name a claim table. */
+    boolean mayNameClaimTable(Member member) {
+        return member.method().body().isEmpty()
+                || !withoutClaimTables.contains(member.in().file().path());
     }
 
     /** Whether a call may begin or end a transaction by hand, or run code in the database that does. */
@@ -122,7 +152,7 @@ final class ExecutedSql {
 
     /** Whether an operand may be bound to a claim check, which a later statement may execute. */
     boolean isBound(Member member, Span operand) {
-        return body(member).bound().contains(operand);
+        return mayNameClaimTable(member) && body(member).bound().contains(operand);
     }
 
     /** Returns the name of a claim table, also if a query names it by its entity. */
@@ -298,7 +328,10 @@ final class ExecutedSql {
     private StatementRole role(ParsedSql text, SqlUse use, boolean isLocked) {
         boolean namesEntities = use.language() == Language.ENTITIES;
         StatementRole role = StatementRole.of(text, namesEntities ? entities : declarations, isLocked && namesEntities);
-        return use.is(SqlUse.Trait.INCOMPLETE) || !Expansion.all(use.text()).complete()
+        boolean isOfClaims = role.check().isPresent() || role.rowWrite().isPresent();
+        return isOfClaims
+                        && (use.is(SqlUse.Trait.INCOMPLETE)
+                                || Expansion.allStrings(use.text()).isEmpty())
                 ? role.withoutCheck(Optional.of("has too many possible texts"))
                 : role;
     }

@@ -120,8 +120,8 @@ record ExpressionInterpreter(Interpreter run) {
                 && Set.of("&&", "||").contains(test.operator())) {
             return shortCircuit(frame, test, state);
         } else if (code instanceof Expression.TooDeep) {
-            run.goal.giveUp(run.root(frame, code));
-            return List.of(run.mayCommit(state, Gap.UNFOLLOWED).giving(Tracked.UNKNOWN));
+            run.goal.giveUp(run.root(frame, code), Gap.TOO_NESTED);
+            return List.of(run.mayCommit(state, Gap.TOO_NESTED).giving(Tracked.UNKNOWN));
         }
         List<Expression> parts = Trees.children(code).stream()
                 .filter(Expression.class::isInstance)

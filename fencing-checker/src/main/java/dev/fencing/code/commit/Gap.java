@@ -6,7 +6,6 @@ import dev.fencing.code.paths.CodeSummaries;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.types.Exceptions;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -48,9 +47,14 @@ public record Gap(String problem, String fix, Optional<Position> exit) {
             "the way from the claim check to the write could not be followed",
             "Check the claim and write in one short method, without recursion, and execute the statement where it is built.");
 
+    static final Gap TOO_DEEP = new Gap(
+            "the proof of its transaction has exceeded the limit of " + Interpreter.MAX_DEPTH + " levels of calls",
+            "Begin the transaction nearer to the claim check and the writes.");
+    static final Gap TOO_NESTED = new Gap(
+            "the proof of its transaction has exceeded the limit on nested expressions",
+            "Split the expression with local variables.");
     static final Gap TOO_LONG = new Gap(
-            "the proof of its transaction has exceeded the limit of "
-                    + String.format(Locale.ROOT, "%,d", Budget.MAX_STEPS) + " steps",
+            "the proof of its transaction has exceeded " + Budget.LIMIT,
             "Move the claim check and the writes into a shorter method, with a transaction of its own.");
 
     Gap(String problem, String fix) {

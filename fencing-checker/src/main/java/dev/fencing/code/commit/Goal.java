@@ -7,7 +7,6 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.check.StatementRole;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -62,7 +61,12 @@ interface Goal {
     default void fail(Site site, Gap fault) {}
 
     /** Notes that an expression of the first method leads to code that is not followed. */
-    default void giveUp(Span root) {}
+    default void giveUp(Span root, Gap limit) {}
+
+    /** Whether the proof has failed, so that the rest of the code need not run. */
+    default boolean isLost() {
+        return false;
+    }
 
     /** Notes a statement that looks like a claim check, and is none. */
     default void flaw(Gap fault) {}
@@ -107,10 +111,7 @@ interface Goal {
                     .map(Set::of)
                     .orElseGet(() -> Stream.concat(
                                     Stream.of(frame.call().self()),
-                                    state.values().entrySet().stream()
-                                            .filter(each ->
-                                                    !each.getKey().name().isEmpty())
-                                            .map(Map.Entry::getValue))
+                                    state.values().ofVariables())
                             .flatMap(value -> value.claims().stream())
                             .filter(claim -> !claim.equals(ClaimId.EARLIER))
                             .collect(Collectors.toSet()));

@@ -207,7 +207,13 @@ final class HeldRowProof implements Goal {
     }
 
     @Override
-    public void giveUp(Span root) {
+    public boolean isLost() {
+        return isBroken;
+    }
+
+    @Override
+    public void giveUp(Span root, Gap limit) {
+        model.limitedIn(member, limit);
         isBroken = true;
     }
 

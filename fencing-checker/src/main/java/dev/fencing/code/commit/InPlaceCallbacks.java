@@ -74,7 +74,7 @@ record InPlaceCallbacks(Interpreter run) {
                 .toList();
         StaticType element =
                 frame.body().type(frame.body().receiver(call.call())).element();
-        List<State> ends = run.repeat(List.of(entry), head -> {
+        List<State> ends = run.repeat(List.of(entry), state -> withoutLocals(ofElements, state), head -> {
             List<State> next = new ArrayList<>();
             for (State state : head) {
                 Tracked any = Tracked.from(given)
@@ -129,6 +129,12 @@ record InPlaceCallbacks(Interpreter run) {
             results.add(run.typed(frame, call.call().span(), frame.body().type(call.call()), state.giving(value)));
         }
         return results;
+    }
+
+    private State withoutLocals(List<Closure> closures, State state) {
+        return closures.size() == 1 && closures.get(0).code() instanceof Expression.Lambda lambda
+                ? run.withoutLocals(closures.get(0).definedIn(), lambda.span(), lambda.parameters(), state)
+                : state;
     }
 
     private boolean runsInPlace(SourceCalls.Invocation call) {

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  */
 final class Interpreter {
 
-    private static final int MAX_DEPTH = 40;
+    static final int MAX_DEPTH = 40;
 
     final TransactionModel model;
     final Goal goal;
@@ -67,7 +67,7 @@ final class Interpreter {
 
     /** Runs a method with unknown arguments, and returns whether that finished within its budget. */
     static boolean run(TransactionModel model, Goal goal, Member member, Passage proxied) {
-        return new Budget().attempt(() -> {
+        boolean isComplete = new Budget().attempt(() -> {
             Interpreter interpreter = new Interpreter(model, goal, member);
             int batches;
             do {
@@ -75,6 +75,10 @@ final class Interpreter {
                 interpreter.run(proxied);
             } while (interpreter.keys.knownBatches() > batches);
         });
+        if (!isComplete) {
+            goal.giveUp(member.method().span(), Gap.TOO_LONG);
+        }
+        return isComplete;
     }
 
     private void run(Passage proxied) {
@@ -172,11 +176,11 @@ final class Interpreter {
         return frame.call().root().orElse(code.span());
     }
 
-    /**
-     * Whether one more call of a method would be recursion, or too deep. A helper may be nested in its own callback.
-     */
-    boolean isTooDeep(Member member) {
-        return active.size() > MAX_DEPTH || Collections.frequency(active, member) > 1;
+    /** Returns why one more call of a method is not followed. A helper may be nested in its own callback. */
+    Optional<Gap> limitFor(Member member) {
+        return active.size() > MAX_DEPTH
+                ? Optional.of(Gap.TOO_DEEP)
+                : Optional.of(Gap.UNFOLLOWED).filter(any -> Collections.frequency(active, member) > 1);
     }
 
     /** Returns the methods that are running, outermost first. */
@@ -350,16 +354,41 @@ final class Interpreter {
                         .giving(result.value().with(Set.of(claim))));
     }
 
+    /** Removes what a loop or a lambda sets before it reads it: its operands, and the variables of its element. */
+    State withoutLocals(Frame frame, Span code, List<?> elements, State state) {
+        List<State.Slot> variables = elements.stream()
+                .map(each -> frame.slot(frame.syntax().declaredBy(each)))
+                .toList();
+        return state.without(
+                frame.call().id(),
+                slot -> variables.contains(slot)
+                        || (slot.name().isEmpty()
+                                && code.contains(slot.at())
+                                && !model.sql().isBound(frame.member(), slot.at())));
+    }
+
     /** Repeats some code any number of times, and returns the states before each further round. */
     List<State> repeat(List<State> entry, UnaryOperator<List<State>> round) {
+        return repeat(entry, state -> state, round);
+    }
+
+    /** The same if a round reads only a part of a state. It does not run twice for that part. */
+    List<State> repeat(List<State> entry, UnaryOperator<State> read, UnaryOperator<List<State>> round) {
         List<State> head = State.merge(entry);
+        Map<Object, State> done = new HashMap<>();
         while (true) {
-            List<State> next = State.merge(
-                    Stream.concat(head.stream(), round.apply(head).stream()).toList());
-            if (next.equals(head)) {
+            List<State> changed = new ArrayList<>();
+            for (State state : head) {
+                State input = read.apply(state);
+                if (!input.equals(done.put(state.key(), input))) {
+                    changed.add(state);
+                }
+            }
+            if (changed.isEmpty()) {
                 return head;
             }
-            head = next;
+            head = State.merge(
+                    Stream.concat(head.stream(), round.apply(changed).stream()).toList());
         }
     }
 }

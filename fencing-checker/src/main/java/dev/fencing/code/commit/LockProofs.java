@@ -14,6 +14,7 @@ import dev.fencing.rule.check.StatementRole;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.table.RowLock;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -89,27 +90,36 @@ public final class LockProofs implements Locks {
     public Optional<BoundValue> passedTo(Member member, int position) {
         List<Object> key = List.of(member, position);
         if (!arguments.containsKey(key)) {
-            List<Optional<BoundValue>> all = Links.of(model.graph()).to(member).stream()
-                    .map(link -> link.call().arguments().size()
-                                            == member.method().parameters().size()
-                                    && !model.graph()
-                                            .body(link.caller())
-                                            .syntax()
-                                            .isReference(link.call())
-                            ? traced(link.caller(), values -> argument(values, link.call(), position))
-                            : Optional.<BoundValue>empty())
-                    .toList();
-            boolean agree = all.stream()
-                            .map(each -> each.flatMap(value -> value.selected()
-                                    .map(column -> List.of(column.queryText(), column.column(), value.increment()))))
-                            .distinct()
-                            .count()
-                    == 1;
-            boolean isEntry = member.method().body().isPresent()
-                    && EntryPoints.of(model.graph()).of(member).isPresent();
-            arguments.put(key, agree && !isEntry ? all.get(0) : Optional.empty());
+            arguments.put(key, fromAllCallers(member, position));
         }
         return arguments.getOrDefault(key, Optional.empty());
+    }
+
+    /** Each caller has to be evaluated, so the search ends at the first one that passes no locked column. */
+    private Optional<BoundValue> fromAllCallers(Member member, int position) {
+        if (member.method().body().isPresent()
+                && EntryPoints.of(model.graph()).of(member).isPresent()) {
+            return Optional.empty();
+        }
+        List<BoundValue> all = new ArrayList<>();
+        for (Links.Link link : Links.of(model.graph()).to(member)) {
+            Optional<BoundValue> passed = link.call().arguments().size()
+                                    == member.method().parameters().size()
+                            && !model.graph().body(link.caller()).syntax().isReference(link.call())
+                    ? traced(link.caller(), values -> argument(values, link.call(), position))
+                    : Optional.empty();
+            if (passed.isEmpty()) {
+                return passed;
+            }
+            all.add(passed.get());
+        }
+        boolean agree = all.stream()
+                        .map(value -> value.selected()
+                                .map(column -> List.of(column.queryText(), column.column(), value.increment())))
+                        .distinct()
+                        .count()
+                == 1;
+        return agree ? Optional.of(all.get(0)) : Optional.empty();
     }
 
     private static Optional<BoundValue> argument(LockedValues values, Expression.Call call, int position) {
@@ -178,7 +188,7 @@ public final class LockProofs implements Locks {
         return hasProof;
     }
 
-    private static final class Proof implements Goal {
+    private final class Proof implements Goal {
 
         private final Member member;
         private final Map<Span, String> roles = new HashMap<>();
@@ -241,7 +251,13 @@ public final class LockProofs implements Locks {
         }
 
         @Override
-        public void giveUp(Span root) {
+        public boolean isLost() {
+            return isBroken;
+        }
+
+        @Override
+        public void giveUp(Span root, Gap limit) {
+            model.limitedIn(member, limit);
             isBroken = true;
         }
     }

@@ -246,14 +246,14 @@ record SourceCalls(Interpreter run) {
         Expression.Call call = invocation.call();
         if (!target.hasBody() || target.isCompiled()) {
             return opaque(invocation, target, entry);
-        } else if (run.isTooDeep(target)) {
+        }
+        Gap limit = run.limitFor(target).orElse(null);
+        if (limit != null) {
             if (run.goal.isReachedFrom(target)) {
-                run.goal.giveUp(run.root(frame, call));
+                run.goal.giveUp(run.root(frame, call), limit);
             }
             return opaque(
-                    invocation,
-                    target,
-                    run.model.has(target, Effect.DATABASE) ? run.mayCommit(entry, Gap.UNFOLLOWED) : entry);
+                    invocation, target, run.model.has(target, Effect.DATABASE) ? run.mayCommit(entry, limit) : entry);
         }
         State state = run.database.changeEntity(frame, call, invocation.receiver(), invocation.operands(), entry);
         Frame.Call callee = new Frame.Call(

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -23,13 +22,9 @@ import java.util.stream.Collectors;
  * @param marks what a {@link Goal} remembers about a path
  * @param position the last call or jump on one of the paths, for messages
  */
-record State(
-        Map<Slot, Tracked> values,
-        Map<ConnectionId, Transaction> transactions,
-        Set<Mark> marks,
-        Optional<Position> position) {
+record State(Slots values, Map<ConnectionId, Transaction> transactions, Set<Mark> marks, Optional<Position> position) {
 
-    static final State START = new State(Map.of(), Map.of(), Set.of(), Optional.empty());
+    static final State START = new State(Slots.NONE, Map.of(), Set.of(), Optional.empty());
 
     /** A variable in one call of its method, or, without a name, the last value of an operand. */
     record Slot(int call, Span at, String name) {
@@ -90,23 +85,23 @@ record State(
     }
 
     State with(Slot slot, Tracked value) {
-        return value.equals(values.get(slot)) ? this : changed(all -> all.put(slot, value));
+        return with(values.with(slot, value));
     }
 
     /** Forgets the variables of a call that has ended. */
     State leave(int call) {
-        return without(slot -> slot.call() == call);
+        return without(call, slot -> true);
     }
 
-    State without(Predicate<Slot> isDead) {
-        return values.keySet().stream().noneMatch(isDead)
-                ? this
-                : changed(all -> all.keySet().removeIf(isDead));
+    State without(int call, Predicate<Slot> isDead) {
+        return with(values.without(call, isDead));
     }
 
     /** Makes room for a new claim, from the place that has given one before. */
     State retire(ClaimId claim) {
-        return changed(all -> all.replaceAll((slot, value) -> value.with(ClaimId.retire(value.claims(), claim))))
+        return replacing(
+                        value -> value.claims().contains(claim),
+                        value -> value.with(ClaimId.retire(value.claims(), claim)))
                 .updateAll(each -> each.retire(claim));
     }
 
@@ -116,26 +111,18 @@ record State(
     }
 
     State replacing(Predicate<Tracked> isAffected, UnaryOperator<Tracked> change) {
-        return values.values().stream().noneMatch(isAffected)
-                ? this
-                : changed(all -> all.replaceAll((slot, value) -> isAffected.test(value) ? change.apply(value) : value));
+        return with(values.replacing(isAffected, change));
     }
 
-    /** Adds to each variable the claims on which it depends in another state. */
     State absorb(State other) {
-        return changed(all -> other.values.forEach((slot, value) -> {
-            if (all.containsKey(slot) || slot.call() == Slot.SHARED) {
-                Tracked own = all.getOrDefault(slot, Tracked.UNKNOWN);
-                all.put(slot, own.claims().containsAll(value.claims()) ? own : own.join(value));
-            }
-        }));
+        return with(values.absorb(other.values));
     }
 
     /** Makes room for a new connection. The objects of the previous one from the same place are of no known one. */
     State disconnect(ConnectionId connection) {
-        return changed(all -> all.replaceAll((slot, value) -> value.connection().equals(connection)
-                ? value.with(value.handle().join(Tracked.Handle.NONE))
-                : value));
+        return replacing(
+                value -> value.connection().equals(connection),
+                value -> value.with(value.handle().join(Tracked.Handle.NONE)));
     }
 
     State marked(Mark mark) {
@@ -181,24 +168,13 @@ record State(
         return List.of(key, marks);
     }
 
-    /** An operand that only one of the paths has evaluated is known on neither. */
     State join(State other) {
-        State joined = values.equals(other.values)
-                ? this
-                : changed(all -> {
-                    all.replaceAll((slot, value) -> value.join(other.get(slot)));
-                    other.values.forEach(
-                            (slot, value) -> all.computeIfAbsent(slot, any -> value.join(Tracked.UNKNOWN)));
-                });
         Map<ConnectionId, Transaction> all = new LinkedHashMap<>(transactions);
         other.transactions.forEach((connection, each) -> all.merge(connection, each, Transaction::join));
-        return new State(joined.values, all, marks, position);
+        return new State(values.join(other.values), all, marks, position);
     }
 
-    private State changed(Consumer<Map<Slot, Tracked>> change) {
-        Budget.spend(50 + 5L * values.size());
-        Map<Slot, Tracked> all = new HashMap<>(values);
-        change.accept(all);
-        return new State(all, transactions, marks, position);
+    private State with(Slots others) {
+        return new State(others, transactions, marks, position);
     }
 }

@@ -1,5 +1,6 @@
 package dev.fencing.code.commit;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.library.PlainCalls;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
@@ -25,14 +26,17 @@ record StatementInterpreter(Interpreter run) {
     private static final List<String> UNLABELLED = List.of("");
 
     List<State> run(Frame frame, Statement statement, List<State> states) {
+        Budget.spend(10 + 10L * states.size());
+        if (run.goal.isLost()) {
+            return List.of();
+        }
         // Without this, each statement would make all later states larger.
-        Predicate<State.Slot> isDead = slot -> slot.call() == frame.call().id()
-                && statement.span().contains(slot.at())
+        Predicate<State.Slot> isDead = slot -> statement.span().contains(slot.at())
                 && (slot.name().isEmpty()
                         ? !run.model.sql().isBound(frame.member(), slot.at())
                         : statement instanceof Statement.Block || statement instanceof Statement.Try);
         return run(frame, statement, states, UNLABELLED).stream()
-                .map(state -> state.without(isDead))
+                .map(state -> state.without(frame.call().id(), isDead))
                 .toList();
     }
 
@@ -142,19 +146,24 @@ record StatementInterpreter(Interpreter run) {
                                 ? List.of(each.state())
                                 : run.repeat(
                                         List.of(each.state()),
+                                        state -> run.withoutLocals(frame, loop.span(), loop.before(), state),
                                         head -> head.stream()
                                                 .flatMap(state ->
                                                         visit(frame, loop, state.giving(each.value()), labels).stream())
                                                 .toList()));
             }
         } else {
-            run.repeat(all(frame, loop.before(), entry), head -> {
-                List<State> states = round(frame, loop, loop.conditionFirst() ? test.apply(head) : head, labels);
-                for (Expression update : loop.after()) {
-                    states = states(values(frame, Optional.of(update), states));
-                }
-                return loop.conditionFirst() ? states : test.apply(states);
-            });
+            run.repeat(
+                    all(frame, loop.before(), entry),
+                    state -> run.withoutLocals(frame, loop.span(), List.of(), state),
+                    head -> {
+                        List<State> states =
+                                round(frame, loop, loop.conditionFirst() ? test.apply(head) : head, labels);
+                        for (Expression update : loop.after()) {
+                            states = states(values(frame, Optional.of(update), states));
+                        }
+                        return loop.conditionFirst() ? states : test.apply(states);
+                    });
         }
         // An iterator may run code of the application.
         if (loop.over()

@@ -2,33 +2,28 @@ package dev.fencing.code.commit;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.dataflow.EpochResults;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Passage;
 import dev.fencing.code.execution.Proxies;
 import dev.fencing.code.library.Operation;
-import dev.fencing.code.library.PlainCalls;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.resolve.View;
-import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.state.MethodState;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.TypeParameter;
 import dev.fencing.code.types.Exceptions;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.check.StatementRole;
 import dev.fencing.table.Declarations;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,11 +38,11 @@ public final class TransactionModel {
     private final KeyFields keyFields;
     private final Buffers buffers;
     private final EarlierValues earlierValues = new EarlierValues(this);
-    private final Fixpoint<Member, Effect> effects = new Fixpoint<>(this::effects);
-    private final Map<Member, Set<Effect>> ownEffects = new HashMap<>();
+    private final Effects effects = new Effects(this);
     private final Map<Member, ProxyAdvice> advice = new HashMap<>();
     private final Map<Member, Boolean> inTransaction = new HashMap<>();
     private final Map<Member, Boolean> beginning = new HashMap<>();
+    private final Map<Member, Gap> limits = new HashMap<>();
     private @Nullable Wiring wiring;
     private @Nullable ClaimMethods claimMethods;
 
@@ -59,6 +54,24 @@ public final class TransactionModel {
         this.types = new ClaimTypes(graph.module());
         this.keyFields = new KeyFields(this);
         this.buffers = new Buffers(this);
+    }
+
+    /** Takes note of the members of a file that the check has evaluated. */
+    public void evaluated(SourceFile file, List<MethodState> members) {
+        sql.evaluated(file, members);
+    }
+
+    /** Returns a sentence about the limit that has ended a proof for a member's statements on a claim table. */
+    public Optional<String> limitIn(Member member) {
+        return Optional.ofNullable(limits.get(member)).map(limit -> "It may be correct, but " + limit.problem() + ".");
+    }
+
+    void limitedIn(Member member, Gap limit) {
+        limits.putIfAbsent(member, limit);
+    }
+
+    Effects effects() {
+        return effects;
     }
 
     CallGraph graph() {
@@ -210,7 +223,7 @@ public final class TransactionModel {
     }
 
     boolean has(Member member, Effect effect) {
-        return effects.get(member).contains(effect);
+        return effects.has(member, effect);
     }
 
     /** Whether some code, or a method that it calls, may use the database. */
@@ -246,61 +259,7 @@ public final class TransactionModel {
                                         && body.targets(call).stream().anyMatch(each -> has(each, Effect.DATABASE))));
     }
 
-    private Set<Effect> effects(Member member) {
-        Set<Effect> all = EnumSet.noneOf(Effect.class);
-        all.addAll(ownEffects.computeIfAbsent(member, this::ownEffects));
-        Links.of(graph).from(member).forEach(link -> all.addAll(effects.get(link.callee())));
-        return all;
-    }
-
-    private Set<Effect> ownEffects(Member member) {
-        Set<Effect> found = EnumSet.noneOf(Effect.class);
-        TypedBody body = graph.body(member);
-        List<StatementRole> statements = statementsIn(member);
-        if (sql.isDeclaration(member)) {
-            found.add(Effect.DATABASE);
-        }
-        for (Expression.Call call : body.syntax().calls()) {
-            if (body.targets(call).isEmpty() && usesDatabase(body, call)) {
-                found.add(Effect.DATABASE);
-
-            } else if (PlainCalls.throwsSneakily(call.name())) {
-                found.add(Effect.SNEAKS);
-            }
-        }
-        for (StatementRole role : statements) {
-            if (role.check().isPresent() || role.flaw().isPresent()) {
-                found.add(Effect.CHECKS);
-            } else if (role.checkedTable().isPresent()) {
-                found.add(Effect.CHECKS_IN_WRITE);
-            }
-        }
-        if (!checkedIn(member).stream()
-                .allMatch(type -> member.method().thrown().stream()
-                        .anyMatch(each -> Names.simple(each).equals(Names.simple(type))))) {
-            found.add(Effect.SNEAKS);
-        }
-        if (View.of(module()) == View.ONE_MODULE && statements.isEmpty() && isUnseen(member)) {
-            found.add(Effect.UNSEEN);
-        }
-        return found;
-    }
-
-    private boolean isUnseen(Member member) {
-        Callee callee = callee(member);
-        boolean takesClaim = !callee.epochs().isEmpty()
-                || callee.parameterTypes().stream()
-                        .anyMatch(type -> !type.startsWith("dev.fencing.")
-                                && types.of(StaticType.of(type)) != ClaimTypes.Count.NONE);
-        return takesClaim
-                && !member.method().name().equals(BodySyntax.CONSTRUCTOR)
-                && (member.method().body().isPresent()
-                        ? member.isCompiled()
-                        : graph.subtypes(member.className()).findAny().isEmpty()
-                                && !sql.isRepository(member.className()));
-    }
-
-    private boolean usesDatabase(TypedBody body, Expression.Call call) {
+    boolean usesDatabase(TypedBody body, Expression.Call call) {
         return sql.isStatement(body, call)
                 || sql.controls(body, call)
                 || call.name().equals("setRollbackOnly");

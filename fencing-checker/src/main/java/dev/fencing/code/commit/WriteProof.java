@@ -22,7 +22,7 @@ final class WriteProof implements Goal {
     final Set<Site> met = new HashSet<>();
     final Map<Site, Gap> faults = new HashMap<>();
     final Set<Gap> flaws = new LinkedHashSet<>();
-    final Set<Span> abandoned = new HashSet<>();
+    final Map<Span, Gap> abandoned = new HashMap<>();
     final Set<CheckedWrites.Mismatch> mismatches = new LinkedHashSet<>();
     final Set<ClaimKeys.Pairing> pairings = new LinkedHashSet<>();
     boolean isComplete;
@@ -121,8 +121,8 @@ final class WriteProof implements Goal {
     }
 
     @Override
-    public void giveUp(Span root) {
-        abandoned.add(root);
+    public void giveUp(Span root, Gap limit) {
+        abandoned.putIfAbsent(root, limit);
     }
 
     @Override

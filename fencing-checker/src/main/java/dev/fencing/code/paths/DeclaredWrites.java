@@ -117,7 +117,7 @@ public record DeclaredWrites(
                         SavingCalls.inCompiledCode(orm.graph()),
                         compiled.ofRepositories(),
                         compiled.withString(text -> mayWrite(text.toLowerCase(Locale.ROOT), names)),
-                        statements.keySet().stream()
+                        Stream.concat(statements.keySet().stream(), mapperSql.keySet().stream())
                                 .flatMap(id -> orm.graph().declared(Names.parent(id), Names.simple(id)).stream())
                                 .filter(Member::isCompiled),
                         compiled.calling(

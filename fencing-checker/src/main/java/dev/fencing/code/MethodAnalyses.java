@@ -1,0 +1,45 @@
+package dev.fencing.code;
+
+import dev.fencing.code.checks.file.DeclaredSql;
+import dev.fencing.code.commit.HeldRows;
+import dev.fencing.code.commit.LockProofs;
+import dev.fencing.code.commit.TransactionModel;
+import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.summary.WriteClassifier;
+import dev.fencing.rule.check.UpdateCountRules;
+import dev.fencing.rule.context.Protocols;
+import dev.fencing.table.Declarations;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The analyses of a program's methods that do not depend on its protocols, so that a second pass can reuse them. */
+record MethodAnalyses(MethodSummaries summaries, TransactionModel transactions, HeldRows heldRows, LockProofs locks) {
+
+    private record LastCheck(Map<List<Object>, MethodAnalyses> analyses) {}
+
+    /**
+     * Returns those of the check that collects these protocols. {@code entities} declares the entities of the tables.
+     */
+    static MethodAnalyses of(DeclaredSql sql, Declarations tables, Declarations entities, Protocols protocols) {
+        Map<List<Object>, MethodAnalyses> last = sql.module()
+                .shared(LastCheck.class, "", () -> new LastCheck(new HashMap<>()))
+                .analyses();
+        List<Object> check = List.of(protocols, tables);
+        last.keySet().retainAll(Set.of(check));
+        MethodAnalyses analyses = last.computeIfAbsent(check, key -> create(sql, tables, entities));
+        analyses.locks().applyTo(sql.module());
+        return analyses;
+    }
+
+    private static MethodAnalyses create(DeclaredSql sql, Declarations tables, Declarations entities) {
+        MethodSummaries summaries = new MethodSummaries(
+                sql.module(),
+                new WriteClassifier(sql.module().sql(), new UpdateCountRules(tables), new UpdateCountRules(entities)),
+                sql::of);
+        TransactionModel transactions = new TransactionModel(tables, entities, summaries, sql);
+        HeldRows heldRows = new HeldRows(transactions);
+        return new MethodAnalyses(summaries, transactions, heldRows, new LockProofs(transactions, heldRows));
+    }
+}

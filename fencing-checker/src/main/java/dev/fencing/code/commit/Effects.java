@@ -1,0 +1,117 @@
+package dev.fencing.code.commit;
+
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.library.PlainCalls;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.resolve.View;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.value.Callee;
+import dev.fencing.rule.check.StatementRole;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Finds the {@link Effect}s of a method and of all that it calls. Only those about checks need its SQL. */
+final class Effects {
+
+    private final TransactionModel model;
+    private final Summary ofCalls = new Summary(this::ofCalls);
+    private final Summary ofStatements = new Summary(this::ofStatements);
+
+    Effects(TransactionModel model) {
+        this.model = model;
+    }
+
+    boolean has(Member member, Effect effect) {
+        Summary summary = switch (effect) {
+            case DATABASE, SNEAKS -> ofCalls;
+            case CHECKS, CHECKS_IN_WRITE, UNSEEN -> ofStatements;
+        };
+        return summary.withCallees.get(member).contains(effect);
+    }
+
+    /** Whether a method itself sends a write that has a claim check in its condition. */
+    boolean checksInOwnWrite(Member member) {
+        return ofStatements.own(member).contains(Effect.CHECKS_IN_WRITE);
+    }
+
+    private Set<Effect> ofCalls(Member member) {
+        Set<Effect> found = EnumSet.noneOf(Effect.class);
+        TypedBody body = model.graph().body(member);
+        if (model.sql().isDeclaration(member)) {
+            found.add(Effect.DATABASE);
+        }
+        for (Expression.Call call : body.syntax().calls()) {
+            if (!found.contains(Effect.DATABASE) && body.targets(call).isEmpty() && model.usesDatabase(body, call)) {
+                found.add(Effect.DATABASE);
+            } else if (PlainCalls.throwsSneakily(call.name())) {
+                found.add(Effect.SNEAKS);
+            }
+        }
+        if (!model.checkedIn(member).stream()
+                .allMatch(type -> member.method().thrown().stream()
+                        .anyMatch(each -> Names.simple(each).equals(Names.simple(type))))) {
+            found.add(Effect.SNEAKS);
+        }
+        return found;
+    }
+
+    private Set<Effect> ofStatements(Member member) {
+        Set<Effect> found = EnumSet.noneOf(Effect.class);
+        List<StatementRole> statements = model.sql().mayNameClaimTable(member) ? model.statementsIn(member) : List.of();
+        for (StatementRole role : statements) {
+            if (role.check().isPresent() || role.flaw().isPresent()) {
+                found.add(Effect.CHECKS);
+            } else if (role.checkedTable().isPresent()) {
+                found.add(Effect.CHECKS_IN_WRITE);
+            }
+        }
+        if (View.of(model.module()) == View.ONE_MODULE && statements.isEmpty() && isUnseen(member)) {
+            found.add(Effect.UNSEEN);
+        }
+        return found;
+    }
+
+    private boolean isUnseen(Member member) {
+        Callee callee = model.callee(member);
+        boolean takesClaim = !callee.epochs().isEmpty()
+                || callee.parameterTypes().stream()
+                        .anyMatch(type -> !type.startsWith("dev.fencing.")
+                                && model.types().of(StaticType.of(type)) != ClaimTypes.Count.NONE);
+        return takesClaim
+                && !member.method().name().equals(BodySyntax.CONSTRUCTOR)
+                && (member.method().body().isPresent()
+                        ? member.isCompiled()
+                        : model.graph().subtypes(member.className()).findAny().isEmpty()
+                                && !model.sql().isRepository(member.className()));
+    }
+
+    private final class Summary {
+        private final Function<Member, Set<Effect>> find;
+        private final Map<Member, Set<Effect>> own = new HashMap<>();
+        private final Fixpoint<Member, Effect> withCallees = new Fixpoint<>(this::withCallees);
+
+        Summary(Function<Member, Set<Effect>> find) {
+            this.find = find;
+        }
+
+        Set<Effect> own(Member member) {
+            return own.computeIfAbsent(member, find);
+        }
+
+        private Set<Effect> withCallees(Member member) {
+            Set<Effect> all = EnumSet.noneOf(Effect.class);
+            all.addAll(own(member));
+            Links.of(model.graph()).from(member).forEach(link -> all.addAll(withCallees.get(link.callee())));
+            return all;
+        }
+    }
+}
