@@ -11,9 +11,10 @@ import java.util.OptionalInt;
 
 /**
  * Restarts the command line in a JVM that is tuned for short runs, because a jar cannot carry JVM options. A check
- * usually ends before the optimising compiler pays off, and on few cores that compiler competes with it.
+ * usually ends before the optimising compiler pays off, and on few cores that compiler competes with it. This type is
+ * internal.
  */
-final class TunedJvm {
+public final class TunedJvm {
 
     private static final List<String> OPTIONS = List.of(
             "-XX:TieredStopAtLevel=1",
@@ -31,6 +32,15 @@ final class TunedJvm {
 
     private TunedJvm() {}
 
+    /** Returns the options for this machine. */
+    public static List<String> options() {
+        List<String> options = new ArrayList<>(OPTIONS);
+        if (offersHugePages()) {
+            options.add("-XX:+UseTransparentHugePages");
+        }
+        return options;
+    }
+
     /** Returns the exit code of the other JVM, or empty if this one should run the command. */
     static OptionalInt run(String[] arguments) {
         // On Windows, the second launcher would expand quoted wildcards and lose quotes.
@@ -46,10 +56,7 @@ final class TunedJvm {
         }
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(OPTIONS);
-        if (offersHugePages()) {
-            command.add("-XX:+UseTransparentHugePages");
-        }
+        command.addAll(options());
         command.addAll(given);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
         command.addAll(List.of(arguments));
