@@ -1,5 +1,7 @@
 package dev.fencing.code.execution;
 
+import java.util.LinkedHashSet;
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
@@ -56,7 +58,7 @@ public final class JobCode {
     private final Map<Member, List<Statement.Loop>> loops = new HashMap<>();
     private final Map<Member, Boolean> withClaim = new HashMap<>();
     private final Map<Member, Integer> firstClaims = new HashMap<>();
-    private final Fixpoint<Member, Member> threads = new Fixpoint<>(this::threadsThatCall);
+    private final Map<Member, Set<Member>> threads = new HashMap<>();
     private final Fixpoint<Member, Boolean> claiming = new Fixpoint<>(this::returnsNewClaim);
 
     private @Nullable Boolean schedulesBeans;
@@ -271,22 +273,26 @@ public final class JobCode {
                                 .ofCallback(body.member(), closure)
                                 .contains(Placement.ELSEWHERE))
                 ? Stream.of(body.member())
-                : threads.get(body.member()).stream();
+                : threads.computeIfAbsent(body.member(), this::threadsThatCall).stream();
     }
 
     private Set<Member> threadsThatCall(Member member) {
-        if (optsOut(member)) {
-            return Set.of();
-        } else if (graph.methodAnnotations(member).anyMatch(BackgroundWork::isAsynchronous) || isTask(member)) {
-            return Set.of(member);
-        }
-        return graph.callers(member).stream()
-                .filter(site -> !optsOut(site.caller()))
-                .flatMap(site ->
-                        Placements.of(graph).of(site.caller(), site.call()).contains(Placement.ELSEWHERE)
-                                ? Stream.of(site.caller())
-                                : threads.get(site.caller()).stream())
-                .collect(Collectors.toSet());
+Set<Member> starters = new LinkedHashSet<>();
+Worklist<Member> onThread = Worklist.of(optsOut(member) ? List.of() : List.of(member));
+for (Member next : onThread) {
+if (graph.methodAnnotations(next).anyMatch(BackgroundWork::isAsynchronous) || isTask(next)) {
+starters.add(next);
+continue;
+}
+graph.callers(next).stream().filter(site -> !optsOut(site.caller())).forEach(site -> {
+if (Placements.of(graph).of(site.caller(), site.call()).contains(Placement.ELSEWHERE)) {
+starters.add(site.caller());
+} else {
+onThread.add(site.caller());
+}
+});
+}
+return starters;
     }
 
     private boolean isListener(TypedBody body, Expression closure) {

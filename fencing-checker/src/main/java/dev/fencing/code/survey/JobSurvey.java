@@ -49,11 +49,22 @@ public final class JobSurvey {
      * @param flushes whether a change to an entity is likely to be stored here
      * @param reads what the reads up to the step have locked and returned
      */
-    private record Trail(Step step, List<Member> calls, boolean isTold, boolean flushes, EarlierReads.State reads) {
-        long classes() {
-            return calls.stream().map(Member::className).distinct().count();
-        }
-    }
+    private record Trail(Step step, Chain chain, boolean isTold, boolean flushes, EarlierReads.State reads) {
+List<Member> calls() {
+return chain.calls();
+}
+
+long classes() {
+return chain.classes();
+}
+}
+
+/** Many steps share one chain of calls, so its classes are counted once. */
+private record Chain(List<Member> calls, long classes) {
+Chain(List<Member> calls) {
+this(calls, calls.stream().map(Member::className).distinct().count());
+}
+}
 
     private final OrmAnalysis orm;
     private final CallGraph graph;
@@ -228,8 +239,7 @@ public final class JobSurvey {
                 unclear.add(step.member());
             } else if (!run.jobs().contains(call.callee())
                     && seen.add(List.of(call, trail.isTold(), trail.flushes(), trail.reads()))) {
-                List<Member> calls = Stream.concat(trail.calls().stream(), Stream.of(call.callee()))
-                        .toList();
+                Chain calls = new Chain(Stream.concat(trail.calls().stream(), Stream.of(call.callee())).toList());
                 boolean flushes = stored.flushes(step.member(), call.callee(), trail.flushes());
                 boolean isProxied =
                         !call.callee().className().equals(step.member().className());
@@ -259,8 +269,7 @@ public final class JobSurvey {
                             .forEach(calls::push);
                     calls.push(entry);
                     found.add(new Trail(
-                            step,
-                            List.copyOf(calls),
+                            step, new Chain(List.copyOf(calls)),
                             step.reach().open().isEmpty(),
                             stored.flushes(List.copyOf(calls)),
                             reads.at(step, EarlierReads.State.NONE, true)));
