@@ -14,6 +14,7 @@ import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.SqlText;
 import dev.fencing.text.Expansion;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -46,6 +47,9 @@ public final class LockedValues {
     private final Member member;
     private final Locks locks;
     private final ResultColumns columns;
+
+    /** A variable may be used many times in one value, as in {@code b = a + a}. */
+    private final IdentityHashMap<Expression, BoundValue.Kind> kinds = new IdentityHashMap<>();
 
     public LockedValues(Member member, Locks locks, Evaluated evaluated) {
         this.file = member.in().file();
@@ -185,6 +189,15 @@ public final class LockedValues {
 
     private BoundValue.Kind kind(Expression value) {
         Expression source = variables.source(value);
+        BoundValue.Kind known = kinds.get(source);
+        if (known == null) {
+            known = kindOfSource(source);
+            kinds.put(source, known);
+        }
+        return known;
+    }
+
+    private BoundValue.Kind kindOfSource(Expression source) {
         if (source instanceof Expression.Concatenation text) {
             return text.parts().stream().map(this::kind).anyMatch(BoundValue.Kind.UNIQUE::equals)
                     ? BoundValue.Kind.UNIQUE

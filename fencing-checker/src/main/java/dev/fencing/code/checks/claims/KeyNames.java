@@ -29,7 +29,13 @@ record KeyNames(MethodState body) {
     private static final Pattern PARAMETER = Pattern.compile("\\{(\\d{1,3})}");
 
     String of(Expression value) {
-        Budget.spend(20);
+        // A name can double with each variable that it passes.
+        String name = name(value);
+        Budget.spend(20L + name.length());
+        return name;
+    }
+
+    private String name(Expression value) {
         BodySyntax syntax = body.types().syntax();
         List<Expression> same = syntax.sources().operands(value);
         Optional<LocalVariable> variable = syntax.variable(value);
