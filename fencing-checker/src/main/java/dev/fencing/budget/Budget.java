@@ -82,6 +82,12 @@ public final class Budget {
         return current == null ? 0 : current.steps;
     }
 
+    /** Whether the current budget is exhausted. */
+    public static boolean isSpent() {
+        Budget current = CURRENT.get();
+        return current != null && current.isExhausted();
+    }
+
     public long steps() {
         return steps + visits;
     }

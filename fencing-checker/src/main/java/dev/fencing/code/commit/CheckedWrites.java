@@ -1,5 +1,6 @@
 package dev.fencing.code.commit;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Passage;
@@ -36,8 +37,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CheckedWrites implements Paths.ClaimChecks {
 
-    /** A write whose own claim check is that of another job, and the expression of a method that leads to it. */
-    public record Mismatch(Span root, Member member, Span at, TableName table) {}
+    /**
+     * A write whose own claim check is that of another job, and the expression of a method that leads to it.
+     *
+     * @param limit what has ended the proof, if the mismatch is only possible
+     */
+    public record Mismatch(Span root, Member member, Span at, TableName table, Optional<Gap> limit) {}
 
     private final TransactionModel model;
     private final boolean isNeeded;
@@ -188,7 +193,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
             return List.of();
         }
         Set<Member> below = new HashSet<>();
-        List<Mismatch> own = List.copyOf(proof(member).mismatches);
+        List<Mismatch> own = mismatchesIn(member);
         for (Deque<Member> pending = new ArrayDeque<>(own.isEmpty() ? List.of() : List.of(member));
                 !pending.isEmpty(); ) {
             Links.of(model.graph()).from(pending.pop()).stream()
@@ -199,10 +204,34 @@ public final class CheckedWrites implements Paths.ClaimChecks {
         return own.stream()
                 .filter(mismatch -> below.stream()
                         .filter(each -> each.method().body().isPresent() && !each.isCompiled() && mayMismatch(each))
-                        .flatMap(each -> proof(each).mismatches.stream())
+                        .flatMap(each -> mismatchesIn(each).stream())
                         .noneMatch(each -> each.member().equals(mismatch.member())
                                 && each.at().equals(mismatch.at())))
                 .toList();
+    }
+
+    /** A method that mixes claims answers for the writes that a limit has kept from its proof. */
+    private List<Mismatch> mismatchesIn(Member member) {
+        WriteProof proof = proof(member);
+        List<Mismatch> found = new ArrayList<>(proof.mismatches);
+        Links links = Links.of(model.graph());
+        proof.abandoned.forEach((root, limit) -> {
+            List<Member> below = root.equals(member.method().span())
+                    ? List.of(member)
+                    : links.from(member).stream()
+                            .filter(link -> root.contains(link.call().span())
+                                    && operands(member).mayMix(link.call()))
+                            .map(Links.Link::callee)
+                            .toList();
+            Worklist.closure(below, each -> links.from(each).stream().map(Links.Link::callee)).stream()
+                    .filter(model.effects()::checksInOwnWrite)
+                    .forEach(writer -> model.statementsIn(writer).stream()
+                            .flatMap(role -> role.checkedTable().stream())
+                            .distinct()
+                            .forEach(table -> found.add(
+                                    new Mismatch(root, writer, writer.method().span(), table, Optional.of(limit)))));
+        });
+        return found;
     }
 
     private boolean mayMismatch(Member member) {

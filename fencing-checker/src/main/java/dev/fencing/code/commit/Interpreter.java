@@ -192,8 +192,16 @@ final class Interpreter {
         Member member = call.body().member();
         Frame frame = new Frame(call, call.id(), caller.scope(), model.checkedIn(member), new Exits());
         active.add(member);
-        List<State.Result> results =
-                body(frame, member.method().parameters(), member.method().body().orElseThrow(), arguments, state);
+        List<State.Result> results = model.longCalls()
+                .run(
+                        goal,
+                        member,
+                        () -> body(
+                                frame,
+                                member.method().parameters(),
+                                member.method().body().orElseThrow(),
+                                arguments,
+                                state));
         active.remove(active.size() - 1);
         frame.exits()
                 .all()

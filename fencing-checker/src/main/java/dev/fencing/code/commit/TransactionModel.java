@@ -38,6 +38,7 @@ public final class TransactionModel {
     private final KeyFields keyFields;
     private final Buffers buffers;
     private final EarlierValues earlierValues = new EarlierValues(this);
+    private final LongCalls longCalls = new LongCalls();
     private final Effects effects = new Effects(this);
     private final Map<Member, ProxyAdvice> advice = new HashMap<>();
     private final Map<Member, Boolean> inTransaction = new HashMap<>();
@@ -68,6 +69,10 @@ public final class TransactionModel {
 
     void limitedIn(Member member, Gap limit) {
         limits.putIfAbsent(member, limit);
+    }
+
+    LongCalls longCalls() {
+        return longCalls;
     }
 
     Effects effects() {

@@ -8,6 +8,7 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ final class WriteProof implements Goal {
     final Set<Site> met = new HashSet<>();
     final Map<Site, Gap> faults = new HashMap<>();
     final Set<Gap> flaws = new LinkedHashSet<>();
-    final Map<Span, Gap> abandoned = new HashMap<>();
+    final Map<Span, Gap> abandoned = new LinkedHashMap<>();
     final Set<CheckedWrites.Mismatch> mismatches = new LinkedHashSet<>();
     final Set<ClaimKeys.Pairing> pairings = new LinkedHashSet<>();
     boolean isComplete;
@@ -92,7 +93,7 @@ final class WriteProof implements Goal {
                     .roles()
                     .forEach(role -> role.checkedTable()
                             .ifPresent(table -> mismatches.add(new CheckedWrites.Mismatch(
-                                    execution.root(), frame.member(), execution.at(), table))));
+                                    execution.root(), frame.member(), execution.at(), table, Optional.empty()))));
         }
         State state = before;
         for (Site site : execution.sites()) {

@@ -125,8 +125,14 @@ public final class PathCheck {
                             each.root(),
                             each.table(),
                             "The write of " + each.table() + " in " + PathMessages.name(each.member())
-                                    + " takes values from more than one claim, and its claim check covers only one of them.",
-                            "Take the key, the epoch and the written values from the same job."));
+                                    + each.limit()
+                                            .map(limit -> " must take its values from the claim that it checks, but "
+                                                    + limit.problem() + ".")
+                                            .orElse(
+                                                    " takes values from more than one claim, and its claim check covers only one of them."),
+                            each.limit()
+                                    .map(Gap::fix)
+                                    .orElse("Take the key, the epoch and the written values from the same job.")));
         }
         return List.copyOf(entries);
     }
