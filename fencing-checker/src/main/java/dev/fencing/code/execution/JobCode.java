@@ -1,6 +1,5 @@
 package dev.fencing.code.execution;
 
-import java.util.LinkedHashSet;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
@@ -27,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +56,7 @@ public final class JobCode {
     private final Map<Member, List<Statement.Loop>> loops = new HashMap<>();
     private final Map<Member, Boolean> withClaim = new HashMap<>();
     private final Map<Member, Integer> firstClaims = new HashMap<>();
-    private final Map<Member, Set<Member>> threads = new HashMap<>();
+    private final Map<Member, Boolean> onOwnThread = new HashMap<>();
     private final Fixpoint<Member, Boolean> claiming = new Fixpoint<>(this::returnsNewClaim);
 
     private @Nullable Boolean schedulesBeans;
@@ -116,9 +114,9 @@ public final class JobCode {
         // Bytecode is converted without its loops.
         return loops.computeIfAbsent(member, key -> new EndlessLoops(body).all()).stream()
                 .filter(loop -> loop.span().contains(code.span()))
-                .flatMap(loop -> threadsThatRun(body, code, loop))
+                .filter(loop -> hasOwnThread(body, code, loop))
                 .findAny()
-                .map(thread -> Kind.LOOP);
+                .map(loop -> Kind.LOOP);
     }
 
     /** Returns the calls that hand some code of a member to a scheduler or a broker. */
@@ -265,34 +263,32 @@ public final class JobCode {
         return claims ? Set.of(true) : Set.of();
     }
 
-    /** Returns the members that start the threads on which the loop around some code runs. */
-    private Stream<Member> threadsThatRun(TypedBody body, Expression code, Statement.Loop loop) {
+    /** Whether the loop around some code may run on a thread that the application starts. */
+    private boolean hasOwnThread(TypedBody body, Expression code, Statement.Loop loop) {
         return closures(body, code)
                         .filter(closure -> closure.span().contains(loop.span()))
                         .anyMatch(closure -> Placements.of(graph)
                                 .ofCallback(body.member(), closure)
                                 .contains(Placement.ELSEWHERE))
-                ? Stream.of(body.member())
-                : threads.computeIfAbsent(body.member(), this::threadsThatCall).stream();
+                || onOwnThread.computeIfAbsent(body.member(), this::hasOwnThread);
     }
 
-    private Set<Member> threadsThatCall(Member member) {
-Set<Member> starters = new LinkedHashSet<>();
-Worklist<Member> onThread = Worklist.of(optsOut(member) ? List.of() : List.of(member));
-for (Member next : onThread) {
-if (graph.methodAnnotations(next).anyMatch(BackgroundWork::isAsynchronous) || isTask(next)) {
-starters.add(next);
-continue;
-}
-graph.callers(next).stream().filter(site -> !optsOut(site.caller())).forEach(site -> {
-if (Placements.of(graph).of(site.caller(), site.call()).contains(Placement.ELSEWHERE)) {
-starters.add(site.caller());
-} else {
-onThread.add(site.caller());
-}
-});
-}
-return starters;
+    private boolean hasOwnThread(Member member) {
+        Worklist<Member> onThread = Worklist.of(optsOut(member) ? List.of() : List.of(member));
+        for (Member next : onThread) {
+            if (graph.methodAnnotations(next).anyMatch(BackgroundWork::isAsynchronous) || isTask(next)) {
+                return true;
+            }
+            for (CallGraph.Site site : graph.callers(next)) {
+                if (!optsOut(site.caller())) {
+                    if (Placements.of(graph).of(site.caller(), site.call()).contains(Placement.ELSEWHERE)) {
+                        return true;
+                    }
+                    onThread.add(site.caller());
+                }
+            }
+        }
+        return false;
     }
 
     private boolean isListener(TypedBody body, Expression closure) {
