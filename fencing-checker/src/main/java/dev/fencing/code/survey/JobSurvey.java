@@ -50,21 +50,21 @@ public final class JobSurvey {
      * @param reads what the reads up to the step have locked and returned
      */
     private record Trail(Step step, Chain chain, boolean isTold, boolean flushes, EarlierReads.State reads) {
-List<Member> calls() {
-return chain.calls();
-}
+        List<Member> calls() {
+            return chain.calls();
+        }
 
-long classes() {
-return chain.classes();
-}
-}
+        long classes() {
+            return chain.classes();
+        }
+    }
 
-/** Many steps share one chain of calls, so its classes are counted once. */
-private record Chain(List<Member> calls, long classes) {
-Chain(List<Member> calls) {
-this(calls, calls.stream().map(Member::className).distinct().count());
-}
-}
+    /** Many steps share one chain of calls, so its classes are counted once. */
+    private record Chain(List<Member> calls, long classes) {
+        Chain(List<Member> calls) {
+            this(calls, calls.stream().map(Member::className).distinct().count());
+        }
+    }
 
     private final OrmAnalysis orm;
     private final CallGraph graph;
@@ -239,7 +239,8 @@ this(calls, calls.stream().map(Member::className).distinct().count());
                 unclear.add(step.member());
             } else if (!run.jobs().contains(call.callee())
                     && seen.add(List.of(call, trail.isTold(), trail.flushes(), trail.reads()))) {
-                Chain calls = new Chain(Stream.concat(trail.calls().stream(), Stream.of(call.callee())).toList());
+                Chain calls = new Chain(Stream.concat(trail.calls().stream(), Stream.of(call.callee()))
+                        .toList());
                 boolean flushes = stored.flushes(step.member(), call.callee(), trail.flushes());
                 boolean isProxied =
                         !call.callee().className().equals(step.member().className());
@@ -269,7 +270,8 @@ this(calls, calls.stream().map(Member::className).distinct().count());
                             .forEach(calls::push);
                     calls.push(entry);
                     found.add(new Trail(
-                            step, new Chain(List.copyOf(calls)),
+                            step,
+                            new Chain(List.copyOf(calls)),
                             step.reach().open().isEmpty(),
                             stored.flushes(List.copyOf(calls)),
                             reads.at(step, EarlierReads.State.NONE, true)));
