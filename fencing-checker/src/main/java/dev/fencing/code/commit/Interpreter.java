@@ -195,7 +195,9 @@ final class Interpreter {
         List<State.Result> results = model.longCalls()
                 .run(
                         goal,
-                        member,
+                        call,
+                        arguments,
+                        state,
                         () -> body(
                                 frame,
                                 member.method().parameters(),

@@ -1,7 +1,6 @@
 package dev.fencing.code.commit;
 
 import dev.fencing.budget.Budget;
-import dev.fencing.code.resolve.Member;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -12,15 +11,23 @@ final class LongCalls {
 
     private final Set<List<Object>> exhausting = new HashSet<>();
 
-    <T> T run(Goal goal, Member method, Supplier<T> call) {
-        List<Object> key = List.of(goal.getClass(), method);
+    <T> T run(Goal goal, Frame.Call call, List<Tracked> arguments, State state, Supplier<T> body) {
+        // The steps of a callback are those of the caller that has passed it.
+        if (call.self().closure().isPresent()
+                || arguments.stream().anyMatch(each -> each.closure().isPresent())) {
+            return body.get();
+        }
+        List<Object> key = List.of(
+                goal.getClass(),
+                call.body().member(),
+                arguments.stream().map(Tracked::constant).toList(),
+                state.transactions().isEmpty());
         Budget.spend(exhausting.contains(key) ? Budget.MAX_STEPS + 1 : 0);
         long before = Budget.spent();
         try {
-            return call.get();
+            return body.get();
         } finally {
-            // It is to blame only if its callers have left it nearly all steps.
-            if (before < Budget.MAX_STEPS / 100 && Budget.isSpent()) {
+            if (Budget.isSpent() && Budget.spent() - before > Budget.MAX_STEPS / 2) {
                 exhausting.add(key);
             }
         }

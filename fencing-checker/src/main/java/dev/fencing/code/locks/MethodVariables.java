@@ -11,6 +11,7 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,6 +34,7 @@ final class MethodVariables {
             "Timestamp");
 
     private final BodySyntax scopes;
+    private final IdentityHashMap<Object, List<Expression>> changes = new IdentityHashMap<>();
 
     MethodVariables(TypeDeclaration type, Method method) {
         scopes = new BodySyntax(Stream.of(
@@ -52,7 +54,11 @@ final class MethodVariables {
     }
 
     private List<Expression> changes(LocalVariable variable) {
-        return scopes.uses(variable.declaration()).stream()
+        return changes.computeIfAbsent(variable.declaration(), this::findChanges);
+    }
+
+    private List<Expression> findChanges(Object declaration) {
+        return scopes.uses(declaration).stream()
                 .flatMap(use -> scopes
                         .change(use)
                         .or(() -> scopes.parent(use)
