@@ -192,15 +192,18 @@ public final class CheckedWrites implements Paths.ClaimChecks {
         if (!isNeeded || member.method().body().isEmpty() || !mayMismatch(member)) {
             return List.of();
         }
-        Set<Member> below = new HashSet<>();
         List<Mismatch> own = mismatchesIn(member);
-        for (Deque<Member> pending = new ArrayDeque<>(own.isEmpty() ? List.of() : List.of(member));
-                !pending.isEmpty(); ) {
-            Links.of(model.graph()).from(pending.pop()).stream()
-                    .map(Links.Link::callee)
-                    .filter(each -> !each.equals(member) && model.has(each, Effect.CHECKS_IN_WRITE) && below.add(each))
-                    .forEach(pending::add);
+        if (own.isEmpty()) {
+            return own;
         }
+        Links links = Links.of(model.graph());
+        Set<Member> below = Worklist.closure(
+                List.of(member),
+                next -> links.from(next).stream()
+                        .map(Links.Link::callee)
+                        .filter(each -> model.has(each, Effect.CHECKS_IN_WRITE)));
+        // Otherwise two methods that call each other would each leave the report to the other.
+        below.removeAll(links.above(Stream.of(member)));
         return own.stream()
                 .filter(mismatch -> below.stream()
                         .filter(each -> each.method().body().isPresent() && !each.isCompiled() && mayMismatch(each))
@@ -215,7 +218,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
         WriteProof proof = proof(member);
         List<Mismatch> found = new ArrayList<>(proof.mismatches);
         Links links = Links.of(model.graph());
-        proof.abandoned.forEach((root, limit) -> {
+        proof.undecided.forEach((root, limit) -> {
             List<Member> below = root.equals(member.method().span())
                     ? List.of(member)
                     : links.from(member).stream()

@@ -54,7 +54,7 @@ record DatabaseCalls(Interpreter run) {
         ConnectionId connection =
                 connection(call, run.model.wiring().joinsThread(frame.member(), call.call(), run.goal.trustsWiring()));
         List<ExecutedSql.Sql> sql =
-                run.model.sql().of(frame.body(), call.call(), frame.call().given());
+                run.model.sql().of(frame.body(), call.call(), frame.call().callers());
         Optional<Closure> callback = call.arguments().stream()
                 .flatMap(each -> each.closure().stream())
                 .findFirst();

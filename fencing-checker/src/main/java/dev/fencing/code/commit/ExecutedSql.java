@@ -18,7 +18,6 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.summary.ClaimValues;
 import dev.fencing.code.summary.MethodSummaries;
@@ -75,8 +74,7 @@ final class ExecutedSql {
     private record Text(ParsedSql text, SqlUse use) {}
 
     /** The statements of one method, by the call that executes them. */
-    private record Body(
-            Map<Span, List<Sql>> executed, Map<Span, List<StatementRole>> uses, Set<Span> logs, Set<Span> bound) {}
+    private record Body(Map<Span, List<Sql>> executed, Map<Span, List<StatementRole>> uses, Set<Span> bound) {}
 
     private final CallGraph graph;
     private final ProgramIndex module;
@@ -125,8 +123,11 @@ final class ExecutedSql {
 
     /** Notes the strings of a file, so that its methods are searched for claim checks only if they can have one. */
     void evaluated(SourceFile file, List<MethodState> members) {
-        List<String> names = Stream.concat(declarations.claims().stream(), entities.claims().stream())
-                .map(table -> table.name().name().toLowerCase(Locale.ROOT))
+        List<String> names = Stream.of(declarations, entities)
+                .flatMap(all -> all.claims().stream()
+                        .map(ClaimTable::name)
+                        .flatMap(table -> Stream.concat(Stream.of(table.name()), all.aliases(table).stream())))
+                .map(name -> name.toLowerCase(Locale.ROOT))
                 .toList();
         if (!names.isEmpty()
                 && members.stream()
@@ -189,49 +190,49 @@ final class ExecutedSql {
                                         jobTableOf(module.qualified(each, in)).isPresent()));
     }
 
-    boolean logs(TypedBody body, Expression.Call call) {
-        return body.operations(call).contains(new Operation.Logs())
-                || body(body.member()).logs().contains(call.span());
-    }
-
-    /** Returns the statements of a library's call. {@code given} stands for SQL that the callers have passed. */
-    List<Sql> of(TypedBody body, Expression.Call call, List<StatementRole> given) {
+    /** Returns the statements of a library's call. Its SQL may come from the calls that have led to it. */
+    List<Sql> of(TypedBody body, Expression.Call call, List<Position> callers) {
         List<Sql> known = body(body.member()).executed().getOrDefault(call.span(), List.of());
         boolean isUnknown = known.isEmpty()
                 ? body.operations(call).stream().anyMatch(each -> StatementApis.takesAnySql(body.owner(call), each))
                 : known.stream().anyMatch(each -> each.role().equals(StatementRole.UNKNOWN));
-        List<StatementRole> passed =
-                known.isEmpty() && !passedTo(body.member(), call).isEmpty() ? passedTo(body.member(), call) : given;
-        return !isUnknown
-                ? known
-                : passed.isEmpty()
-                        ? List.of(new Sql(StatementRole.UNKNOWN))
-                        : passed.stream().map(Sql::new).toList();
+        if (!isUnknown) {
+            return known;
+        }
+        List<StatementRole> own = known.isEmpty() ? passedTo(body.member(), call.span()) : List.of();
+        return orUnknown(
+                own.isEmpty()
+                        ? callers.stream()
+                                .flatMap(each -> passedTo(each.member(), each.span()).stream())
+                                .toList()
+                        : own);
     }
 
     /** Returns the roles of the SQL strings among the arguments of a call. */
-    List<StatementRole> passedTo(Member member, Expression call) {
+    private List<StatementRole> passedTo(Member member, Span call) {
         return body(member).uses().entrySet().stream()
-                .filter(each -> call.span().contains(each.getKey()))
+                .filter(each -> call.contains(each.getKey()))
                 .flatMap(each -> each.getValue().stream())
                 .map(each -> each.withoutCheck(Optional.empty()))
                 .toList();
     }
 
     List<Sql> preparedIn(TypedBody body, Expression callback) {
-        List<StatementRole> roles = passedTo(body.member(), callback);
+        return orUnknown(passedTo(body.member(), callback.span()));
+    }
+
+    private static List<Sql> orUnknown(List<StatementRole> roles) {
         return (roles.isEmpty() ? List.of(StatementRole.UNKNOWN) : roles)
                 .stream().map(Sql::new).toList();
     }
 
     private Body body(Member member) {
         return bodies.computeIfAbsent(
-                member,
-                key -> Budget.separately(() -> read(member)).orElse(new Body(Map.of(), Map.of(), Set.of(), Set.of())));
+                member, key -> Budget.separately(() -> read(member)).orElse(new Body(Map.of(), Map.of(), Set.of())));
     }
 
     private Body read(Member member) {
-        Body found = new Body(new HashMap<>(), new LinkedHashMap<>(), new HashSet<>(), new HashSet<>());
+        Body found = new Body(new HashMap<>(), new LinkedHashMap<>(), new HashSet<>());
         summaries.body(module.methods().callee(member.in(), member.method())).ifPresent(body -> {
             ClaimValues values = new ClaimValues(body);
             for (Expression call : body.callsInOrder()) {
@@ -243,9 +244,6 @@ final class ExecutedSql {
                                     .computeIfAbsent(call.span(), key -> new ArrayList<>())
                                     .add(inBody(values, each, text, isLocked, found.bound())));
                 }
-                Optional.ofNullable(body.calls().get(call))
-                        .filter(CallSite::logs)
-                        .ifPresent(any -> found.logs().add(call.span()));
             }
             for (SqlUse use : body.uses()) {
                 declaredSql

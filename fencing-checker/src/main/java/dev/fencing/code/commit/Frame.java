@@ -6,7 +6,6 @@ import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
-import dev.fencing.rule.check.StatementRole;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,10 +24,9 @@ record Frame(Call call, int context, Scope scope, List<String> checked, Exits ex
      *
      * @param root the expression of the first method that has led here, unless this is that method
      * @param sites what any statement here stands for, because a caller has passed its SQL
-     * @param given the SQL that the caller has passed
+     * @param callers the calls that have led here, which may have passed SQL
      */
-    record Call(
-            TypedBody body, int id, Tracked self, Optional<Span> root, Set<Site> sites, List<StatementRole> given) {}
+    record Call(TypedBody body, int id, Tracked self, Optional<Span> root, Set<Site> sites, List<Position> callers) {}
 
     /**
      * What depends on the callers.

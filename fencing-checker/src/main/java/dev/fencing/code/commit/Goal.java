@@ -63,6 +63,11 @@ interface Goal {
     /** Notes that an expression of the first method leads to code that is not followed. */
     default void giveUp(Span root, Gap limit) {}
 
+    /** The same if that code is the callee of one call. */
+    default void giveUp(Span root, Gap limit, SourceCalls.Invocation call) {
+        giveUp(root, limit);
+    }
+
     /** Whether the proof has failed, so that the rest of the code need not run. */
     default boolean isLost() {
         return false;

@@ -196,7 +196,7 @@ final class HeldRowProof implements Goal {
             boolean onlyReads = call.arguments().size() == 1 && body.syntax().isUsed(call.call());
             isBroken |= !isSeen
                     && !onlyReads
-                    && !model.sql().logs(body, call.call())
+                    && !body.types().callees().logs(call.call())
                     && !PlainCalls.throwsOnlyItsOwn(call.owner());
         }
     }

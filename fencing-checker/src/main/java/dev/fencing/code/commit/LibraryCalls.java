@@ -39,7 +39,7 @@ record LibraryCalls(Interpreter run) {
         Frame frame = call.frame();
         State state = run.handles.handOver(call, run.escape(frame, call.arguments(), entry));
         state = run.database.changeEntity(frame, call.call(), call.receiver(), call.operands(), state);
-        if (!run.model.sql().logs(frame.body(), call.call())
+        if (!frame.body().types().callees().logs(call.call())
                 && frame.body().field(call.call()).isEmpty()) {
             run.failures.ofLibrary(call, state, state);
         }

@@ -250,7 +250,7 @@ record SourceCalls(Interpreter run) {
         Gap limit = run.limitFor(target).orElse(null);
         if (limit != null) {
             if (run.goal.isReachedFrom(target)) {
-                run.goal.giveUp(run.root(frame, call), limit);
+                run.goal.giveUp(run.root(frame, call), limit, invocation);
             }
             return opaque(
                     invocation, target, run.model.has(target, Effect.DATABASE) ? run.mayCommit(entry, limit) : entry);
@@ -262,7 +262,7 @@ record SourceCalls(Interpreter run) {
                 invocation.receiver(),
                 Optional.of(run.root(frame, call)),
                 ClaimId.union(frame.call().sites(), invocation.sites()),
-                Stream.concat(frame.call().given().stream(), run.model.sql().passedTo(frame.member(), call).stream())
+                Stream.concat(frame.call().callers().stream(), Stream.of(new Position(frame.member(), call.span())))
                         .toList());
         List<State.Result> results = run.method(frame, callee, invocation.arguments(), state);
         return call.name().equals(BodySyntax.CONSTRUCTOR)

@@ -4,6 +4,7 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.paths.Write;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import java.util.HashMap;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** What one run of a method finds out about the writes that it reaches. */
 final class WriteProof implements Goal {
@@ -24,6 +26,10 @@ final class WriteProof implements Goal {
     final Map<Site, Gap> faults = new HashMap<>();
     final Set<Gap> flaws = new LinkedHashSet<>();
     final Map<Span, Gap> abandoned = new LinkedHashMap<>();
+
+    /** Those of the abandoned expressions below which a mismatch may be hidden. */
+    final Map<Span, Gap> undecided = new LinkedHashMap<>();
+
     final Set<CheckedWrites.Mismatch> mismatches = new LinkedHashSet<>();
     final Set<ClaimKeys.Pairing> pairings = new LinkedHashSet<>();
     boolean isComplete;
@@ -124,6 +130,44 @@ final class WriteProof implements Goal {
     @Override
     public void giveUp(Span root, Gap limit) {
         abandoned.putIfAbsent(root, limit);
+        undecided.putIfAbsent(root, limit);
+    }
+
+    /**
+     * The callee's own proof tells apart the claims that it is given, but cannot know where its other values are from.
+     */
+    @Override
+    public void giveUp(Span root, Gap limit, SourceCalls.Invocation call) {
+        abandoned.putIfAbsent(root, limit);
+        if (!isUnclaimed(call.receiver())
+                || !IntStream.range(0, call.arguments().size())
+                        .allMatch(i -> isUnclaimed(call.arguments().get(i)) || isWholeClaim(call, i))) {
+            undecided.putIfAbsent(root, limit);
+        }
+    }
+
+    private static boolean isUnclaimed(Tracked value) {
+        return value.claims().isEmpty() && value.closure().isEmpty();
+    }
+
+    private boolean isWholeClaim(SourceCalls.Invocation call, int position) {
+        Tracked value = call.arguments().get(position);
+        return value.claims().size() == 1
+                && call.arguments().size() == call.call().arguments().size()
+                && (value.exact()
+                        || call.frame()
+                                .body()
+                                .type(call.call().arguments().get(position))
+                                .isContainer())
+                && value.closure().isEmpty()
+                && model.targets(call.frame().body(), call.call()).stream().allMatch(target -> {
+                    List<Parameter> parameters = target.method().parameters();
+                    TypedBody body = model.graph().body(target);
+                    return parameters.size() == call.arguments().size()
+                            && model.callee(target).epochs().isEmpty()
+                            && model.types().of(body.types().type(body.syntax().declaredBy(parameters.get(position))))
+                                    != ClaimTypes.Count.NONE;
+                });
     }
 
     @Override

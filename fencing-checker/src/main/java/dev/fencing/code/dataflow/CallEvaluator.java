@@ -2,7 +2,6 @@ package dev.fencing.code.dataflow;
 
 import dev.fencing.budget.Budget;
 import dev.fencing.code.heuristics.MessageLists;
-import dev.fencing.code.library.NonSqlMethods;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.effects.SentRequests;
 import dev.fencing.code.models.jdk.StringModel;
@@ -43,7 +42,7 @@ final class CallEvaluator {
             Budget.spend(50);
             Optional<String> owner = body.callees().owner(call);
             List<Operation> operations = body.callees().operations(call);
-            boolean logs = logs(call, operations)
+            boolean logs = body.callees().logsItself(call)
                     || (owner.isEmpty()
                             && call.receiver()
                                     .map(body.calls()::get)
@@ -86,7 +85,7 @@ final class CallEvaluator {
                 receiver.ifPresent(listed -> MessageLists.markMessage(listed, body.uses()));
             }
             boolean outer = logging;
-            logging = logs(call, operations);
+            logging = body.callees().logsItself(call);
             call.arguments().forEach(this::free);
             logging = outer;
             return evaluator.opaque(call);
@@ -126,13 +125,7 @@ final class CallEvaluator {
                 && body.module().isThrown(body.place().className());
         return asks
                 || ofException
-                || logs(call, operations)
+                || body.callees().logsItself(call)
                 || operations.stream().anyMatch(Operation.IgnoresSql.class::isInstance);
-    }
-
-    private static boolean logs(Expression.Call call, List<Operation> operations) {
-        return (call.receiver().orElse(null) instanceof Expression.Name name
-                        && NonSqlMethods.isLoggerCall(name.name(), call.name()))
-                || operations.stream().anyMatch(Operation.Logs.class::isInstance);
     }
 }

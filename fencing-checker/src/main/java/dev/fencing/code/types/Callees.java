@@ -1,8 +1,10 @@
 package dev.fencing.code.types;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.LibraryTypes;
+import dev.fencing.code.library.NonSqlMethods;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.StoredRecords;
 import dev.fencing.code.resolve.Generics;
@@ -240,6 +242,26 @@ public final class Callees {
         return !isComplete(type)
                 && LibraryTypes.isUsualWrite(name)
                 && !listed(type, name).isEmpty();
+    }
+
+    /** Whether a call only logs or records a metric, also as a later step of a chain whose types are unknown. */
+    public boolean logs(Expression.Call call) {
+        Expression.Call step = call;
+        while (!logsItself(step)) {
+            if (owner(step).isPresent() || !(step.receiver().orElse(null) instanceof Expression.Call before)) {
+                return false;
+            }
+            Budget.visit(1);
+            step = before;
+        }
+        return true;
+    }
+
+    public boolean logsItself(Expression.Call call) {
+        return (call.receiver().orElse(null) instanceof Expression.Name name
+                        && NonSqlMethods.isLoggerCall(name.name(), call.name())
+                        && !types.syntax().isReference(call))
+                || operations(call).contains(new Operation.Logs());
     }
 
     /** Returns what the library tables list for a call, method reference or object creation. */
