@@ -288,7 +288,7 @@ public final class EpochBoundsInference {
         if (!mentions(opaque.tokens())) {
             return EpochBounds.nothing();
         }
-        boolean query = opaque.tokens().list().stream().anyMatch(token -> token.is("SELECT"));
+        boolean query = opaque.tokens().hasAny("SELECT");
         return EpochBounds.nothing(
                 query
                         ? scope.epochInMessages()

@@ -51,7 +51,7 @@ final class AlterParser {
     }
 
     private static boolean hasBody(DdlCursor cursor) {
-        return cursor.rest().list().stream().anyMatch(t -> t.is("AS"));
+        return cursor.rest().hasAny("AS");
     }
 
     private static void view(Tokens at, TableName name, DdlCursor cursor, Dialect dialect, List<SchemaChange> into) {
@@ -213,7 +213,7 @@ final class AlterParser {
      * 0}.
      */
     private static boolean replacesValues(String column, Tokens type) {
-        boolean converts = type.list().stream().anyMatch(t -> t.is("USING"));
+        boolean converts = type.hasAny("USING");
         return converts
                 && type.list().stream().noneMatch(t -> t.isName() && t.value().equalsIgnoreCase(column));
     }

@@ -41,12 +41,7 @@ final class DdlCursor {
     }
 
     boolean seesOneOf(String... keywords) {
-        for (String keyword : keywords) {
-            if (tokens.is(at, keyword)) {
-                return true;
-            }
-        }
-        return false;
+        return tokens.isAny(at, keywords);
     }
 
     boolean take(String... keywords) {

@@ -237,12 +237,7 @@ public final class SchemaChanges {
     }
 
     private static boolean isTemporary(Tokens part, int object) {
-        for (int i = 1; i < object; i++) {
-            if (part.is(i, "TEMP") || part.is(i, "TEMPORARY")) {
-                return true;
-            }
-        }
-        return false;
+        return part.part(1, object).hasAny("TEMP", "TEMPORARY");
     }
 
     /** Returns the end of a change: the next semicolon or the start of the next change. */

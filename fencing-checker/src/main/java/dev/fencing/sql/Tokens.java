@@ -62,6 +62,26 @@ public final class Tokens {
         return tokens.is(index, keyword);
     }
 
+    /** Returns whether the token at {@code index} exists and is one of the keywords or symbols. */
+    public boolean isAny(int index, String... keywords) {
+        for (String keyword : keywords) {
+            if (is(index, keyword)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns whether any token is one of the keywords or symbols. */
+    public boolean hasAny(String... keywords) {
+        for (int i = 0, size = size(); i < size; i++) {
+            if (isAny(i, keywords)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns whether any token has the given kind. */
     public boolean has(TokenKind kind) {
         for (int i = 0, size = size(); i < size; i++) {

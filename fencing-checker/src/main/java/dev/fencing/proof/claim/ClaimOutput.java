@@ -4,7 +4,6 @@ import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.Query;
 import dev.fencing.table.ClaimTable;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** What a claim statement returns. */
 public enum ClaimOutput {
@@ -14,8 +13,7 @@ public enum ClaimOutput {
     ANY_ROWS;
 
     public static ClaimOutput of(Tokens statement, ClaimTable table) {
-        if (!statement.is(0, "SELECT")
-                && statement.list().stream().noneMatch(token -> token.is("RETURNING") || token.is("OUTPUT"))) {
+        if (!statement.is(0, "SELECT") && !statement.hasAny("RETURNING", "OUTPUT")) {
             return COUNT;
         }
         // The query after WITH sees the table as it was before the claim.
@@ -35,7 +33,7 @@ public enum ClaimOutput {
                 .anyMatch(at -> {
                     int before = Math.max(0, statement.is(at - 1, ".") ? at - 3 : at - 1);
                     return (statement.is(before, "THEN") || statement.is(before, "ELSE"))
-                            && Stream.of("WHEN", "ELSE", "END").anyMatch(word -> statement.is(at + 1, word));
+                            && statement.isAny(at + 1, "WHEN", "ELSE", "END");
                 });
     }
 }

@@ -244,7 +244,7 @@ final class LockedRows {
         if (!lock.found()
                 || source.isEmpty()
                 || !lock.select().tail().is(0, "FOR")
-                || lock.query().list().stream().anyMatch(token -> token.is("LIMIT"))) {
+                || lock.query().hasAny("LIMIT")) {
             return false;
         }
         List<Equality> keys = Equality.in(List.of(lock.select().where()), scopeOf(source.get())).stream()

@@ -69,8 +69,8 @@ record RelativeTime(Base base, boolean mayBeEarlier, boolean mayBeLater, boolean
 
     /** Whether a duration is written with 0 as its only number, as in {@code INTERVAL '0 seconds'}. */
     static boolean isZero(Tokens duration) {
-        return duration.list().stream()
-                        .noneMatch(token -> token.kind() == TokenKind.PARAMETER || token.kind() == TokenKind.HOLE)
+        return !duration.has(TokenKind.PARAMETER)
+                && !duration.has(TokenKind.HOLE)
                 && ZERO.matcher(duration.asWritten()).matches();
     }
 

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Finds the queries that a stored routine runs before a write in the same transaction, such as {@code SELECT id INTO
@@ -79,10 +78,7 @@ public final class RoutineLocks {
         if (code.is(i, "COMMIT") || code.is(i, "ROLLBACK")) {
             return !code.is(find(code, i, ";") + 1, "RETURN");
         }
-        return code.is(i, "CALL")
-                || code.is(i, "EXEC")
-                || code.is(i, "EXECUTE")
-                || code.is(i, "PROCEDURE")
+        return code.isAny(i, "CALL", "EXEC", "EXECUTE", "PROCEDURE")
                 || (code.is(i, "EXCEPTION") && code.is(i + 1, "WHEN"));
     }
 
@@ -93,8 +89,8 @@ public final class RoutineLocks {
         int end = loop ? find(before, start, "LOOP") : find(before, start, ";");
         if (end == before.size()
                 || !(loop
-                        || Stream.of(";", "BEGIN", "THEN", "ELSE", "LOOP", "DO", "TRAN", "TRANSACTION")
-                                .anyMatch(word -> before.is(start - 1, word)))) {
+                        || before.isAny(
+                                start - 1, ";", "BEGIN", "THEN", "ELSE", "LOOP", "DO", "TRAN", "TRANSACTION"))) {
             return Optional.empty();
         }
         List<Token> targets = new ArrayList<>(loop ? List.of(before.get(lead - 1)) : List.of());
@@ -156,10 +152,8 @@ public final class RoutineLocks {
      */
     static int find(Tokens code, int from, String... words) {
         for (int i = from; i < code.size(); i++) {
-            for (String word : words) {
-                if (code.is(i, word)) {
-                    return i;
-                }
+            if (code.isAny(i, words)) {
+                return i;
             }
         }
         return code.size();

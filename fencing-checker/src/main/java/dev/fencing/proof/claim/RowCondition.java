@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Determines the {@link RowState states} in which a claim table's row can satisfy a SQL condition. A part of the
@@ -301,7 +300,7 @@ final class RowCondition {
     private boolean isStatus(Tokens expression) {
         Tokens value = StatusValue.withoutCast(expression);
         // CONCAT(status, '') keeps a planner from using an index, and may turn NULL into a value as well.
-        boolean defaulted = Stream.of("COALESCE", "IFNULL", "NVL", "ISNULL").anyMatch(name -> value.is(0, name))
+        boolean defaulted = value.isAny(0, "COALESCE", "IFNULL", "NVL", "ISNULL")
                 || (value.is(0, "CONCAT")
                         && value.size() == 6
                         && StatusValue.literal(value.part(4, 5)).equals(Optional.of("")));

@@ -87,7 +87,7 @@ public record RowKeys(
                     .findFirst();
             if (test.isPresent()) {
                 values.put(test.get().column(), valuesIn(test.get().value(), statement));
-                isList |= part.list().stream().anyMatch(token -> token.is("IN") || token.is("ANY") || token.is("SOME"));
+                isList |= part.hasAny("IN", "ANY", "SOME");
             } else {
                 // Each statement has its own alias for the table.
                 conditions.add(IntStream.range(0, part.size())
@@ -125,7 +125,7 @@ public record RowKeys(
     }
 
     private static boolean isPlain(Tokens value) {
-        return value.list().stream().noneMatch(token -> token.is("SELECT") || token.is("OR") || token.is("||"));
+        return !value.hasAny("SELECT", "OR", "||");
     }
 
     /** Without a declared key, any column may be one that does not describe the claim. */

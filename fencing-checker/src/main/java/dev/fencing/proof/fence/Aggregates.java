@@ -23,7 +23,7 @@ final class Aggregates {
     static boolean mayReturnRowWithoutInput(Select select) {
         Tokens tail = select.tail();
         if (tail.is(0, "GROUP")) {
-            return select.clauses().get(0).list().stream().anyMatch(token -> token.is("(") || token.is("ROLLUP"));
+            return select.clauses().get(0).hasAny("(", "ROLLUP");
         }
         if (tail.is(0, "HAVING") || select.values().stream().anyMatch(Aggregates::callsStandard)) {
             return true;

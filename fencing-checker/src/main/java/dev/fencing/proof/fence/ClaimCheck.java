@@ -248,8 +248,7 @@ public final class ClaimCheck {
                 || comparison.operator() != BooleanExpression.Operator.EQUAL) {
             return false;
         }
-        if (Stream.of("ANY", "SOME", "ALL")
-                .anyMatch(quantifier -> comparison.right().is(0, quantifier))) {
+        if (comparison.right().isAny(0, "ANY", "SOME", "ALL")) {
             return false;
         }
         List<Term.Column> columns = Stream.of(comparison.left(), comparison.right())

@@ -109,7 +109,7 @@ final class CounterRules {
                 }
                 if (code.is(0, "DROP")) {
                     add(step, counter, "drops");
-                } else if (replaces || (code.is(0, "ALTER") && has(item, "RESTART"))) {
+                } else if (replaces || (code.is(0, "ALTER") && part.hasAny("RESTART"))) {
                     add(step, counter, "restarts");
                 } else if (code.is(0, "ALTER") && countsDown(item)) {
                     add(step, counter, "sets back");
@@ -140,10 +140,6 @@ final class CounterRules {
     private static boolean countsDown(TokenCursor options) {
         return IntStream.range(0, options.size())
                 .anyMatch(i -> options.is(i, "INCREMENT") && (options.is(i + 1, "-") || options.is(i + 2, "-")));
-    }
-
-    private static boolean has(TokenCursor code, String keyword) {
-        return IntStream.range(0, code.size()).anyMatch(i -> code.is(i, keyword));
     }
 
     private static Optional<TableName> name(TokenCursor code) {

@@ -72,7 +72,7 @@ public final class SqlForms {
         if (parts.stream().anyMatch(part -> testsState(part, assignments, constantIsKey))) {
             return Form.CONDITIONAL;
         }
-        return condition.parts().stream().anyMatch(part -> part.has(TokenKind.HOLE) && !hasWord(part, "IN"))
+        return condition.parts().stream().anyMatch(part -> part.has(TokenKind.HOLE) && !part.hasAny("IN"))
                 ? Form.UNKNOWN
                 : byKey;
     }
@@ -97,7 +97,7 @@ public final class SqlForms {
     }
 
     private static boolean readsState(Tokens part, List<Assignment> assignments) {
-        return hasWord(part, "SELECT")
+        return part.hasAny("SELECT")
                 || part.list().stream()
                         .filter(Token::isName)
                         .anyMatch(name -> assignments.stream()
@@ -110,9 +110,5 @@ public final class SqlForms {
 
     private static boolean hasName(Tokens part) {
         return part.list().stream().anyMatch(Token::isName);
-    }
-
-    private static boolean hasWord(Tokens part, String word) {
-        return part.list().stream().anyMatch(token -> token.is(word));
     }
 }

@@ -104,7 +104,7 @@ public record StatementRole(
                         : Optional.empty(),
                 result instanceof JobRowCheck.Flawed flawed ? Optional.of(flawed.why()) : Optional.empty(),
                 isQuery,
-                isQuery || tokens.list().stream().anyMatch(token -> token.is("RETURNING") || token.is("OUTPUT")),
+                isQuery || tokens.hasAny("RETURNING", "OUTPUT"),
                 !Commits.areRuledOut(sql),
                 namesClaims && (!isQuery || isLocked || TableReads.locksRows(sql)),
                 writes.stream()

@@ -84,11 +84,7 @@ final class StoredRoutines {
 
     private static boolean mayBeCall(Tokens tokens, int index) {
         return tokens.get(index).isName()
-                && (tokens.is(index + 1, "(")
-                        || tokens.is(index - 1, "CALL")
-                        || tokens.is(index - 1, "EXEC")
-                        || tokens.is(index - 1, "EXECUTE")
-                        || tokens.is(index - 1, "."));
+                && (tokens.is(index + 1, "(") || tokens.isAny(index - 1, "CALL", "EXEC", "EXECUTE", "."));
     }
 
     /**

@@ -180,7 +180,7 @@ final class WriteChecker {
             Step step, Write.ToTable write, TableName truncated, Schema schema, Predicate<DeclaredTable> isProtected) {
         boolean cascades = write instanceof Write.NeverFenced never
                 && never.kind().equals("TRUNCATE")
-                && write.at().list().stream().anyMatch(token -> token.is("CASCADE"));
+                && write.at().hasAny("CASCADE");
         if (!cascades) {
             return List.of();
         }

@@ -56,24 +56,16 @@ final class StatementForms {
             return at.is(1, "BULK") || (isInsert(rest) && !EnglishPhrases.occurIn(rest));
         }
         if (at.is(0, "MERGE")) {
-            return (has(rest, "USING") && (has(rest, "ON") || hasHole(rest)))
-                    || has(rest, "KEY")
-                    || has(rest, "VALUES")
-                    || has(rest, "SELECT");
+            return (rest.hasAny("USING") && (rest.hasAny("ON") || rest.has(TokenKind.HOLE)))
+                    || rest.hasAny("KEY", "VALUES", "SELECT");
         }
         if (at.is(0, "TRUNCATE")) {
             return rest.isEmpty()
-                    || rest.is(0, ",")
-                    || rest.is(0, ";")
-                    || has(rest, "IDENTITY")
-                    || has(rest, "CASCADE")
-                    || has(rest, "RESTRICT")
-                    || has(rest, "PARTITIONS")
-                    || has(rest, "STORAGE");
+                    || rest.isAny(0, ",", ";")
+                    || rest.hasAny("IDENTITY", "CASCADE", "RESTRICT", "PARTITIONS", "STORAGE");
         }
         if (at.is(0, "COPY")) {
-            return rest.list().stream()
-                    .anyMatch(token -> token.kind() == TokenKind.STRING || token.is("STDIN") || token.is("PROGRAM"));
+            return rest.has(TokenKind.STRING) || rest.hasAny("STDIN", "PROGRAM");
         }
         return true;
     }
@@ -146,13 +138,8 @@ final class StatementForms {
                 at.size() > 1 && !EnglishPhrases.mayBeEnglish(at.get(0)) && EnglishPhrases.mayBeEnglish(at.get(1));
         return rest.isEmpty()
                 || onlyVerbIsUpperCase
-                || has(rest, "WHERE")
-                || has(rest, "ON")
-                || has(rest, "USING")
-                || has(rest, "OUTPUT")
-                || has(rest, "RETURNING")
-                || rest.is(0, ";")
-                || rest.is(0, ")");
+                || rest.hasAny("WHERE", "ON", "USING", "OUTPUT", "RETURNING")
+                || rest.isAny(0, ";", ")");
     }
 
     private static boolean isDelete(Tokens rest) {
@@ -163,16 +150,10 @@ final class StatementForms {
     }
 
     private static boolean isEndOrClause(Tokens rest, int index) {
-        if (index >= rest.size()) {
-            return true;
-        }
-        Token token = rest.get(index);
-        for (String word : AFTER_DELETE_TARGET) {
-            if (token.is(word)) {
-                return true;
-            }
-        }
-        return (token.is("NOT") && rest.is(index + 1, "INDEXED")) || (token.is("FOR") && rest.is(index + 1, "PORTION"));
+        return index >= rest.size()
+                || rest.isAny(index, AFTER_DELETE_TARGET)
+                || (rest.is(index, "NOT") && rest.is(index + 1, "INDEXED"))
+                || (rest.is(index, "FOR") && rest.is(index + 1, "PORTION"));
     }
 
     /** Whether a token is punctuation that could end a sentence. */
@@ -197,26 +178,12 @@ final class StatementForms {
 
     private static boolean isInsert(Tokens rest) {
         return (rest.is(0, "(") && !EnglishPhrases.occurInExpression(inParentheses(rest)))
-                || has(rest, "VALUES")
-                || has(rest, "SELECT")
-                || has(rest, "SET")
-                || has(rest, "TABLE")
-                || has(rest, "EXEC")
-                || has(rest, "EXECUTE")
-                || has(rest, "DEFAULT");
+                || rest.hasAny("VALUES", "SELECT", "SET", "TABLE", "EXEC", "EXECUTE", "DEFAULT");
     }
 
     /** Returns the tokens inside the leading parenthesis, or all that follow it if it is never closed. */
     private static Tokens inParentheses(Tokens list) {
         int close = TokenCursor.of(list).closing(0);
         return list.part(1, close < 0 ? list.size() : close);
-    }
-
-    private static boolean has(Tokens tokens, String keyword) {
-        return tokens.list().stream().anyMatch(token -> token.is(keyword));
-    }
-
-    private static boolean hasHole(Tokens tokens) {
-        return tokens.list().stream().anyMatch(token -> token.kind() == TokenKind.HOLE);
     }
 }

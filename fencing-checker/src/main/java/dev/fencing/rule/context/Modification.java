@@ -65,18 +65,18 @@ public record Modification(Kind kind, Set<String> columns, boolean ofKey) {
     }
 
     private static List<Modification> byVerb(Write.ToTable write) {
-        if (startsWith(write, "TRUNCATE")) {
+        if (write.at().is(0, "TRUNCATE")) {
             return List.of(TRUNCATE);
-        } else if (startsWith(write, "DELETE")) {
+        } else if (write.at().is(0, "DELETE")) {
             return List.of(DELETE);
-        } else if (startsWith(write, "ALTER", "CREATE", "SELECT")) {
+        } else if (write.at().isAny(0, "ALTER", "CREATE", "SELECT")) {
             return List.of();
         }
         // REPLACE deletes the row that it replaces.
-        boolean replaces = write.at().list().stream().anyMatch(token -> token.is("REPLACE") || token.is("DELETE"));
-        Stream<Modification> own = startsWith(write, "UPDATE")
+        boolean replaces = write.at().hasAny("REPLACE", "DELETE");
+        Stream<Modification> own = write.at().is(0, "UPDATE")
                 ? Stream.of(ANY_UPDATE)
-                : startsWith(write, "COPY", "LOAD", "BULK", "REPLACE")
+                : write.at().isAny(0, "COPY", "LOAD", "BULK", "REPLACE")
                         ? Stream.of(INSERT)
                         : Stream.of(INSERT, ANY_UPDATE);
         return Stream.concat(own, replaces ? Stream.of(DELETE) : Stream.empty()).toList();
@@ -99,9 +99,5 @@ public record Modification(Kind kind, Set<String> columns, boolean ofKey) {
         return isOpen
                 ? ANY_UPDATE
                 : update(assignments.stream().map(Assignment::column).toList(), true);
-    }
-
-    private static boolean startsWith(Write write, String... verbs) {
-        return Stream.of(verbs).anyMatch(verb -> write.at().is(0, verb));
     }
 }

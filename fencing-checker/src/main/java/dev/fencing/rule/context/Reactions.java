@@ -141,7 +141,7 @@ record Reactions(DeclaredTables tables, TableResolver resolver, Schema schema) {
     private static boolean endsHead(Tokens tokens, int at, boolean isRule) {
         return isRule
                 ? tokens.is(at, "TO")
-                : Stream.of("EACH", "BEGIN", "DECLARE").anyMatch(word -> tokens.is(at, word))
+                : tokens.isAny(at, "EACH", "BEGIN", "DECLARE")
                         || (tokens.is(at, "AS") && !tokens.is(at - 1, "EXECUTE"));
     }
 

@@ -59,7 +59,7 @@ public record SeenUpdate(
     }
 
     public boolean returnsRow() {
-        return statement.list().stream().anyMatch(token -> token.is("RETURNING"));
+        return statement.hasAny("RETURNING");
     }
 
     private static List<Assignment> inserted(Write write) {

@@ -117,7 +117,7 @@ final class ClaimFixes {
         Tokens tokens = whole.tokens();
         int end = first;
         boolean returnsEpoch = false;
-        while (end < tokens.size() && !whole.isAny(end, "INTO", "FROM", "WHERE", ";")) {
+        while (end < tokens.size() && !tokens.isAny(end, "INTO", "FROM", "WHERE", ";")) {
             boolean star = tokens.is(end, "*") && (tokens.is(end - 1, ".") || end == first);
             returnsEpoch |= star || whole.isNamed(end, clauses.epochColumn());
             end = whole.next(end);

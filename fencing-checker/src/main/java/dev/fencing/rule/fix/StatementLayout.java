@@ -7,7 +7,6 @@ import dev.fencing.sql.syntax.TokenCursor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Locates the clauses and tokens of one statement, so that a fix can insert text at the right offsets. */
 final class StatementLayout {
@@ -80,17 +79,13 @@ final class StatementLayout {
         return indexes;
     }
 
-    boolean isAny(int index, String... words) {
-        return Stream.of(words).anyMatch(word -> statement.is(index, word));
-    }
-
     /**
      * Whether one of the words occurs outside parentheses, from token index {@code from} up to but excluding
      * {@code to}.
      */
     boolean has(int from, int to, String... words) {
         for (int i = from; i < to; i = next(i)) {
-            if (isAny(i, words)) {
+            if (statement.isAny(i, words)) {
                 return true;
             }
         }
@@ -128,13 +123,10 @@ final class StatementLayout {
     }
 
     boolean isNamed(int index, String name) {
-        return index >= 0
-                && index < statement.size()
-                && statement.get(index).isName()
-                && statement.get(index).value().equalsIgnoreCase(name);
+        return cursor.isName(index) && statement.get(index).value().equalsIgnoreCase(name);
     }
 
     boolean isParameter(int index) {
-        return index >= 0 && index < statement.size() && statement.get(index).kind() == TokenKind.PARAMETER;
+        return cursor.isKind(index, TokenKind.PARAMETER);
     }
 }

@@ -92,9 +92,7 @@ public final class ClaimWrites {
 
     /** Whether the condition has a subquery without {@code FOR UPDATE} or SQL Server's {@code UPDLOCK} hint. */
     static boolean hasUnlockedQuery(Write write) {
-        return condition(write).stream()
-                .anyMatch(part -> part.list().stream().anyMatch(token -> token.is("SELECT"))
-                        && part.list().stream().noneMatch(token -> token.is("UPDATE") || token.is("UPDLOCK")));
+        return condition(write).stream().anyMatch(part -> part.hasAny("SELECT") && !part.hasAny("UPDATE", "UPDLOCK"));
     }
 
     /**
@@ -102,8 +100,7 @@ public final class ClaimWrites {
      * may then be meant to finish a job rather than to claim it.
      */
     static boolean mayEndClaim(ClaimTable table, Write write) {
-        return assignedValues(write, table.statusColumn())
-                .anyMatch(value -> value.list().stream().noneMatch(token -> token.kind() == TokenKind.STRING));
+        return assignedValues(write, table.statusColumn()).anyMatch(value -> !value.has(TokenKind.STRING));
     }
 
     static boolean setsNumericStatus(ClaimTable table, Write write) {

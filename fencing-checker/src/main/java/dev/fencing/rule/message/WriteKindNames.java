@@ -1,7 +1,6 @@
 package dev.fencing.rule.message;
 
 import dev.fencing.write.Write;
-import java.util.stream.Stream;
 
 /** The names of the statement kinds in messages and reports. */
 public final class WriteKindNames {
@@ -11,8 +10,7 @@ public final class WriteKindNames {
     /** Whether the write is DDL, which fires no row trigger and commits implicitly on MySQL, Oracle and H2. */
     public static boolean isDdl(Write.ToTable write) {
         return (write instanceof Write.NeverFenced || write instanceof Write.Unreadable)
-                && Stream.of("TRUNCATE", "ALTER", "CREATE", "FLASHBACK")
-                        .anyMatch(verb -> write.at().is(0, verb));
+                && write.at().isAny(0, "TRUNCATE", "ALTER", "CREATE", "FLASHBACK");
     }
 
     public static String of(Write.ToTable write) {

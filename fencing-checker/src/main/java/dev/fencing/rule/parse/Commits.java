@@ -3,7 +3,6 @@ package dev.fencing.rule.parse;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.script.Statement;
 import java.util.Locale;
-import java.util.stream.Stream;
 
 /** Recognises the statements that may commit the current transaction. */
 public final class Commits {
@@ -20,10 +19,9 @@ public final class Commits {
                 && sql.statements().stream()
                         .map(Statement::tokens)
                         .allMatch(statement -> !mayCommit(statement)
-                                && Stream.of(
-                                                "SELECT", "WITH", "(", "FROM", "VALUES", "INSERT", "UPDATE", "DELETE",
-                                                "MERGE", "REPLACE", "SET", "SHOW", "NOTIFY")
-                                        .anyMatch(verb -> statement.is(0, verb)));
+                                && statement.isAny(
+                                        0, "SELECT", "WITH", "(", "FROM", "VALUES", "INSERT", "UPDATE", "DELETE",
+                                        "MERGE", "REPLACE", "SET", "SHOW", "NOTIFY"));
     }
 
     /**
@@ -31,11 +29,10 @@ public final class Commits {
      * BEGIN, START TRANSACTION, setting {@code autocommit}, and DDL other than for temporary tables.
      */
     private static boolean mayCommit(Tokens statement) {
-        boolean control = Stream.of("COMMIT", "END", "START").anyMatch(verb -> statement.is(0, verb))
-                || (statement.is(0, "BEGIN") && statement.size() <= 2);
-        boolean ddl = Stream.of("CREATE", "ALTER", "DROP", "RENAME").anyMatch(verb -> statement.is(0, verb))
-                && !statement.is(1, "TEMPORARY")
-                && !statement.is(1, "TEMP");
+        boolean control =
+                statement.isAny(0, "COMMIT", "END", "START") || (statement.is(0, "BEGIN") && statement.size() <= 2);
+        boolean ddl =
+                statement.isAny(0, "CREATE", "ALTER", "DROP", "RENAME") && !statement.isAny(1, "TEMPORARY", "TEMP");
         boolean setsAutoCommit = statement.is(0, "SET")
                 && statement.asWritten().toLowerCase(Locale.ROOT).contains("autocommit");
         return control || ddl || setsAutoCommit;

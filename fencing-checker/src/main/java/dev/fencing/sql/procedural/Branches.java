@@ -149,11 +149,7 @@ public final class Branches {
     private boolean isValue(int i) {
         return i > 0
                 && (code.is(i - 1, "SELECT")
-                        || (code.get(i - 1).kind() == TokenKind.SYMBOL
-                                && !code.is(i - 1, ";")
-                                && !code.is(i - 1, ")")
-                                && !code.is(i - 1, ">>")
-                                && !code.is(i - 1, ":")));
+                        || (code.get(i - 1).kind() == TokenKind.SYMBOL && !code.isAny(i - 1, ";", ")", ">>", ":")));
     }
 
     /**

@@ -270,10 +270,7 @@ final class VariableParser {
     }
 
     private boolean isInsert(int into) {
-        return code.is(into - 1, "INSERT")
-                || code.is(into - 1, "MERGE")
-                || code.is(into - 1, "REPLACE")
-                || code.is(into - 1, "IGNORE");
+        return code.isAny(into - 1, "INSERT", "MERGE", "REPLACE", "IGNORE");
     }
 
     /**

@@ -67,11 +67,8 @@ final class ColumnSubstitution {
      */
     private static boolean isColumn(Tokens expression, int from, int end) {
         return expression.get(end - 1).isName()
-                && !expression.is(end, "(")
-                && !expression.is(end, ".")
-                && !expression.is(from - 1, ".")
-                && !expression.is(from - 1, "::")
-                && !expression.is(from - 1, "AS");
+                && !expression.isAny(end, "(", ".")
+                && !expression.isAny(from - 1, ".", "::", "AS");
     }
 
     private static Optional<Tokens> value(Token column, TableReference table, int row) {

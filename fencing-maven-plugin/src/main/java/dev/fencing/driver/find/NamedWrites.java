@@ -178,8 +178,7 @@ final class NamedWrites {
                         .filter(mentions)
                         .forEach(source -> parse(source).forEachStep(step -> {
                             Tokens tokens = step.statement().tokens();
-                            if (Stream.of("DROP", "GRANT", "REVOKE", "COMMENT", "ALTER")
-                                            .noneMatch(verb -> tokens.is(0, verb))
+                            if (!tokens.isAny(0, "DROP", "GRANT", "REVOKE", "COMMENT", "ALTER")
                                     && word.matcher(tokens.asWritten()).find()) {
                                 routines(step)
                                         .map(each -> new Name(Kind.ROUTINE, each))
