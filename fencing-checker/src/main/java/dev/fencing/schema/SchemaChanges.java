@@ -242,11 +242,7 @@ public final class SchemaChanges {
 
     /** Returns the end of a change: the next semicolon or the start of the next change. */
     private static int endOf(TokenCursor code, int from) {
-        int end = from;
-        while (end < code.size() && !code.is(end, ";") && objectAt(code.tokens(), end) < 0) {
-            end = code.next(end);
-        }
-        return end;
+        return code.findFirst(from, code.size(), i -> code.is(i, ";") || objectAt(code.tokens(), i) >= 0);
     }
 
     /**

@@ -108,12 +108,11 @@ final class ViewParser {
 
     private static boolean hasOnlyUnionAll(Query query) {
         TokenCursor code = TokenCursor.of(query.tokens());
-        for (int i = 0; i < code.size(); i = code.next(i)) {
-            if (Keywords.isSetOperator(code, i) && !(code.is(i, "UNION") && code.is(i + 1, "ALL"))) {
-                return false;
-            }
-        }
-        return true;
+        int other = code.findFirst(
+                0,
+                code.size(),
+                i -> Keywords.isSetOperator(code, i) && !(code.is(i, "UNION") && code.is(i + 1, "ALL")));
+        return other == code.size();
     }
 
     private static ViewQuery branch(Optional<List<String>> names, Select select) {

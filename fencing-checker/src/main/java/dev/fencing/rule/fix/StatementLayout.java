@@ -84,12 +84,7 @@ final class StatementLayout {
      * {@code to}.
      */
     boolean has(int from, int to, String... words) {
-        for (int i = from; i < to; i = next(i)) {
-            if (statement.isAny(i, words)) {
-                return true;
-            }
-        }
-        return false;
+        return cursor.findFirst(from, to, i -> statement.isAny(i, words)) < to;
     }
 
     /**

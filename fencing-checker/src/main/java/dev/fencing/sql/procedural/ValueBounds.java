@@ -36,11 +36,8 @@ final class ValueBounds {
 
     /** Returns the index of the first token after the assigned value that starts at index {@code from}. */
     static int end(TokenCursor code, int from) {
-        int i = from;
-        while (i < code.size() && !code.isAny(i, ";", ",", ")") && (i == from || !startsClause(code, i))) {
-            i = code.next(i);
-        }
-        return Math.min(i, code.size());
+        return code.findFirst(
+                from, code.size(), i -> code.isAny(i, ";", ",", ")") || (i > from && startsClause(code, i)));
     }
 
     /**

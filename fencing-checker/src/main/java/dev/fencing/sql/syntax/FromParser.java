@@ -37,9 +37,7 @@ final class FromParser {
 
     private void skipUnknown() {
         int start = at;
-        while (at < code.size() && separator(at).isEmpty()) {
-            at = code.next(at);
-        }
+        at = code.findFirst(start, code.size(), i -> separator(i).isPresent());
         Tokens unknown = code.part(start, at);
         Join none = new Join(Join.Type.NONE, Optional.empty(), List.of());
         sources.add(new TableSource(

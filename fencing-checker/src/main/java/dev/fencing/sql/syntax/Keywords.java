@@ -37,12 +37,8 @@ public final class Keywords {
      * Returns {@code to} if no clause follows.
      */
     public static int endOfCondition(TokenCursor code, int from, int to) {
-        for (int i = code.next(from); i < to; i = code.next(i)) {
-            if (startsClause(code, i) || (code.is(i, "WITH") && code.closing(i + 1) > 0)) {
-                return i;
-            }
-        }
-        return to;
+        return code.findFirst(
+                code.next(from), to, i -> startsClause(code, i) || (code.is(i, "WITH") && code.closing(i + 1) > 0));
     }
 
     /**
@@ -50,11 +46,7 @@ public final class Keywords {
      * {@code to} if there is none. The keyword FROM does not count.
      */
     public static int nextClause(TokenCursor code, int from, int to) {
-        int i = from;
-        while (i < to && !startsClause(code, i)) {
-            i = code.next(i);
-        }
-        return Math.min(i, to);
+        return code.findFirst(from, to, i -> startsClause(code, i));
     }
 
     /**

@@ -37,11 +37,7 @@ final class QueryParser {
     }
 
     private static int nextSetOperator(TokenCursor code, int from, int to) {
-        int i = from;
-        while (i < to && !Keywords.isSetOperator(code, i)) {
-            i = code.next(i);
-        }
-        return Math.min(i, to);
+        return code.findFirst(from, to, i -> Keywords.isSetOperator(code, i));
     }
 
     private static void addBranches(TokenCursor code, Range branch, List<Select> into) {

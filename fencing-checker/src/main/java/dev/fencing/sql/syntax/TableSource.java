@@ -87,11 +87,8 @@ public record TableSource(
      */
     public boolean mayReadOldVersions() {
         TokenCursor code = TokenCursor.of(tokens);
-        for (int i = 0; i < code.size(); i = code.next(i)) {
-            if (code.is(i, "FOR") && !code.isAny(i + 1, "JOIN", "ORDER", "GROUP")) {
-                return true;
-            }
-        }
-        return false;
+        int clause =
+                code.findFirst(0, code.size(), i -> code.is(i, "FOR") && !code.isAny(i + 1, "JOIN", "ORDER", "GROUP"));
+        return clause < code.size();
     }
 }

@@ -10,6 +10,7 @@ import dev.fencing.sql.dialect.Dialects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -184,6 +185,16 @@ public final class TokenCursor {
     public int find(int from, int to, String... keywords) {
         for (int i = from; i < to; i = next(i)) {
             if (isAny(i, keywords) && (mayBeKeyword(i) || isKind(i, TokenKind.SYMBOL))) {
+                return i;
+            }
+        }
+        return to;
+    }
+
+    /** Like {@link #find}, for the first index that passes a test. */
+    public int findFirst(int from, int to, IntPredicate test) {
+        for (int i = from; i < to; i = next(i)) {
+            if (test.test(i)) {
                 return i;
             }
         }

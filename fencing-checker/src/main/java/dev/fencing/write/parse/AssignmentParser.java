@@ -28,10 +28,7 @@ final class AssignmentParser {
     private static void parseAssignment(TokenCursor code, int from, int to, List<Assignment> into) {
         int equals = equalsSign(code, from, to);
         if (equals < 0) {
-            int write = from;
-            while (write < to && !isPartialWrite(code, write)) {
-                write = code.next(write);
-            }
+            int write = code.findFirst(from, to, i -> isPartialWrite(code, i));
             if (write < to) {
                 boolean qualified = write - 4 >= from && code.is(write - 3, ".");
                 Optional<String> qualifier = qualified ? Optional.of(code.lowerCase(write - 4)) : Optional.empty();
@@ -74,11 +71,9 @@ final class AssignmentParser {
     private static void parseColumn(TokenCursor code, int name, int value, int to, int equals, List<Assignment> into) {
         Optional<String> qualifier = Optional.empty();
         int column = name;
-        int last = name;
-        while (code.is(last + 1, ".") && code.isName(last + 2)) {
-            qualifier = Optional.of(code.lowerCase(last));
-            last += 2;
-            column = last;
+        while (code.is(column + 1, ".") && code.isName(column + 2)) {
+            qualifier = Optional.of(code.lowerCase(column));
+            column += 2;
         }
         boolean hasName = code.isName(column) || code.isKind(column, TokenKind.STRING);
         // In SET tags[1] = x or SET quantity += x, the column's new value is not simply x, so leave it unknown.
@@ -121,12 +116,8 @@ final class AssignmentParser {
     }
 
     private static int equalsSign(TokenCursor code, int from, int to) {
-        for (int i = from; i < to; i = code.next(i)) {
-            if (code.is(i, "=") || code.is(i, ":=") || isCompoundOperator(code, i)) {
-                return i;
-            }
-        }
-        return -1;
+        int sign = code.findFirst(from, to, i -> code.is(i, "=") || code.is(i, ":=") || isCompoundOperator(code, i));
+        return sign < to ? sign : -1;
     }
 
     private static boolean isCompoundOperator(TokenCursor code, int i) {

@@ -140,8 +140,7 @@ final class InsertParser {
      * {@code to}.
      */
     private int endOfAssignments(int from, int to) {
-        int as = code.indexOf(from, to, "AS");
-        return as < 0 ? to : as;
+        return code.find(from, to, "AS");
     }
 
     /**
@@ -149,13 +148,11 @@ final class InsertParser {
      * join in that query is skipped.
      */
     private int endOfSource(int from) {
-        for (int i = from; i < end; i = code.next(i)) {
-            if ((code.is(i, "ON") && code.isAny(i + 1, "CONFLICT", "DUPLICATE"))
-                    || code.isAny(i, "RETURNING", "LOG", "OPTION")) {
-                return i;
-            }
-        }
-        return end;
+        return code.findFirst(
+                from,
+                end,
+                i -> (code.is(i, "ON") && code.isAny(i + 1, "CONFLICT", "DUPLICATE"))
+                        || code.isAny(i, "RETURNING", "LOG", "OPTION"));
     }
 
     private int afterHints(int from) {

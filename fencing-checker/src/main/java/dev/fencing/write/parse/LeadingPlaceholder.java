@@ -81,8 +81,7 @@ final class LeadingPlaceholder {
     }
 
     private int tablesEnd(int from) {
-        int where = code.indexOf(from, end, "WHERE");
-        return where < 0 ? end : where;
+        return code.find(from, end, "WHERE");
     }
 
     /** Whether a placeholder qualifies a column, as in {@code ${table}.id}, and therefore names a table. */

@@ -135,13 +135,8 @@ final class MergeParser {
     }
 
     private int nextWhen(int then) {
-        for (int i = then; i < end; i = code.next(i)) {
-            if (code.is(i, "WHEN")
-                    && (code.is(i + 1, "MATCHED") || (code.is(i + 1, "NOT") && code.is(i + 2, "MATCHED")))) {
-                return i;
-            }
-        }
-        return end;
+        return code.findFirst(
+                then, end, i -> code.is(i, "WHEN") && code.is(code.is(i + 1, "NOT") ? i + 2 : i + 1, "MATCHED"));
     }
 
     /**

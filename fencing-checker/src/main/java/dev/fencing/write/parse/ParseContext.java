@@ -283,10 +283,7 @@ final class ParseContext {
         if (verb > lastUnclosed) {
             return false;
         }
-        int open = verb;
-        while (open < end && (!code.is(open, "(") || code.closing(open) > 0)) {
-            open = code.next(open);
-        }
+        int open = code.findFirst(verb, end, i -> code.is(i, "(") && code.closing(i) < 0);
         if (open >= end || hasHole(open, end)) {
             // Either every parenthesis is closed, or a hole (text computed at run time) may supply the missing one.
             return false;

@@ -165,12 +165,8 @@ final class RoutineParser {
      * The AS in a parameter such as {@code @epoch AS bigint} is skipped.
      */
     private int afterAs(int from) {
-        for (int i = from; i < code.size(); i = code.next(i)) {
-            if (code.is(i, "AS") && !code.isKind(i - 1, TokenKind.PARAMETER)) {
-                return i + 1;
-            }
-        }
-        return from;
+        int as = code.findFirst(from, code.size(), i -> code.is(i, "AS") && !code.isKind(i - 1, TokenKind.PARAMETER));
+        return as < code.size() ? as + 1 : from;
     }
 
     private boolean returnsTrigger(int from) {

@@ -47,12 +47,8 @@ final class UpsertClauseParser {
     }
 
     private static int nextClause(TokenCursor code, int from, int to) {
-        for (int i = from; i < to; i = code.next(i)) {
-            if ((code.is(i, "ON") && code.is(i + 1, "CONFLICT")) || code.is(i, "RETURNING")) {
-                return i;
-            }
-        }
-        return to;
+        return code.findFirst(
+                from, to, i -> (code.is(i, "ON") && code.is(i + 1, "CONFLICT")) || code.is(i, "RETURNING"));
     }
 
     private static Write.OnExisting conflict(TokenCursor code, int from, int to) {
