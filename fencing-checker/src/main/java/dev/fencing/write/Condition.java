@@ -18,4 +18,9 @@ public record Condition(List<Tokens> parts) {
     public static Condition none() {
         return new Condition(List.of());
     }
+
+    /** Returns the conditions of an UPDATE or DELETE, such as its WHERE clause. Other writes have none. */
+    public static List<Tokens> partsOf(Write write) {
+        return write instanceof Write.UpdateOrDelete change ? change.condition().parts() : List.of();
+    }
 }

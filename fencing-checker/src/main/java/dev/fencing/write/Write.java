@@ -28,6 +28,14 @@ public sealed interface Write {
         Target target();
     }
 
+    /** A write that selects its rows by a condition. */
+    sealed interface UpdateOrDelete extends ToTable {
+
+        Condition condition();
+
+        List<TableReference> others();
+    }
+
     /**
      * Any form of UPDATE.
      *
@@ -40,11 +48,11 @@ public sealed interface Write {
             List<Assignment> assignments,
             Condition condition,
             List<TableReference> others)
-            implements ToTable {}
+            implements UpdateOrDelete {}
 
     /** Any form of DELETE. */
     record Delete(Tokens at, WriteScope writeScope, Target target, Condition condition, List<TableReference> others)
-            implements ToTable {}
+            implements UpdateOrDelete {}
 
     /**
      * An INSERT, including what it does if the row already exists, such as {@code ON CONFLICT DO UPDATE}.
@@ -197,6 +205,11 @@ public sealed interface Write {
     /** The action of an INSERT when the row already exists. */
     sealed interface OnExisting {
 
+        /** An action that assigns columns of the existing row. */
+        sealed interface Upsert extends OnExisting {
+            List<Assignment> assignments();
+        }
+
         /** The insert fails with a duplicate key. */
         record Fails() implements OnExisting {}
 
@@ -208,7 +221,7 @@ public sealed interface Write {
          *
          * @param incoming the name for the row that could not be inserted, in lower case: {@code excluded}
          */
-        record Updates(String incoming, List<Assignment> assignments, Condition condition) implements OnExisting {}
+        record Updates(String incoming, List<Assignment> assignments, Condition condition) implements Upsert {}
 
         /**
          * MySQL's {@code ON DUPLICATE KEY UPDATE}. It has no WHERE clause, and each assignment sees the values that the
@@ -217,7 +230,7 @@ public sealed interface Write {
          * @param incoming the alias of the row that could not be inserted, if any; {@code VALUES(column)} also refers
          *     to that row
          */
-        record Assigns(Optional<RowAlias> incoming, List<Assignment> assignments) implements OnExisting {}
+        record Assigns(Optional<RowAlias> incoming, List<Assignment> assignments) implements Upsert {}
     }
 
     /** A branch of a MERGE that writes. */

@@ -158,11 +158,8 @@ record NewRow(
 
     private boolean takeoverUsesSequence() {
         List<Assignment> assignments = new ArrayList<>();
-        if (write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Updates updates) {
-            assignments.addAll(updates.assignments());
-        } else if (write instanceof Write.Insert insert
-                && insert.onExisting() instanceof Write.OnExisting.Assigns assigns) {
-            assignments.addAll(assigns.assignments());
+        if (write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Upsert upsert) {
+            assignments.addAll(upsert.assignments());
         } else if (write instanceof Write.Merge merge) {
             merge.branches().stream()
                     .filter(Write.Branch.Updates.class::isInstance)

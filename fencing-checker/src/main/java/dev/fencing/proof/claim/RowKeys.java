@@ -44,11 +44,8 @@ public record RowKeys(
 
     /** {@code statement} is the whole text, in which parameters are counted. */
     public static RowKeys of(Write write, Tokens statement, ClaimTable table) {
-        if (write instanceof Write.Delete delete) {
-            return of(delete.condition().parts(), statement, table);
-        }
-        return write instanceof Write.Update update
-                ? of(update.condition().parts(), statement, table)
+        return write instanceof Write.UpdateOrDelete change
+                ? of(change.condition().parts(), statement, table)
                 : new RowKeys(table, Map.of(ANY_COLUMN, valuesIn(statement, statement)), false, Set.of());
     }
 

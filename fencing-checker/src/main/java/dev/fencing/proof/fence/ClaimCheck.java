@@ -95,11 +95,8 @@ public final class ClaimCheck {
     }
 
     private Result prove() {
-        if (write instanceof Write.Update update) {
-            return any(update.condition().parts().stream().map(this::condition));
-        }
-        if (write instanceof Write.Delete delete) {
-            return any(delete.condition().parts().stream().map(this::condition));
+        if (write instanceof Write.UpdateOrDelete change) {
+            return any(change.condition().parts().stream().map(this::condition));
         }
         // For an INSERT, look for the claim check only in the query that supplies the rows. A condition in ON CONFLICT
         // DO UPDATE … WHERE does not count, because it does not stop new rows from being inserted.
@@ -202,11 +199,9 @@ public final class ClaimCheck {
      */
     private boolean equalsFixedColumn(Tokens condition, Scope job, String column) {
         Scope written = Scope.of(write, job.epoch(), Optional.empty(), List.of(), rules);
-        List<Tokens> own = write instanceof Write.Update update
-                        && update.others().isEmpty()
-                ? update.condition().parts()
-                : write instanceof Write.Delete delete && delete.others().isEmpty()
-                        ? delete.condition().parts()
+        List<Tokens> own =
+                write instanceof Write.UpdateOrDelete change && change.others().isEmpty()
+                        ? change.condition().parts()
                         : List.of();
         Set<String> fixed = own.stream()
                 .flatMap(ClaimCheck::equalities)

@@ -11,6 +11,7 @@ import dev.fencing.sql.syntax.TableSource;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
+import dev.fencing.write.Condition;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
 import java.util.HashMap;
@@ -55,7 +56,7 @@ public final class JobRowCheck {
 
     /** Judges an {@code UPDATE} or {@code DELETE}. */
     public static Result of(Write write, Declarations declarations) {
-        List<Tokens> where = conditionOf(write);
+        List<Tokens> where = Condition.partsOf(write);
         if (!(write instanceof Write.ToTable toTable && toTable.target().name() instanceof Target.Name.Known known)) {
             return new Absent();
         }
@@ -144,12 +145,6 @@ public final class JobRowCheck {
             });
             return new Checked(table, key, hasKey, epoch.token(), returned);
         }
-    }
-
-    static List<Tokens> conditionOf(Write write) {
-        return write instanceof Write.Update update
-                ? update.condition().parts()
-                : write instanceof Write.Delete delete ? delete.condition().parts() : List.of();
     }
 
     /** Returns the values that a condition requires of the columns of the table with this name or alias. */

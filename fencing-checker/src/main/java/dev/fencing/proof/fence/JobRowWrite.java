@@ -8,6 +8,7 @@ import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.BooleanExpression;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
+import dev.fencing.write.Condition;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
 import java.util.List;
@@ -37,7 +38,7 @@ public record JobRowWrite(ClaimTable table, List<Token> key, Rows rows, boolean 
     }
 
     private static JobRowWrite of(Write.ToTable write, ClaimTable table) {
-        List<Tokens> where = JobRowCheck.conditionOf(write);
+        List<Tokens> where = Condition.partsOf(write);
         Map<String, Term> required =
                 JobRowCheck.required(write.target().alias().orElse(table.name().name()), where);
         List<Token> key = table.keyColumns().stream()

@@ -20,7 +20,6 @@ import dev.fencing.rule.context.Protocols;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.fix.FixAdvisor;
 import dev.fencing.rule.message.ClaimMessages;
-import dev.fencing.rule.message.ClaimWrites;
 import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.message.Messages;
 import dev.fencing.rule.message.WriteKindNames;
@@ -35,6 +34,7 @@ import dev.fencing.sql.syntax.Select;
 import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Wording;
+import dev.fencing.write.Condition;
 import dev.fencing.write.Write;
 import dev.fencing.write.WriteScope;
 import java.util.ArrayList;
@@ -99,7 +99,7 @@ final class ClaimRules {
                 : ofStatement;
         ClaimVerdict verdict = ClaimProof.check(write, target, declared.proofRules(), setting);
         Wording wording = declared.wording();
-        boolean isPlain = declared.isTopLevel() && (write instanceof Write.Update || write instanceof Write.Delete);
+        boolean isPlain = declared.isTopLevel() && write instanceof Write.UpdateOrDelete;
         boolean hasNoClaim =
                 isPlain && origin.context().nonJobReason(table.name()).isPresent();
         // A migration runs once, so its own statements are no part of the protocol.
@@ -197,8 +197,7 @@ final class ClaimRules {
     private ClaimSetting withNewJob(Write.ToTable write, ClaimTable table, ClaimSetting setting) {
         if (setting.inClaimMethod()
                 || !(write instanceof Write.Insert insert)
-                || !(insert.onExisting() instanceof Write.OnExisting.Fails
-                        || insert.onExisting() instanceof Write.OnExisting.Keeps)) {
+                || insert.onExisting() instanceof Write.OnExisting.Upsert) {
             return setting;
         }
         List<Token> first = InsertProof.rows(insert.source())
@@ -315,14 +314,13 @@ final class ClaimRules {
      * is required: the table may have only one row, or take all epochs from one shared counter.
      */
     private static boolean omitsKey(Write write, ClaimTable table) {
-        boolean singleTable = (write instanceof Write.Update update
-                        && update.others().isEmpty())
-                || (write instanceof Write.Delete delete && delete.others().isEmpty());
+        boolean singleTable =
+                write instanceof Write.UpdateOrDelete change && change.others().isEmpty();
         // No two claims have the same ticket.
         return singleTable
                 && !table.hasTicket()
                 && table.declaredKey().stream()
-                        .anyMatch(column -> ClaimWrites.condition(write).stream()
+                        .anyMatch(column -> Condition.partsOf(write).stream()
                                 .flatMap(part -> part.list().stream())
                                 .noneMatch(
                                         token -> token.isName() && token.value().equalsIgnoreCase(column)));

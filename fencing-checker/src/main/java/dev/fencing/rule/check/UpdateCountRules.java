@@ -87,9 +87,8 @@ public final class UpdateCountRules {
             return ClaimCheck.of(write, ProofRules.CODE, declarations) instanceof ClaimCheck.Checked;
         }
         if (declarations.fenced(table).isPresent()) {
-            boolean plain = write instanceof Write.Insert insert
-                    && (insert.onExisting() instanceof Write.OnExisting.Fails
-                            || insert.onExisting() instanceof Write.OnExisting.Keeps);
+            boolean plain =
+                    write instanceof Write.Insert insert && !(insert.onExisting() instanceof Write.OnExisting.Upsert);
             return !plain && !(write instanceof Write.NeverFenced) && !(write instanceof Write.Unreadable);
         }
         Optional<ClaimTable> claims = declarations.claim(table);

@@ -49,11 +49,9 @@ public record Modification(Kind kind, Set<String> columns, boolean ofKey) {
         } else if (write instanceof Write.Delete) {
             return List.of(DELETE);
         } else if (write instanceof Write.Insert insert) {
-            return insert.onExisting() instanceof Write.OnExisting.Updates updates
-                    ? List.of(INSERT, assigning(updates.assignments(), write))
-                    : insert.onExisting() instanceof Write.OnExisting.Assigns assigns
-                            ? List.of(INSERT, assigning(assigns.assignments(), write))
-                            : List.of(INSERT);
+            return insert.onExisting() instanceof Write.OnExisting.Upsert upsert
+                    ? List.of(INSERT, assigning(upsert.assignments(), write))
+                    : List.of(INSERT);
         } else if (write instanceof Write.Merge merge) {
             return merge.branches().stream()
                     .map(branch -> branch instanceof Write.Branch.Updates updates

@@ -76,11 +76,8 @@ public record SeenUpdate(
     }
 
     private static List<Assignment> assignments(Write write) {
-        if (write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Updates updates) {
-            return updates.assignments();
-        } else if (write instanceof Write.Insert insert
-                && insert.onExisting() instanceof Write.OnExisting.Assigns assigns) {
-            return assigns.assignments();
+        if (write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Upsert upsert) {
+            return upsert.assignments();
         }
         return write instanceof Write.Update update ? update.assignments() : List.of();
     }

@@ -80,11 +80,8 @@ final class Additions {
                     : Optional.empty();
         }
         String predicate = column + " = " + epochParameter(write, column, origin, wording) + also;
-        if (write instanceof Write.Update update) {
-            return instructions(origin, List.of(toCondition(update.condition(), predicate)));
-        }
-        return write instanceof Write.Delete delete
-                ? instructions(origin, List.of(toCondition(delete.condition(), predicate)))
+        return write instanceof Write.UpdateOrDelete change
+                ? instructions(origin, List.of(toCondition(change.condition(), predicate)))
                 : Optional.empty();
     }
 

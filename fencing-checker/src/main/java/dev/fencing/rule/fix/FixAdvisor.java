@@ -17,6 +17,7 @@ import dev.fencing.table.ClaimTable;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import dev.fencing.table.Wording;
+import dev.fencing.write.Condition;
 import dev.fencing.write.Write;
 import dev.fencing.write.WriteScope;
 import java.util.List;
@@ -97,7 +98,7 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
             return diagnostic;
         }
         EpochClauses clauses = new EpochClauses(StatementLayout.of(write.at()), "", "=", Optional.empty());
-        List<List<Edit>> candidates = ClaimWrites.condition(write).stream()
+        List<List<Edit>> candidates = Condition.partsOf(write).stream()
                 .filter(part -> clauses.layout().precedes("WHERE", part))
                 .map(where -> clauses.and(where, qualified(statusTest)))
                 .toList();

@@ -133,17 +133,16 @@ final class Fixes {
 
     /** Returns the candidates that make the condition of an UPDATE or DELETE compare the epoch. */
     private List<List<Edit>> withPredicate(Write.ToTable write, String epoch) {
-        if (write instanceof Write.Update update) {
-            OptionalInt whereOffset =
-                    canAddWhere(update.others()) ? clauses.whereOffsetAfter(update.assignments()) : OptionalInt.empty();
-            return clauses.withEpochPredicate(update.condition(), whereOffset, column(update, update.others()), epoch);
+        if (!(write instanceof Write.UpdateOrDelete change)) {
+            return List.of();
         }
-        if (write instanceof Write.Delete delete) {
-            OptionalInt whereOffset =
-                    canAddWhere(delete.others()) ? whereOffsetAfter(delete.target()) : OptionalInt.empty();
-            return clauses.withEpochPredicate(delete.condition(), whereOffset, column(delete, delete.others()), epoch);
+        OptionalInt whereOffset = OptionalInt.empty();
+        if (canAddWhere(change.others())) {
+            whereOffset = write instanceof Write.Update update
+                    ? clauses.whereOffsetAfter(update.assignments())
+                    : whereOffsetAfter(write.target());
         }
-        return List.of();
+        return clauses.withEpochPredicate(change.condition(), whereOffset, column(write, change.others()), epoch);
     }
 
     /** Whether a fix may insert a new WHERE clause: the statement has none yet, and uses no table except its target. */

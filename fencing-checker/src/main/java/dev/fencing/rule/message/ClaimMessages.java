@@ -5,6 +5,7 @@ import dev.fencing.rule.Rule;
 import dev.fencing.sql.Tokens;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Wording;
+import dev.fencing.write.Condition;
 import dev.fencing.write.Write;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +38,7 @@ public final class ClaimMessages {
         return Diagnostic.of(
                 Rule.UnfencedClaim,
                 "This claim of " + wording.table(table.name()) + " is not fenced because " + reason + "."
-                        + epochSubstitute(table, ClaimWrites.condition(write), nextEpoch, wording),
+                        + epochSubstitute(table, Condition.partsOf(write), nextEpoch, wording),
                 ClaimWrites.mayEndClaim(table, write)
                         ? Advice.of(fix + ". If the holder runs it, add AND " + epoch + " = ")
                                 .appendEpoch()
@@ -190,7 +191,7 @@ public final class ClaimMessages {
                     "Change only unclaimed rows: " + onlyFree + ". To stop a running job, "
                             + ending(table, nextEpoch, wording) + " in a method with @NonJobWriter.");
         }
-        String epochSubstitute = epochSubstitute(table, ClaimWrites.condition(write), nextEpoch, wording);
+        String epochSubstitute = epochSubstitute(table, Condition.partsOf(write), nextEpoch, wording);
         return Diagnostic.of(
                 Rule.UnfencedAcknowledgement,
                 problem

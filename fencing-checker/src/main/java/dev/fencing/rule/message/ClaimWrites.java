@@ -5,6 +5,7 @@ import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.write.Assignment;
+import dev.fencing.write.Condition;
 import dev.fencing.write.Write;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -23,21 +24,12 @@ public final class ClaimWrites {
 
     private ClaimWrites() {}
 
-    /** Returns the conditions of an UPDATE or DELETE, such as its WHERE clause. Other writes have none. */
-    public static List<Tokens> condition(Write write) {
-        if (write instanceof Write.Update update) {
-            return update.condition().parts();
-        }
-        return write instanceof Write.Delete delete ? delete.condition().parts() : List.of();
-    }
-
     /**
      * Whether an UPDATE or DELETE has no condition. Adding only an epoch comparison would not fix it, because other
      * workers' jobs can have the same epoch.
      */
     public static boolean hasNoCondition(Write write) {
-        return (write instanceof Write.Update || write instanceof Write.Delete)
-                && condition(write).isEmpty();
+        return write instanceof Write.UpdateOrDelete && Condition.partsOf(write).isEmpty();
     }
 
     /** Whether the write is a TRUNCATE or REPLACE, which discards rows together with their epochs. */
@@ -51,14 +43,14 @@ public final class ClaimWrites {
      * no claim, and so has no epoch.
      */
     public static boolean isByNonHolder(ClaimTable table, Write write) {
-        List<Tokens> condition = condition(write);
+        List<Tokens> condition = Condition.partsOf(write);
         return !mentionsOwner(condition)
                 && (cancels(write) || condition.stream().anyMatch(part -> testsExpiry(table, part)));
     }
 
     /** Whether the statement may be meant to take a job from a worker that has stopped. */
     static boolean mayRelease(ClaimTable table, Write write) {
-        return condition(write).stream().anyMatch(part -> testsExpiry(table, part))
+        return Condition.partsOf(write).stream().anyMatch(part -> testsExpiry(table, part))
                 || (!cancels(write)
                         && assignedValues(write, table.statusColumn()).findAny().isPresent());
     }
@@ -92,7 +84,8 @@ public final class ClaimWrites {
 
     /** Whether the condition has a subquery without {@code FOR UPDATE} or SQL Server's {@code UPDLOCK} hint. */
     static boolean hasUnlockedQuery(Write write) {
-        return condition(write).stream().anyMatch(part -> part.hasAny("SELECT") && !part.hasAny("UPDATE", "UPDLOCK"));
+        return Condition.partsOf(write).stream()
+                .anyMatch(part -> part.hasAny("SELECT") && !part.hasAny("UPDATE", "UPDLOCK"));
     }
 
     /**

@@ -60,9 +60,7 @@ enum Refusal {
     private static List<List<Assignment>> updates(Write write) {
         if (write instanceof Write.Update update) {
             return List.of(update.assignments());
-        } else if (write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Updates on) {
-            return List.of(on.assignments());
-        } else if (write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Assigns on) {
+        } else if (write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Upsert on) {
             return List.of(on.assignments());
         }
         return branches(write)
