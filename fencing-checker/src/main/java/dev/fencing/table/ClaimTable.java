@@ -105,19 +105,6 @@ public record ClaimTable(
         return declaredKey.isEmpty() ? List.of("id") : declaredKey;
     }
 
-    ClaimTable named(TableName other) {
-        return new ClaimTable(
-                other,
-                epochColumn,
-                statusColumn,
-                claimedStatuses,
-                leaseColumn,
-                declaredKey,
-                holderColumn,
-                leaseKind,
-                hasTicket);
-    }
-
     /** Returns the same table with these key columns. */
     public ClaimTable withKey(List<String> columns) {
         return new ClaimTable(

@@ -5,6 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Merges declarations from several sources. A table may be declared more than once if the declarations agree. */
 final class DeclarationMerge {
@@ -12,22 +15,18 @@ final class DeclarationMerge {
     private DeclarationMerge() {}
 
     static List<FencedTable> fenced(List<FencedTable> first, List<FencedTable> second) {
-        Map<TableName, FencedTable> tables = new LinkedHashMap<>();
-        for (List<FencedTable> declared : List.of(first, second)) {
-            for (FencedTable table : declared) {
-                tables.merge(table.name(), table, DeclarationMerge::mergeEqual);
-            }
-        }
-        return new ArrayList<>(tables.values());
+        return merge(first, second, FencedTable::name, DeclarationMerge::mergeEqual);
     }
 
     static List<ClaimTable> claims(List<ClaimTable> first, List<ClaimTable> second) {
-        Map<TableName, ClaimTable> tables = new LinkedHashMap<>();
-        for (List<ClaimTable> declared : List.of(first, second)) {
-            for (ClaimTable table : declared) {
-                tables.merge(table.name(), table, DeclarationMerge::mergeEqual);
-            }
-        }
+        return merge(first, second, ClaimTable::name, DeclarationMerge::mergeEqual);
+    }
+
+    private static <T> List<T> merge(
+            List<T> first, List<T> second, Function<T, TableName> name, BinaryOperator<T> ofSameName) {
+        Map<TableName, T> tables = new LinkedHashMap<>();
+        Stream.concat(first.stream(), second.stream())
+                .forEach(table -> tables.merge(name.apply(table), table, ofSameName));
         return new ArrayList<>(tables.values());
     }
 

@@ -2,7 +2,6 @@ package dev.fencing.table;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -124,9 +123,7 @@ public final class Declarations {
 
     /** Returns the declarations of the tables that {@code others} does not declare. */
     public Declarations without(Declarations others) {
-        Set<TableName> known = new HashSet<>();
-        others.fenced.forEach(table -> known.add(table.name()));
-        others.claims.forEach(table -> known.add(table.name()));
+        Set<TableName> known = Set.copyOf(others.names());
         return new Declarations(
                 fenced.stream().filter(table -> !known.contains(table.name())).toList(),
                 claims.stream().filter(table -> !known.contains(table.name())).toList(),
@@ -145,7 +142,7 @@ public final class Declarations {
                         .toList(),
                 claims.stream()
                         .filter(table -> table.name().equals(from))
-                        .map(table -> table.named(to))
+                        .map(table -> table.renamed(to, table.epochColumn()))
                         .toList(),
                 Map.of(to, from.name().equals(to.name()) ? spelling : spelling.withTable(Optional.empty())),
                 entity(from).map(name -> Map.of(to, name)).orElse(Map.of()),

@@ -2,6 +2,7 @@ package dev.fencing.table;
 
 import dev.fencing.table.FencedTable.Comparison;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +28,7 @@ public final class TableIndex {
     public static final String PATH = "META-INF/fencing/tables";
 
     private static final String HEADER = "fencing-tables 1";
+    private static final int FIELDS = 7;
     private static final String TRANSACTION = "transaction";
     private static final String ONE_JOB = "one-job";
     private static final String QUOTED = "quoted";
@@ -53,68 +55,33 @@ public final class TableIndex {
             line(
                     text,
                     table.hasEpochColumn() ? FENCED : TRANSACTION,
-                    table.name().schema().orElse(""),
-                    table.name().name(),
+                    table.name(),
                     table.epochColumn(),
                     table.comparison().name(),
                     table.sequenceColumn().orElse(""),
                     table.repository().orElse(""));
             if (table.oneJobPerRow()) {
-                line(
-                        text,
-                        ONE_JOB,
-                        table.name().schema().orElse(""),
-                        table.name().name(),
-                        "",
-                        "",
-                        "",
-                        "");
+                line(text, ONE_JOB, table.name());
             }
         }
         for (ClaimTable table : declarations.claims()) {
             line(
                     text,
                     CLAIM,
-                    table.name().schema().orElse(""),
-                    table.name().name(),
+                    table.name(),
                     table.epochColumn(),
                     table.statusColumn(),
                     String.join("\n", table.claimedStatuses()),
                     table.leaseColumn());
-            table.holderColumn()
-                    .ifPresent(column -> line(
-                            text,
-                            HOLDER,
-                            table.name().schema().orElse(""),
-                            table.name().name(),
-                            column,
-                            "",
-                            "",
-                            ""));
+            table.holderColumn().ifPresent(column -> line(text, HOLDER, table.name(), column));
             if (table.leaseKind() != ClaimTable.LeaseKind.UNKNOWN) {
-                line(
-                        text,
-                        table.hasHeartbeat() ? HEARTBEAT : EXPIRY,
-                        table.name().schema().orElse(""),
-                        table.name().name(),
-                        "",
-                        "",
-                        "",
-                        "");
+                line(text, table.hasHeartbeat() ? HEARTBEAT : EXPIRY, table.name());
             }
             if (table.hasTicket()) {
-                line(
-                        text,
-                        TICKET,
-                        table.name().schema().orElse(""),
-                        table.name().name(),
-                        "",
-                        "",
-                        "",
-                        "");
+                line(text, TICKET, table.name());
             }
             for (String column : table.declaredKey()) {
-                line(text, KEY, table.name().schema().orElse(""), table.name().name(), column, "", "", "");
+                line(text, KEY, table.name(), column);
             }
         }
         for (TableName name : quoted) {
@@ -122,8 +89,7 @@ public final class TableIndex {
             line(
                     text,
                     QUOTED,
-                    name.schema().orElse(""),
-                    name.name(),
+                    name,
                     spelling.schema().orElse(""),
                     spelling.table().orElse(""),
                     spelling.epochColumn().orElse(""),
@@ -136,8 +102,7 @@ public final class TableIndex {
                     .ifPresent(entity -> line(
                             text,
                             ENTITY,
-                            name.schema().orElse(""),
-                            name.name(),
+                            name,
                             entity.schema().map(Identifier::toString).orElse(""),
                             entity.table().toString(),
                             entity.declared() ? "declared" : "",
@@ -171,7 +136,7 @@ public final class TableIndex {
         List<ClaimTable> claims = new ArrayList<>();
         for (String line : lines.subList(1, lines.size())) {
             List<String> fields = fields(line);
-            if (fields.size() != 7) {
+            if (fields.size() != FIELDS) {
                 throw unknown(line);
             }
             TableName name = new TableName(optional(fields.get(1)), fields.get(2));
@@ -225,8 +190,12 @@ public final class TableIndex {
         return new Declarations(fenced, claims, spellings).withEntities(entities);
     }
 
-    private static void line(StringBuilder text, String... fields) {
-        text.append(List.of(fields).stream().map(TableIndex::escaped).collect(Collectors.joining("\t")))
+    /** Appends a line. Every line has the same number of fields, so missing values are written as empty ones. */
+    private static void line(StringBuilder text, String kind, TableName table, String... values) {
+        List<String> fields = new ArrayList<>(List.of(kind, table.schema().orElse(""), table.name()));
+        fields.addAll(List.of(values));
+        fields.addAll(Collections.nCopies(FIELDS - fields.size(), ""));
+        text.append(fields.stream().map(TableIndex::escaped).collect(Collectors.joining("\t")))
                 .append('\n');
     }
 
