@@ -322,10 +322,6 @@ public final class EpochBoundsInference {
 
     /** Removes casts to BIGINT. A cast to a narrower type may change the epoch. */
     private static Term withoutCast(Term value) {
-        Term term = value;
-        while (term instanceof Term.Cast cast && BIGINT_TYPES.contains(cast.type())) {
-            term = cast.value();
-        }
-        return term;
+        return value.withoutCasts(BIGINT_TYPES::contains);
     }
 }

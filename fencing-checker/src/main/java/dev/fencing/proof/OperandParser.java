@@ -112,11 +112,7 @@ public final class OperandParser {
 
     /** Removes all casts, such as those to a JSON, array or text type. */
     private static Term withoutCasts(Term value) {
-        Term term = value;
-        while (term instanceof Term.Cast cast) {
-            term = cast.value();
-        }
-        return term;
+        return value.withoutCasts(type -> true);
     }
 
     /**

@@ -67,6 +67,12 @@ public record Scope(
                         epoch));
     }
 
+    /** Creates the scope of a query that reads the epoch from its source {@code name}. */
+    public static Scope ofQuery(
+            String name, String epoch, Map<String, Map<String, List<Tokens>>> derived, EpochNames epochNames) {
+        return new Scope(name, Optional.empty(), epoch, Optional.empty(), List.of(), derived, epochNames);
+    }
+
     public Wording wording() {
         return epochNames.rules().wording();
     }

@@ -3,12 +3,22 @@ package dev.fencing.proof;
 import dev.fencing.sql.Token;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * A parsed SQL expression. Only the forms that matter for checking epochs are distinguished; the rest are
  * {@link Other}.
  */
 public sealed interface Term {
+
+    /** Removes the outer casts whose type passes a test. */
+    default Term withoutCasts(Predicate<String> type) {
+        Term term = this;
+        while (term instanceof Cast cast && type.test(cast.type())) {
+            term = cast.value();
+        }
+        return term;
+    }
 
     /**
      * A possibly qualified name: a column, variable or routine parameter.

@@ -74,14 +74,7 @@ public final class ClaimProof {
                     || ClaimCheck.hasLockHint(each)
                     || names.rules().writesTakeTurns();
             if (locks && source.table().filter(table.name()::matches).isPresent()) {
-                Scope scope = new Scope(
-                        source.alias(),
-                        Optional.empty(),
-                        table.epochColumn(),
-                        Optional.empty(),
-                        List.of(),
-                        Map.of(),
-                        names);
+                Scope scope = Scope.ofQuery(source.alias(), table.epochColumn(), Map.of(), names);
                 return new Transition(
                                 new RowChange(table, scope, List.of()), List.of(query.where()), List.of(), setting)
                         .moves(false, false).stream()

@@ -413,13 +413,6 @@ final class LockedRows {
     }
 
     private Scope scopeOf(QuerySource source) {
-        return new Scope(
-                source.alias(),
-                Optional.empty(),
-                scope.epoch(),
-                Optional.empty(),
-                List.of(),
-                scope.derived(),
-                scope.epochNames());
+        return Scope.ofQuery(source.alias(), scope.epoch(), scope.derived(), scope.epochNames());
     }
 }

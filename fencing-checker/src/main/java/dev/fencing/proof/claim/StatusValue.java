@@ -75,10 +75,7 @@ enum StatusValue {
         if (value.size() == 1 && (value.is(0, "TRUE") || value.is(0, "FALSE"))) {
             return Optional.of(normalize(value.get(0).value()));
         }
-        Term term = TermParser.parse(value);
-        while (term instanceof Term.Cast cast) {
-            term = cast.value();
-        }
+        Term term = TermParser.parse(value).withoutCasts(type -> true);
         if (term instanceof Term.Text text) {
             return Optional.of(normalize(text.value()));
         }

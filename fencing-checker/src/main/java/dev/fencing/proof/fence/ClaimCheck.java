@@ -161,14 +161,7 @@ public final class ClaimCheck {
         ClaimTable table = claims.get();
         EpochNames epochNames = Scope.of(write, table.epochColumn(), Optional.empty(), List.of(), rules)
                 .epochNames();
-        Scope scope = new Scope(
-                from.get().exposedName().orElseThrow(),
-                Optional.empty(),
-                table.epochColumn(),
-                Optional.empty(),
-                List.of(),
-                Map.of(),
-                epochNames);
+        Scope scope = Scope.ofQuery(from.get().exposedName().orElseThrow(), table.epochColumn(), Map.of(), epochNames);
         Optional<List<EpochUse>> uses = new EpochBoundsInference(scope)
                 .where(select.where()).equal().values().stream().findFirst();
         if (uses.isEmpty()) {

@@ -10,10 +10,8 @@ import dev.fencing.proof.Scope;
 import dev.fencing.proof.Term;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.Select;
-import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
 import dev.fencing.write.TableReference;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -92,7 +90,7 @@ public record InsertedRows(
         if (value.epoch().isPresent()) {
             return new Verdict.Fenced(value.epoch().get().uses(EpochUse.Role.STORED));
         }
-        Term term = withoutCast(value.term());
+        Term term = value.term().withoutCasts(EpochNames::keepsEpoch);
         if (fresh && rules.newRowsStartAtZero() && (StoredEpoch.isZero(term) || term instanceof Term.Default)) {
             return new Verdict.Fenced(List.of());
         }
@@ -127,12 +125,9 @@ public record InsertedRows(
         // WHERE clause may refer to it either way.
         Optional<String> only =
                 scope.others().size() == 1 ? Scope.exposedName(scope.others().get(0)) : Optional.empty();
-        Scope sourceScope = new Scope(
+        Scope sourceScope = Scope.ofQuery(
                 column.qualifiers().stream().findFirst().or(() -> only).orElse(""),
-                Optional.empty(),
                 column.name(),
-                Optional.empty(),
-                List.of(),
                 scope.derived(),
                 scope.epochNames());
         return new EpochBoundsInference(sourceScope)
@@ -154,16 +149,7 @@ public record InsertedRows(
     }
 
     private boolean isClaimTable(TableReference source) {
-        Optional<ClaimTable> claims = source.name().flatMap((TableName name) -> declarations.claim(name));
-        return claims.isPresent();
-    }
-
-    private static Term withoutCast(Term value) {
-        Term term = value;
-        while (term instanceof Term.Cast cast && EpochNames.keepsEpoch(cast.type())) {
-            term = cast.value();
-        }
-        return term;
+        return source.name().flatMap(declarations::claim).isPresent();
     }
 
     private static Verdict notAdvanced(String why) {
