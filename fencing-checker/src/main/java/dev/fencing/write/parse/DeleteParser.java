@@ -22,7 +22,7 @@ final class DeleteParser {
     private final int verb;
     private final int end;
 
-    private DeleteParser(ParseContext context, int verb, int end) {
+    DeleteParser(ParseContext context, int verb, int end) {
         this.context = context;
         this.code = context.code();
         this.verb = verb;
@@ -30,11 +30,7 @@ final class DeleteParser {
     }
 
     /** Adds the writes of the DELETE from {@code verb} to {@code end}. Returns false if it is not a valid DELETE. */
-    static boolean parse(ParseContext context, int verb, int end) {
-        return new DeleteParser(context, verb, end).parse();
-    }
-
-    private boolean parse() {
+    boolean parse() {
         int at = LeadingPlaceholder.skip(context, afterModifiers(verb + 1), end);
         boolean from = code.is(at, "FROM");
         at += from ? 1 : 0;

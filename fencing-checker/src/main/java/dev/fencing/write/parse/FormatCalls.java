@@ -63,17 +63,13 @@ final class FormatCalls {
             return;
         }
         Range argument = arguments.get(index);
-        boolean constant = evaluator.isConstant(argument);
-        switch (kind) {
-            case 'L' -> {
-                if (constant) {
-                    into.appendAt("''", at);
-                } else {
-                    evaluator.appendQuoted(context, argument, into, at);
-                }
-            }
+        if (kind != 'L') {
             // Treat %I (a quoted identifier) like %s, because table names are matched regardless of quotes.
-            default -> evaluator.append(context, argument, into, depth + 1);
+            evaluator.append(context, argument, into, depth + 1);
+        } else if (evaluator.isConstant(argument)) {
+            into.appendAt("''", at);
+        } else {
+            evaluator.appendQuoted(context, argument, into, at);
         }
     }
 

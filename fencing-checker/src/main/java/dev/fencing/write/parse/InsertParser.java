@@ -24,7 +24,7 @@ final class InsertParser {
     private final int verb;
     private final int end;
 
-    private InsertParser(ParseContext context, int verb, int end) {
+    InsertParser(ParseContext context, int verb, int end) {
         this.context = context;
         this.code = context.code();
         this.verb = verb;
@@ -32,11 +32,7 @@ final class InsertParser {
     }
 
     /** Adds the writes of the statement from {@code verb} to {@code end}. Returns false if it is not a valid insert. */
-    static boolean parse(ParseContext context, int verb, int end) {
-        return new InsertParser(context, verb, end).parse();
-    }
-
-    private boolean parse() {
+    boolean parse() {
         if (StatementStarts.isMultiTableInsert(code, verb)) {
             return MultiTableInsertParser.parse(context, verb, end);
         }

@@ -19,7 +19,7 @@ final class MergeParser {
     private final int verb;
     private final int end;
 
-    private MergeParser(ParseContext context, int verb, int end) {
+    MergeParser(ParseContext context, int verb, int end) {
         this.context = context;
         this.code = context.code();
         this.verb = verb;
@@ -27,11 +27,7 @@ final class MergeParser {
     }
 
     /** Adds the write of the MERGE from {@code verb} to {@code end}. Returns false if it is not a valid MERGE. */
-    static boolean parse(ParseContext context, int verb, int end) {
-        return new MergeParser(context, verb, end).parse();
-    }
-
-    private boolean parse() {
+    boolean parse() {
         int at = Keywords.afterTop(code, verb + 1);
         at += code.is(at, "INTO") ? 1 : 0;
         at += code.is(at, "ONLY") ? 1 : 0;

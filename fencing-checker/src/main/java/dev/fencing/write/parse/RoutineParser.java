@@ -51,20 +51,18 @@ final class RoutineParser {
     record Result(int statementEnd, int resumeAt) {}
 
     /** Parses the CREATE or ALTER statement at {@code at}. */
-    Optional<Result> parse(int at) {
+    Result parse(int at) {
         int last = Math.min(code.size(), at + MAX_HEADER);
         for (int i = at + 1; i < last; i++) {
-            if (code.isAny(i, "FUNCTION", "PROCEDURE", "PROC", "EVENT", "PACKAGE")) {
-                return Optional.of(routine(at, i));
-            }
-            if (code.is(i, "TYPE") && code.is(i + 1, "BODY")) {
-                return Optional.of(routine(at, i));
+            if (code.isAny(i, "FUNCTION", "PROCEDURE", "PROC", "EVENT", "PACKAGE")
+                    || (code.is(i, "TYPE") && code.is(i + 1, "BODY"))) {
+                return routine(at, i);
             }
             if (code.is(i, "TRIGGER")) {
                 return code.is(at, "ALTER") && !code.is(at + 1, "TRIGGER") ? skipStatement(at) : trigger(at, i);
             }
             if (code.is(i, "RULE")) {
-                return Optional.of(rule(at, i));
+                return rule(at, i);
             }
             if (code.is(i, "TABLE")) {
                 return table(at, i);
@@ -97,12 +95,12 @@ final class RoutineParser {
         return skipStatement(at);
     }
 
-    private Optional<Result> skipStatement(int at) {
-        return Optional.of(new Result(context.endOf(at), at));
+    private Result skipStatement(int at) {
+        return new Result(context.endOf(at), at);
     }
 
     /** Parses H2's {@code CREATE ALIAS name AS $$ … $$}, a function with a Java body. */
-    private Optional<Result> alias(int at, int kind) {
+    private Result alias(int at, int kind) {
         int source = bodyString(kind);
         if (source >= 0) {
             SqlText content = StringContents.of(code.tokens().text(), code.get(source), code.dialect());
@@ -112,14 +110,14 @@ final class RoutineParser {
         return skipStatement(at);
     }
 
-    private Optional<Result> table(int at, int kind) {
+    private Result table(int at, int kind) {
         int end = context.endOf(at);
         if (code.is(at, "CREATE")) {
             BulkWriteParser.createTableAs(context, at, kind, end);
         } else {
             AlterTableWriteParser.parse(context, at, kind, end);
         }
-        return Optional.of(new Result(end, at));
+        return new Result(end, at);
     }
 
     private Result routine(int at, int kind) {
@@ -262,7 +260,7 @@ final class RoutineParser {
         context.enter(context.writeScope().with(outer.and(own)));
     }
 
-    private Optional<Result> trigger(int at, int kind) {
+    private Result trigger(int at, int kind) {
         int name = kind + 1;
         name += code.is(name, "IF") ? 3 : 0;
         Optional<TableNames.Found> triggerName = TableNames.at(code, name);
@@ -283,7 +281,7 @@ final class RoutineParser {
         context.enter(scope.with(Variables.in(code.part(body, code.size()), Set.of())));
         int executes = code.find(body, Math.min(code.size(), body + MAX_HEADER), "EXECUTE");
         boolean calls = code.isAny(executes + 1, "FUNCTION", "PROCEDURE");
-        return calls && executes < code.size() ? skipStatement(at) : Optional.of(new Result(body, body));
+        return calls && executes < code.size() ? skipStatement(at) : new Result(body, body);
     }
 
     /** Parses PostgreSQL's {@code CREATE RULE … AS ON event TO table [WHERE …] DO [ALSO | INSTEAD] …}. */

@@ -280,10 +280,10 @@ final class StatementDispatcher {
         // report.
         context.takeExceeded();
         boolean found = switch (upper(i)) {
-            case "UPDATE" -> UpdateParser.parse(context, i, end);
-            case "DELETE" -> DeleteParser.parse(context, i, end);
-            case "INSERT", "REPLACE", "UPSERT" -> InsertParser.parse(context, i, end);
-            case "MERGE" -> MergeParser.parse(context, i, end);
+            case "UPDATE" -> new UpdateParser(context, i, end).parse();
+            case "DELETE" -> new DeleteParser(context, i, end).parse();
+            case "INSERT", "REPLACE", "UPSERT" -> new InsertParser(context, i, end).parse();
+            case "MERGE" -> new MergeParser(context, i, end).parse();
             case "TRUNCATE" -> BulkWriteParser.truncate(context, i, end);
             case "COPY" -> BulkWriteParser.copy(context, i, end);
             case "LOAD" -> BulkWriteParser.load(context, i, end);
@@ -327,13 +327,11 @@ final class StatementDispatcher {
     private int parseOtherStatement(int i) {
         return switch (upper(i)) {
             case "EXPLAIN", "DESCRIBE", "DESC", "ANALYZE", "ANALYSE" -> parseExplain(i);
-            case "CREATE", "ALTER" ->
-                routines.parse(i)
-                        .map(r -> {
-                            statementEnd = Math.max(statementEnd, r.statementEnd());
-                            return r.resumeAt();
-                        })
-                        .orElse(i);
+            case "CREATE", "ALTER" -> {
+                RoutineParser.Result parsed = routines.parse(i);
+                statementEnd = Math.max(statementEnd, parsed.statementEnd());
+                yield parsed.resumeAt();
+            }
             case "PROCEDURE", "FUNCTION" -> {
                 routines.enterNestedRoutine(i);
                 yield i;

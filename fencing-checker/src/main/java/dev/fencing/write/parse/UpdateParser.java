@@ -18,7 +18,7 @@ final class UpdateParser {
     private final int verb;
     private final int end;
 
-    private UpdateParser(ParseContext context, int verb, int end) {
+    UpdateParser(ParseContext context, int verb, int end) {
         this.context = context;
         this.code = context.code();
         this.verb = verb;
@@ -26,11 +26,7 @@ final class UpdateParser {
     }
 
     /** Adds the writes of the UPDATE from {@code verb} to {@code end}. Returns false if it is not a valid UPDATE. */
-    static boolean parse(ParseContext context, int verb, int end) {
-        return new UpdateParser(context, verb, end).parse();
-    }
-
-    private boolean parse() {
+    boolean parse() {
         int at = LeadingPlaceholder.skip(context, afterModifiers(verb + 1), end);
         boolean replaces = code.is(verb + 1, "OR") && code.is(verb + 2, "REPLACE");
         Optional<TableNames.Found> named = TableNames.at(code, tableAt(at));
